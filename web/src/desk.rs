@@ -73,8 +73,7 @@ impl Desk {
 
     /// A callback that turns a picked value into a wish.
     pub(crate) fn pick(&self, wish: impl Fn(&str) -> Option<Action> + 'static) -> Callback<String> {
-        let act = self.act.clone();
-        Callback::from(move |value: String| {
+        callback!([self.act], move |value: String| {
             if let Some(action) = wish(&value) {
                 act.emit(action);
             }
@@ -88,8 +87,7 @@ impl Desk {
 
     /// A callback that goes to the moment after a step, and looks at `target` closely.
     pub(crate) fn go_and_look(&self, step: u64, target: Target) -> Callback<MouseEvent> {
-        let (act, inspect) = (self.act.clone(), self.inspect.clone());
-        Callback::from(move |_| {
+        callback!([self.act, self.inspect], move |_| {
             act.emit(Action::Seek(step + 1));
             inspect.emit(Some(target.clone()));
         })
@@ -115,8 +113,7 @@ pub(crate) fn use_desk() -> Desk {
 
 /// A callback that turns a state into its contrary.
 pub(crate) fn toggle<E: 'static>(state: &UseStateHandle<bool>) -> Callback<E> {
-    let state = state.clone();
-    Callback::from(move |_| state.set(!*state))
+    callback!([state], move |_| state.set(!*state))
 }
 
 /// A callback that gives a state this value.
@@ -124,8 +121,7 @@ pub(crate) fn set_to<T: Clone + 'static, E: 'static>(
     state: &UseStateHandle<T>,
     value: T,
 ) -> Callback<E> {
-    let state = state.clone();
-    Callback::from(move |_| state.set(value.clone()))
+    callback!([state], move |_| state.set(value.clone()))
 }
 
 /// Width and height of the window, in pixels of the layout.

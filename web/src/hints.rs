@@ -52,8 +52,7 @@ pub(crate) fn Hints() -> Html {
     };
     let number = at.unwrap_or_default() + 1;
     let go = |to: Option<usize>| {
-        let at = at.clone();
-        Callback::from(move |_: MouseEvent| {
+        callback!([at], move |_: MouseEvent| {
             if to.is_none() {
                 place::remember(KEY, SEEN);
             }

@@ -20,11 +20,14 @@
 //! lists      items that stay when others come  story      one text, one thing to do: the first view
 //! lab_handle the lab, as a panel asks it         focus      who has the keyboard
 //! still      the story as plain HTML           single     the page as one file
-//! scorm, zip that file for a learning platform
+//! scorm, zip that file for a learning platform     callback   closures with clones of what they use
 //! ```
 
 #[macro_use]
 extern crate zablab_core;
+
+#[macro_use]
+mod callback;
 
 mod app;
 mod bench;

@@ -62,33 +62,26 @@ pub(crate) fn Popover(props: &Props) -> Html {
     let open = use_state(|| false);
     let side = use_state(String::new);
     let (around, panel) = (use_node_ref(), use_node_ref());
-    {
-        let open = open.clone();
-        use_effect_with(props.summons, move |summons| {
-            if *summons != 0 {
-                open.set(true);
-            }
-        });
-    }
-    {
-        let (side, around, panel) = (side.clone(), around.clone(), panel.clone());
-        use_effect_with(*open, move |is_open| {
-            if *is_open && let (Some(around), Some(panel)) = (around.cast(), panel.cast()) {
-                side.set(side_of(&around, &panel));
-            } else {
-                side.set(String::new());
-            }
-        });
-    }
-    {
-        // What is not placed yet is not visible, and cannot have the focus.
-        let panel = panel.clone();
-        use_effect_with(side.is_empty(), move |unplaced| {
-            if let Some(panel) = panel.cast().filter(|_| !unplaced) {
-                focus_first(&panel);
-            }
-        });
-    }
+    let set_open = open.setter();
+    use_effect_with(props.summons, move |summons| {
+        if *summons != 0 {
+            set_open.set(true);
+        }
+    });
+    let (set_side, nodes) = (side.setter(), (around.clone(), panel.clone()));
+    use_effect_with((*open, nodes), move |(is_open, (around, panel))| {
+        if *is_open && let (Some(around), Some(panel)) = (around.cast(), panel.cast()) {
+            set_side.set(side_of(&around, &panel));
+        } else {
+            set_side.set(String::new());
+        }
+    });
+    // What is not placed yet is not visible, and cannot have the focus.
+    use_effect_with((side.is_empty(), panel.clone()), |(unplaced, panel)| {
+        if let Some(panel) = panel.cast().filter(|_| !unplaced) {
+            focus_first(&panel);
+        }
+    });
     {
         let (open, around) = (open.clone(), around.clone());
         use_effect_with(*open, move |is_open| {
@@ -122,23 +115,18 @@ pub(crate) fn Popover(props: &Props) -> Html {
             focus(button.and_then(|button| button.dyn_into().ok()));
         })
     };
-    let onkeydown = {
-        let (open, close, panel) = (*open, close.clone(), panel.clone());
-        Callback::from(move |event: KeyboardEvent| {
-            if open {
-                on_key(&event, &panel, &close);
-            }
-        })
-    };
-    let onfocusout = {
-        let (open, around) = (open.clone(), around.clone());
-        Callback::from(move |event: FocusEvent| {
-            let to = event.related_target().and_then(|to| to.dyn_into().ok());
-            if to.is_some_and(|to: Node| !holds(&around, &to)) {
-                open.set(false);
-            }
-        })
-    };
+    let is_open = *open;
+    let onkeydown = callback!([close, panel], move |event| {
+        if is_open {
+            on_key(&event, &panel, &close);
+        }
+    });
+    let onfocusout = callback!([open, around], move |event: FocusEvent| {
+        let to = event.related_target().and_then(|to| to.dyn_into().ok());
+        if to.is_some_and(|to: Node| !holds(&around, &to)) {
+            open.set(false);
+        }
+    });
     html! {
         <span class="pop" ref={around} {onkeydown} {onfocusout}>
             <button type="button" class={classes!("btn", props.class.clone())} onclick={toggle(&open)} title={props.label.clone()}
@@ -180,16 +168,13 @@ pub(crate) struct ItemProps {
 /// One line of a menu.
 #[component]
 pub(crate) fn Item(props: &ItemProps) -> Html {
-    let close = use_close();
-    let onclick = {
-        let (act, close, stays) = (props.onclick.clone(), close, props.stays);
-        Callback::from(move |event: MouseEvent| {
-            act.emit(event);
-            if !stays {
-                close.emit(());
-            }
-        })
-    };
+    let (close, stays) = (use_close(), props.stays);
+    let onclick = callback!([props.onclick], move |event| {
+        onclick.emit(event);
+        if !stays {
+            close.emit(());
+        }
+    });
     let pressed = props.on.map(|on| on.to_string());
     html! {
         <button type="button" class={classes!("item", (props.on == Some(true)).then_some("on"))} {onclick}

@@ -62,13 +62,10 @@ pub(crate) fn Share(props: &Props) -> Html {
     let node = use_sheet(*opened);
     let wanted = use_state(Wanted::default);
     let done = use_state(|| None::<(&'static str, Word)>);
-    let onclick = {
-        let (opened, done) = (opened.clone(), done.clone());
-        Callback::from(move |_: MouseEvent| {
-            done.set(None);
-            opened.set(*opened + 1);
-        })
-    };
+    let onclick = callback!([opened, done], move |_: MouseEvent| {
+        done.set(None);
+        opened.set(*opened + 1);
+    });
     let name = Word::Share.get(lang);
     let sheet = |inside: Html| {
         html! {<>

@@ -45,24 +45,15 @@ pub(crate) fn Gallery(props: &Props) -> Html {
     let opened = use_state(|| 0_u32);
     let node = use_sheet(*opened);
     let query = use_state(String::new);
-    let onclick = {
-        let (opened, query) = (opened.clone(), query.clone());
-        Callback::from(move |_: MouseEvent| {
-            query.set(String::new());
-            opened.set(*opened + 1);
-        })
-    };
-    let close = {
-        let node = node.clone();
-        Callback::from(move |()| sheet::close(&node))
-    };
-    let on_pick = {
-        let (act, close) = (desk.act.clone(), close.clone());
-        Callback::from(move |id: String| {
-            close.emit(());
-            act.emit(Action::Open(id));
-        })
-    };
+    let onclick = callback!([opened, query], move |_: MouseEvent| {
+        query.set(String::new());
+        opened.set(*opened + 1);
+    });
+    let close = callback!([node], move |()| sheet::close(&node));
+    let on_pick = callback!([desk.act, close], move |id: String| {
+        close.emit(());
+        act.emit(Action::Open(id));
+    });
     let title = title(&cards, props.scenario.as_deref(), lang);
     // Where keys are drawn on the glass, they would cover half of the list. Before it opens, nothing asks for the focus.
     let shown = *opened > 0;
@@ -106,15 +97,12 @@ fn field(
     cards: &Rc<Vec<Card>>,
     on_pick: &Callback<String>,
 ) -> Html {
-    let oninput = {
-        let query = query.clone();
-        Callback::from(move |event: InputEvent| {
-            query.set(event.target_unchecked_into::<HtmlInputElement>().value());
-        })
-    };
-    let onkeydown = {
-        let (query, cards, on_pick) = (query.clone(), Rc::clone(cards), on_pick.clone());
-        Callback::from(move |event: KeyboardEvent| match event.key().as_str() {
+    let oninput = callback!([query], move |event: InputEvent| {
+        query.set(event.target_unchecked_into::<HtmlInputElement>().value());
+    });
+    let onkeydown = callback!(
+        [query, cards, on_pick],
+        move |event: KeyboardEvent| match event.key().as_str() {
             // That one ends a Chinese word.
             "Enter" if event.is_composing() => {}
             "Enter" => {
@@ -126,8 +114,8 @@ fn field(
             }
             "ArrowDown" => walk(event),
             _ => {}
-        })
-    };
+        }
+    );
     html! {
         <label class="gfind">{ Icon::Find.html() }<span class="sr">{ Word::Search.get(lang) }</span>
             <input type="search" value={(**query).clone()} placeholder={Word::Example.get(lang)}

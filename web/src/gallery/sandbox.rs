@@ -37,8 +37,7 @@ pub(super) fn Sandbox(props: &Props) -> Html {
         false => Action::Load(script.clone()),
     };
     let open = |action: Action| {
-        let (act, on_done) = (desk.act.clone(), props.on_done.clone());
-        Callback::from(move |_: MouseEvent| {
+        callback!([desk.act, props.on_done], move |_: MouseEvent| {
             on_done.emit(());
             act.emit(action.clone());
         })

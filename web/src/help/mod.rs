@@ -29,10 +29,7 @@ pub(crate) fn Help(props: &Props) -> Html {
     let opened = use_state(|| 0_u32);
     let calls = *opened + props.summons;
     let node = use_sheet(calls);
-    let onclick = {
-        let opened = opened.clone();
-        Callback::from(move |_: MouseEvent| opened.set(*opened + 1))
-    };
+    let onclick = callback!([opened], move |_: MouseEvent| opened.set(*opened + 1));
     html! {
         <>
             <button type="button" class="tool i" {onclick} aria-haspopup="dialog" title={Word::Help.get(lang)}

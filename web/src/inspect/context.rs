@@ -43,55 +43,37 @@ pub(crate) fn ContextMenu(props: &Props) -> Html {
     let desk = use_desk();
     let wanted = use_state(|| None::<Wanted>);
     let node = use_node_ref();
-    {
-        let wanted = wanted.setter();
-        let lab = props.lab.clone();
-        use_effect_with((), move |()| {
-            let listening = listeners(lab, Callback::from(move |w| wanted.set(Some(w))));
-            move || drop(listening)
-        });
-    }
-    {
-        let node = node.clone();
-        use_effect_with((*wanted).clone(), move |wanted| {
-            if let Some(menu) = node.cast().filter(|_| wanted.is_some()) {
-                focus_first(&menu);
-            }
-        });
-    }
-    let close = {
-        let wanted = wanted.clone();
-        Callback::from(move |()| {
-            let from = (*wanted).as_ref().map(|wanted| wanted.from.clone());
-            focus(from.and_then(|from| from.dyn_into().ok()));
-            wanted.set(None);
-        })
-    };
+    let (lab, want) = (props.lab.clone(), wanted.setter());
+    use_effect_with((), move |()| {
+        let listening = listeners(lab, want);
+        move || drop(listening)
+    });
+    use_effect_with((node.clone(), (*wanted).clone()), |(node, wanted)| {
+        if let Some(menu) = node.cast().filter(|_| wanted.is_some()) {
+            focus_first(&menu);
+        }
+    });
+    let close = callback!([wanted], move |()| {
+        let from = (*wanted).as_ref().map(|wanted| wanted.from.clone());
+        focus(from.and_then(|from| from.dyn_into().ok()));
+        wanted.set(None);
+    });
     let Some(open) = &*wanted else {
         return Html::default();
     };
-    let onkeydown = {
-        let (node, close) = (node.clone(), close.clone());
-        Callback::from(move |event: KeyboardEvent| on_key(&event, &node, &close))
-    };
-    let onfocusout = {
-        let (node, wanted) = (node.clone(), wanted.clone());
-        Callback::from(move |event: FocusEvent| {
-            let to = event.related_target().and_then(|to| to.dyn_into().ok());
-            if to.is_none_or(|to: Node| !holds(&node, &to)) {
-                wanted.set(None);
-            }
-        })
-    };
-    let look = {
-        let (inspect, target, wanted) = (desk.inspect.clone(), open.target.clone(), wanted.clone());
-        Callback::from(move |_: MouseEvent| {
+    let onkeydown = callback!([node, close], move |event| on_key(&event, &node, &close));
+    let onfocusout = callback!([node, wanted], move |event: FocusEvent| {
+        let to = event.related_target().and_then(|to| to.dyn_into().ok());
+        if to.is_none_or(|to: Node| !holds(&node, &to)) {
             wanted.set(None);
-            // Asked for twice, it comes forward where one panel shows at a time.
-            inspect.emit(Some(target.clone()));
-            inspect.emit(Some(target.clone()));
-        })
-    };
+        }
+    });
+    let look = callback!([desk.inspect, open.target, wanted], move |_: MouseEvent| {
+        wanted.set(None);
+        // Asked for twice, it comes forward where one panel shows at a time.
+        inspect.emit(Some(target.clone()));
+        inspect.emit(Some(target.clone()));
+    });
     let found = props.lab.ask_mut(|lab| lab.explain(&open.target));
     let Inspection { title, offers, .. } = found.unwrap_or_default();
     let place = place(open);
@@ -114,11 +96,8 @@ fn place(open: &Wanted) -> String {
         let wish = projector::own(wish.into()).max(0.0) as u32;
         (wish * 16 / all.max(1)).min(15)
     };
-    format!(
-        "x{} y{}",
-        sixteenth(open.x, width),
-        sixteenth(open.y, height)
-    )
+    let (x, y) = (sixteenth(open.x, width), sixteenth(open.y, height));
+    format!("x{x} y{y}")
 }
 
 /// A second press on the menu key is not for the browser's own menu.
@@ -127,35 +106,31 @@ fn is_in_menu(at: &Element) -> bool {
 }
 
 /// Whoever drops them listens no longer.
-fn listeners(lab: LabHandle, want: Callback<Wanted>) -> [EventListener; 2] {
+fn listeners(lab: LabHandle, wanted: UseStateSetter<Option<Wanted>>) -> [EventListener; 2] {
     let document = gloo_utils::document();
+    let find = move |at: Element| named::target(&at, &lab.ask(Lab::frame));
     let menu = {
-        let (lab, want) = (lab.clone(), want.clone());
+        let (find, wanted) = (find.clone(), wanted.clone());
         listen(&document, "contextmenu", move |event: &Mouse| {
             let at = event.target_dyn_into::<Element>();
             if at.as_ref().is_some_and(is_in_menu) {
-                return event.prevent_default();
+                event.prevent_default();
+            } else if let Some((from, target)) = at.and_then(&find) {
+                event.prevent_default();
+                let (x, y) = (event.client_x(), event.client_y());
+                wanted.set(Some(Wanted { target, x, y, from }));
             }
-            let Some((from, target)) = at.and_then(|at| named::target(&at, &lab.ask(Lab::frame)))
-            else {
-                return;
-            };
-            event.prevent_default();
-            let (x, y) = (event.client_x(), event.client_y());
-            want.emit(Wanted { target, x, y, from });
         })
     };
     let key = listen(&document, "keydown", move |event: &Key| {
         let asks = event.key() == "ContextMenu" || event.key() == "F10" && event.shift_key();
         let active = gloo_utils::document().active_element().filter(|_| asks);
-        let Some((from, target)) = active.and_then(|at| named::target(&at, &lab.ask(Lab::frame)))
-        else {
-            return;
-        };
-        event.prevent_default();
-        let place = from.get_bounding_client_rect();
-        let (x, y) = (place.left() as i32 + 12, place.bottom() as i32);
-        want.emit(Wanted { target, x, y, from });
+        if let Some((from, target)) = active.and_then(&find) {
+            event.prevent_default();
+            let place = from.get_bounding_client_rect();
+            let (x, y) = (place.left() as i32 + 12, place.bottom() as i32);
+            wanted.set(Some(Wanted { target, x, y, from }));
+        }
     });
     [menu, key]
 }

@@ -37,17 +37,11 @@ pub(super) fn Operations(props: &Props) -> Html {
 
 /// One operation: what it does, and the line that it writes or why it cannot be done.
 fn operation(desk: &Desk, offer: &Offer, on_done: &Callback<()>) -> Html {
-    let act = {
-        let (action, act, done) = (
-            Action::from(offer.operation.clone()),
-            desk.act.clone(),
-            on_done.clone(),
-        );
-        Callback::from(move |_: MouseEvent| {
-            act.emit(action.clone());
-            done.emit(());
-        })
-    };
+    let action = Action::from(offer.operation.clone());
+    let act = callback!([desk.act, on_done], move |_| {
+        act.emit(action.clone());
+        on_done.emit(());
+    });
     let about = match &offer.refusal {
         Some(why) => html! { <small>{ why.get(desk.lang) }</small> },
         None => html! { <code>{ &offer.line }</code> },

@@ -4,8 +4,6 @@
 //! The field is the browser's own and keeps its text by itself. Tab completes as long as there is
 //! something to complete; after Escape it leads on, as everywhere else.
 
-use std::rc::Rc;
-
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
 use zablab_core::lab::{Action, ClientId, ConsoleLine, ConsoleView, Lab, LineKind};
@@ -37,16 +35,14 @@ pub(crate) fn ConsolePanel(props: &Props) -> Html {
     let (field, log) = (use_node_ref(), use_node_ref());
     let offered = use_state(Vec::<String>::new);
     let keys = use_mut_ref(Keys::default);
-    {
-        let log = log.clone();
-        let last = view.lines.last().map(|line| line.number);
-        // Names that are offered leave less room: the end stays in sight.
-        use_effect_with((last, view.client, offered.len()), move |_| {
-            if let Some(log) = log.cast::<Element>() {
-                log.set_scroll_top(log.scroll_height());
-            }
-        });
-    }
+    let last = view.lines.last().map(|line| line.number);
+    // Names that are offered leave less room: the end stays in sight.
+    let shows = (last, view.client, offered.len());
+    use_effect_with((log.clone(), shows), |(log, _)| {
+        if let Some(log) = log.cast::<Element>() {
+            log.set_scroll_top(log.scroll_height());
+        }
+    });
     let new_client = desk.ask::<MouseEvent>(Action::Connect(desk.selected));
     let Some(client) = view.client else {
         return html! {
@@ -56,41 +52,28 @@ pub(crate) fn ConsolePanel(props: &Props) -> Html {
             </section>
         };
     };
-    let onkeydown = {
-        let (keys, offered) = (keys.clone(), offered.clone());
-        let (lab, view, act) = (props.lab.clone(), Rc::clone(&view), desk.act.clone());
-        Callback::from(move |event: KeyboardEvent| {
-            let input: HtmlInputElement = event.target_unchecked_into();
-            match keys.borrow_mut().press(&event, &input, &view, &lab) {
-                Pressed::Nothing => return,
-                Pressed::Done => offered.set(Vec::new()),
-                Pressed::Offered(names) => offered.set(names),
-                Pressed::Entered(line) => {
-                    offered.set(Vec::new());
-                    act.emit(Action::Enter(client, line));
-                }
-            }
-            event.prevent_default();
-        })
-    };
-    let enter = {
-        let (field, act) = (field.clone(), desk.act.clone());
-        Callback::from(move |_: MouseEvent| {
-            if let Some(input) = field.cast::<HtmlInputElement>() {
-                let line = input.value();
-                put(&input, "");
+    let onkeydown = callback!([offered, props.lab, view, desk.act], move |event| {
+        match keys.borrow_mut().press(&event, &view, &lab) {
+            Pressed::Nothing => return,
+            Pressed::Done => offered.set(Vec::new()),
+            Pressed::Offered(names) => offered.set(names),
+            Pressed::Entered(line) => {
+                offered.set(Vec::new());
                 act.emit(Action::Enter(client, line));
             }
-        })
-    };
-    let instead = {
-        let field = field.clone();
-        Callback::from(move |line: String| {
-            if let Some(input) = field.cast::<HtmlInputElement>() {
-                put(&input, &line);
-            }
-        })
-    };
+        }
+        event.prevent_default();
+    });
+    let enter = callback!([field, desk.act], move |_: MouseEvent| {
+        if let Some(input) = field.cast::<HtmlInputElement>() {
+            act.emit(Action::Enter(client, take_line(&input)));
+        }
+    });
+    let instead = callback!([field], move |line: String| {
+        if let Some(input) = field.cast::<HtmlInputElement>() {
+            put(&input, &line);
+        }
+    });
     html! {
         <section class="service console" aria-label={desk.word(crate::words::Word::Console)} data-kind="panel" data-id="console">
             <div class="svbar">
@@ -177,11 +160,10 @@ impl Keys {
     fn press(
         &mut self,
         event: &KeyboardEvent,
-        input: &HtmlInputElement,
         view: &ConsoleView,
         lab: &LabHandle<u64>,
     ) -> Pressed {
-        let key = event.key();
+        let (key, input) = (event.key(), &event.target_unchecked_into());
         let leaves = std::mem::replace(&mut self.leaves, key == "Escape");
         // Keys of an input method are its own.
         if event.is_composing() {
@@ -189,10 +171,8 @@ impl Keys {
         }
         match key.as_str() {
             "Enter" => {
-                let line = input.value();
-                put(input, "");
                 self.back = 0;
-                Pressed::Entered(line)
+                Pressed::Entered(take_line(input))
             }
             "ArrowUp" => self.recall(self.back + 1, input, view),
             "ArrowDown" => self.recall(self.back.saturating_sub(1), input, view),
@@ -225,6 +205,13 @@ fn complete(input: &HtmlInputElement, lab: &LabHandle<u64>) -> Pressed {
     // A text field has a selection.
     let _ = input.set_selection_range(end, end);
     Pressed::Offered(found.offered)
+}
+
+/// Empties the field, and gives what stood in it.
+fn take_line(input: &HtmlInputElement) -> String {
+    let line = input.value();
+    put(input, "");
+    line
 }
 
 /// Another line in the field, ready to go on.

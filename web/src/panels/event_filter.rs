@@ -21,25 +21,17 @@ pub(super) struct Props {
 pub(super) fn FilterBar(props: &Props) -> Html {
     let desk = use_desk();
     let options = EventKind::ALL.map(|k| (k.id().to_owned(), kind(desk.lang, k).to_owned()));
-    let on_pick = {
-        let text = props.filter.text.clone();
-        desk.pick(move |id| {
-            let kind = EventKind::ALL.into_iter().find(|kind| kind.id() == id)?;
-            let text = text.clone();
-            Some(Action::FilterEvents(EventFilter { kind, text }))
-        })
-    };
-    let narrow = {
-        let (act, kind) = (desk.act.clone(), props.filter.kind);
-        move |text: String| act.emit(Action::FilterEvents(EventFilter { kind, text }))
-    };
-    let oninput = {
-        let narrow = narrow.clone();
-        move |event: InputEvent| {
-            let field: HtmlInputElement = event.target_unchecked_into();
-            narrow(field.value());
-        }
-    };
+    let text = props.filter.text.clone();
+    let on_pick = desk.pick(move |id| {
+        let kind = EventKind::ALL.into_iter().find(|kind| kind.id() == id)?;
+        let text = text.clone();
+        Some(Action::FilterEvents(EventFilter { kind, text }))
+    });
+    let (act, kind) = (desk.act.clone(), props.filter.kind);
+    let narrow = move |text: String| act.emit(Action::FilterEvents(EventFilter { kind, text }));
+    let oninput = callback!([narrow], move |event: InputEvent| {
+        narrow(event.target_unchecked_into::<HtmlInputElement>().value());
+    });
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         if event.key() == "Escape" {
             event.stop_propagation();

@@ -95,8 +95,7 @@ fn brought(desk: &Desk, view: &Arc<ImportView>, plan: &Plan) -> Html {
         profile.map(Action::Judge)
     });
     let choose = |server: usize| {
-        let (plan, chosen, names) = (plan.clone(), chosen.clone(), names.clone());
-        Callback::from(move |choice: String| {
+        callback!([plan, chosen, names], move |choice: String| {
             let mut chosen = chosen.clone();
             chosen[server] = choice.parse().ok();
             plan.set((chosen, names.clone()));
@@ -202,18 +201,12 @@ fn folded(open: bool, summary: String, inside: Html) -> Html {
 /// The disk of the selected server, to be taken out.
 fn taken(desk: &Desk, props: &Props, durable: &UseStateHandle<bool>) -> Html {
     let (lang, server, lab) = (desk.lang, desk.selected, &props.lab);
-    let disk = {
-        let (lab, durable) = (lab.clone(), **durable);
-        Callback::from(move |_: MouseEvent| {
-            if let Some(download) = lab.ask(|lab| lab.download_disk(server, durable)) {
-                download::offer(download);
-            }
-        })
-    };
-    let run = {
-        let lab = lab.clone();
-        Callback::from(move |_: MouseEvent| download::offer(lab.ask(Lab::download_run)))
-    };
+    let disk = callback!([lab, durable], move |_| {
+        if let Some(download) = lab.ask(|lab| lab.download_disk(server, *durable)) {
+            download::offer(download);
+        }
+    });
+    let run = callback!([lab], move |_| download::offer(lab.ask(Lab::download_run)));
     let files = lab.ask(|lab| lab.disk_files(server));
     let kept = files.iter().map(|file| match **durable {
         true => file.durable_end.unwrap_or(0),

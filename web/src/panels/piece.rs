@@ -40,8 +40,7 @@ pub(super) fn sign(class: &'static str, state: &str) -> Html {
 
 /// Presses a field for files, which is hidden itself.
 pub(super) fn pressing(field: &NodeRef) -> Callback<MouseEvent> {
-    let field = field.clone();
-    Callback::from(move |_| {
+    callback!([field], move |_| {
         if let Some(field) = field.cast::<HtmlElement>() {
             field.click();
         }

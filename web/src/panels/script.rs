@@ -2,9 +2,8 @@
 //! beginning. A bad one is told with its line, and changes nothing.
 
 use js_sys::Uint8Array;
-use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
-use web_sys::{Blob, HtmlElement, HtmlInputElement, HtmlTextAreaElement};
+use web_sys::{HtmlElement, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 use zablab_core::lab::{Action, Lab, Notice, NoticeKind};
 use zablab_core::scenario::decode_any;
@@ -41,90 +40,62 @@ pub(crate) fn ScriptBox(props: &Props) -> Html {
     let draft = use_state(|| None::<String>);
     let text = (*draft).clone().unwrap_or_else(|| props.script.to_string());
     let (mark, behind_it) = (use_node_ref(), use_node_ref());
-    {
-        let (node, mark) = (node.clone(), mark.clone());
-        use_effect_with((props.line, draft.is_none()), move |_| {
-            let field = node.cast::<HtmlTextAreaElement>();
-            if let (Some(mark), Some(field)) = (mark.cast::<HtmlElement>(), field) {
-                let (top, room) = (mark.offset_top(), field.client_height());
-                if top < field.scroll_top() || top + 24 > field.scroll_top() + room {
-                    field.set_scroll_top(top - room / 2);
-                }
-            }
-        });
-    }
-    let onscroll = {
-        let behind_it = behind_it.clone();
-        move |event: Event| {
-            let field: HtmlTextAreaElement = event.target_unchecked_into();
-            if let Some(behind) = behind_it.cast::<HtmlElement>() {
-                behind.set_scroll_top(field.scroll_top());
+    let marked = (props.line, draft.is_none());
+    use_effect_with((node.clone(), mark.clone(), marked), |(node, mark, _)| {
+        let field = node.cast::<HtmlTextAreaElement>();
+        if let (Some(mark), Some(field)) = (mark.cast::<HtmlElement>(), field) {
+            let (top, room) = (mark.offset_top(), field.client_height());
+            if top < field.scroll_top() || top + 24 > field.scroll_top() + room {
+                field.set_scroll_top(top - room / 2);
             }
         }
-    };
-    let error = props
-        .notice
-        .as_ref()
-        .filter(|n| n.kind == NoticeKind::Script);
-    {
-        let draft = draft.clone();
-        let script = props.script.clone();
-        use_effect_with(script, move |script| {
-            // The run has become what was typed: it is no draft any more.
-            if draft.as_deref() == Some(script.as_str()) {
-                draft.set(None);
-            }
-        });
-    }
-    let oninput = {
-        let draft = draft.clone();
-        move |event: InputEvent| {
-            let field: HtmlTextAreaElement = event.target_unchecked_into();
-            draft.set(Some(field.value()));
+    });
+    let onscroll = callback!([behind_it], move |event: Event| {
+        let field: HtmlTextAreaElement = event.target_unchecked_into();
+        if let Some(behind) = behind_it.cast::<HtmlElement>() {
+            behind.set_scroll_top(field.scroll_top());
         }
-    };
-    let run = {
-        let (text, act) = (text.clone(), desk.act.clone());
-        Callback::from(move |_: MouseEvent| act.emit(Action::Load(text.clone())))
-    };
-    let revert = {
-        let (draft, act) = (draft.clone(), desk.act.clone());
-        Callback::from(move |_: MouseEvent| {
-            draft.set(None);
-            act.emit(Action::Dismiss);
-        })
-    };
-    let opened = {
-        let (act, draft) = (desk.act.clone(), draft.clone());
-        Callback::from(move |event: Event| {
-            let (act, draft) = (act.clone(), draft.clone());
-            read(&event.target_unchecked_into(), move |text| {
-                draft.set(Some(text.clone()));
-                act.emit(Action::Load(text));
-            });
-        })
-    };
+    });
+    let notice = props.notice.as_ref();
+    let error = notice.filter(|n| n.kind == NoticeKind::Script);
+    let typed = draft.clone();
+    use_effect_with(props.script.clone(), move |script| {
+        // The run has become what was typed: it is no draft any more.
+        if typed.as_deref() == Some(script.as_str()) {
+            typed.set(None);
+        }
+    });
+    let oninput = callback!([draft], move |event: InputEvent| {
+        let field: HtmlTextAreaElement = event.target_unchecked_into();
+        draft.set(Some(field.value()));
+    });
+    let run = desk.ask::<MouseEvent>(Action::Load(text.clone()));
+    let revert = callback!([draft, desk.act], move |_: MouseEvent| {
+        draft.set(None);
+        act.emit(Action::Dismiss);
+    });
+    let opened = callback!([desk.act, draft], move |event: Event| {
+        let (act, draft) = (act.clone(), draft.clone());
+        read(&event.target_unchecked_into(), move |text| {
+            draft.set(Some(text.clone()));
+            act.emit(Action::Load(text));
+        });
+    });
     let now = props.line.filter(|_| draft.is_none()).and_then(|line| {
         let said = text.lines().nth(line.checked_sub(1)? as usize)?;
         Some((line, said.to_owned()))
     });
-    let copy = {
+    let copy = callback!([text], move |_: MouseEvent| {
         let text = text.clone();
-        Callback::from(move |_: MouseEvent| {
-            let text = text.clone();
-            // Where it is forbidden the text can still be selected.
-            spawn_local(async move {
-                let _ = share::copy(&text).await;
-            });
-        })
-    };
-    let save = {
-        let (text, lab) = (text.clone(), props.lab.clone());
-        Callback::from(move |_: MouseEvent| match lab.ask(Lab::has_disks) {
-            true => download::offer(lab.ask(Lab::download_run)),
-            false => download::offer_bytes("run.zab", text.as_bytes()),
-        })
-    };
+        // Where it is forbidden the text can still be selected.
+        spawn_local(async move {
+            let _ = share::copy(&text).await;
+        });
+    });
+    let save = callback!([text, props.lab], move |_| match lab.ask(Lab::has_disks) {
+        true => download::offer(lab.ask(Lab::download_run)),
+        false => download::offer_bytes("run.zab", text.as_bytes()),
+    });
     html! {
         <section class="scriptbox" aria-label={desk.word(Word::Script)}>
             <div class="zabtext">
@@ -133,7 +104,7 @@ pub(crate) fn ScriptBox(props: &Props) -> Html {
                         aria-label={desk.word(Word::ScriptLabel)} aria-invalid={error.is_some().to_string()}
                         data-kind="script" data-id="text" />
             </div>
-            if let Some(error) = error { { told(&desk, error, &text) } }
+            if let Some(error) = error { { error_box(&desk, error, &text) } }
             <p class="shint" data-kind="script" data-id="now">
                 if let Some((line, text)) = &now {
                     <b>{ script_words::now(desk.lang, *line) }</b>{ " " }<code>{ text }</code>
@@ -188,7 +159,7 @@ fn tool(
 }
 
 /// What is wrong, where, and the line itself with a mark below the place.
-fn told(desk: &Desk, error: &Notice, text: &str) -> Html {
+fn error_box(desk: &Desk, error: &Notice, text: &str) -> Html {
     let shown = error.place.and_then(|(line, column)| {
         let line = text.lines().nth(line.checked_sub(1)? as usize)?;
         let before = column.saturating_sub(1) as usize;
@@ -208,10 +179,7 @@ fn told(desk: &Desk, error: &Notice, text: &str) -> Html {
 /// Reads the file that was chosen; the same one can be chosen again afterwards.
 fn read(input: &HtmlInputElement, done: impl Fn(String) + 'static) {
     let file = input.files().and_then(|files| files.get(0));
-    let start = file.and_then(|file| {
-        let file: &Blob = file.unchecked_ref();
-        file.slice_with_f64_and_f64(0.0, READ_MAX).ok()
-    });
+    let start = file.and_then(|file| file.slice_with_f64_and_f64(0.0, READ_MAX).ok());
     input.set_value("");
     if let Some(start) = start {
         spawn_local(async move {

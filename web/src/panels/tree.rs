@@ -53,13 +53,10 @@ pub(crate) struct Props {
 pub(crate) fn TreePanel(props: &Props) -> Html {
     let desk = use_desk();
     let choice = use_state(|| props.last.borrow().clone());
-    let choose = {
-        let (choice, last) = (choice.clone(), Rc::clone(&props.last));
-        Callback::from(move |new: TreeChoice| {
-            last.replace(new.clone());
-            choice.set(new);
-        })
-    };
+    let choose = callback!([choice, props.last], move |new: TreeChoice| {
+        last.replace(new.clone());
+        choice.set(new);
+    });
     let rows = &props.rows;
     let selected = rows.iter().find(|row| row.id == desk.selected);
     let Some(row) = selected.or(rows.first()) else {

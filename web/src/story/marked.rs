@@ -81,15 +81,12 @@ fn Explained(props: &ExplainedProps) -> Html {
     let Some(line) = glossary::explained(&props.word, desk.lang) else {
         return html! {<>{ &props.word }{ &props.behind }</>};
     };
-    let onkeydown = {
-        let open = open.clone();
-        Callback::from(move |event: KeyboardEvent| {
-            if event.key() == "Escape" && *open {
-                event.prevent_default();
-                open.set(false);
-            }
-        })
-    };
+    let onkeydown = callback!([open], move |event: KeyboardEvent| {
+        if event.key() == "Escape" && *open {
+            event.prevent_default();
+            open.set(false);
+        }
+    });
     html! {
         <span class="tw">
             <button type="button" class="term" aria-expanded={open.to_string()} onclick={toggle(&open)} onblur={set_to(&open, false)} {onkeydown}

@@ -57,8 +57,7 @@ pub(crate) fn BranchTree(props: &Props) -> Html {
 }
 
 fn compare(desk: &Desk, close: Callback<()>, pair: (usize, usize)) -> Callback<MouseEvent> {
-    let act = desk.act.clone();
-    Callback::from(move |_| {
+    callback!([desk.act], move |_| {
         act.emit(Action::Compare(Some(pair)));
         close.emit(());
     })
@@ -84,21 +83,14 @@ fn Naming(props: &NamingProps) -> Html {
     let desk = use_desk();
     let field = use_node_ref();
     use_effect_with(field.clone(), |field| focus(field.cast()));
-    let onsubmit = {
-        let (field, act, done, at) = (
-            field.clone(),
-            desk.act.clone(),
-            props.done.clone(),
-            props.at,
-        );
-        Callback::from(move |event: SubmitEvent| {
-            event.prevent_default();
-            if let Some(field) = field.cast::<HtmlInputElement>() {
-                act.emit(Action::NameBranch(at, field.value()));
-            }
-            done.emit(());
-        })
-    };
+    let at = props.at;
+    let onsubmit = callback!([field, desk.act, props.done], move |event: SubmitEvent| {
+        event.prevent_default();
+        if let Some(field) = field.cast::<HtmlInputElement>() {
+            act.emit(Action::NameBranch(at, field.value()));
+        }
+        done.emit(());
+    });
     html! {
         <form class="row" {onsubmit}>
             <input ref={field} type="text" class="field" value={props.value.clone()} maxlength="60"

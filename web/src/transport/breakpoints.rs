@@ -62,24 +62,21 @@ fn Own(props: &Props) -> Html {
     let desk = use_desk();
     let lang = desk.lang;
     let (zxid, wrong) = (use_node_ref(), use_state(|| false));
-    let onsubmit = {
-        let (zxid, wrong, act) = (zxid.clone(), wrong.clone(), desk.act.clone());
-        Callback::from(move |event: SubmitEvent| {
-            event.prevent_default();
-            let Some(field) = zxid.cast::<HtmlInputElement>() else {
-                return;
-            };
-            let wanted = field.value();
-            let wanted = wanted.trim().trim_start_matches('e').replace('·', ".");
-            let id = format!("commit:{wanted}");
-            let good = zablab_core::lab::Condition::parse(&id).is_some();
-            if good {
-                field.set_value("");
-                act.emit(Action::Break(id, true));
-            }
-            wrong.set(!good);
-        })
-    };
+    let onsubmit = callback!([zxid, wrong, desk.act], move |event: SubmitEvent| {
+        event.prevent_default();
+        let Some(field) = zxid.cast::<HtmlInputElement>() else {
+            return;
+        };
+        let wanted = field.value();
+        let wanted = wanted.trim().trim_start_matches('e').replace('·', ".");
+        let id = format!("commit:{wanted}");
+        let good = zablab_core::lab::Condition::parse(&id).is_some();
+        if good {
+            field.set_value("");
+            act.emit(Action::Break(id, true));
+        }
+        wrong.set(!good);
+    });
     let servers: Vec<(String, String)> = (1..=props.servers)
         .map(|id| (format!("fsync:{id}"), format!("S{id}")))
         .collect();

@@ -78,13 +78,11 @@ fn side(desk: &Desk, line: Option<&EventLine>, branch: usize) -> Html {
     let Some(line) = line else {
         return html! { <td class="none"><span class="sr">{ Word::Nothing.get(desk.lang) }</span></td> };
     };
-    let onclick = {
-        let (act, step) = (desk.act.clone(), line.step + 1);
-        Callback::from(move |_: MouseEvent| {
-            act.emit(Action::SwitchBranch(branch));
-            act.emit(Action::Seek(step));
-        })
-    };
+    let step = line.step + 1;
+    let onclick = callback!([desk.act], move |_| {
+        act.emit(Action::SwitchBranch(branch));
+        act.emit(Action::Seek(step));
+    });
     html! {
         <td><button type="button" {onclick} data-kind="compared-event" data-id={format!("{branch}-{}", line.step)}>
             <i class="num">{ line.step + 1 }</i>{ line.text.get(desk.lang) }

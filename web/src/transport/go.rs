@@ -27,24 +27,21 @@ pub(crate) fn GoField(props: &Props) -> Html {
     let close = use_close();
     let wrong = use_state(|| None::<Text>);
     let input = use_node_ref();
-    let onsubmit = {
-        let (lab, act, wrong) = (props.lab.clone(), desk.act.clone(), wrong.clone());
-        let (input, close) = (input.clone(), close.clone());
-        Callback::from(move |event: SubmitEvent| {
-            event.prevent_default();
-            let Some(field) = input.cast::<HtmlInputElement>() else {
-                return;
-            };
-            let wanted = field.value();
-            match lab.ask(|lab| lab.place_of(&wanted)) {
-                Ok(_) => {
-                    act.emit(Action::Go(wanted));
-                    close.emit(());
-                }
-                Err(why) => wrong.set(Some(why)),
+    let (lab, act) = (props.lab.clone(), desk.act.clone());
+    let onsubmit = callback!([wrong, input], move |event: SubmitEvent| {
+        event.prevent_default();
+        let Some(field) = input.cast::<HtmlInputElement>() else {
+            return;
+        };
+        let wanted = field.value();
+        match lab.ask(|lab| lab.place_of(&wanted)) {
+            Ok(_) => {
+                act.emit(Action::Go(wanted));
+                close.emit(());
             }
-        })
-    };
+            Err(why) => wrong.set(Some(why)),
+        }
+    });
     let offers = props.lab.ask(Lab::places);
     let concurrent = props.lab.ask(Lab::concurrent);
     html! {

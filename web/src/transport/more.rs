@@ -38,16 +38,12 @@ pub(super) fn More(props: &Props) -> Html {
     let shown = use_state(|| Shown::Menu);
     let t = &props.transport;
     let (page, first) = (use_node_ref(), use_mut_ref(|| true));
-    {
-        // What was pressed is gone: the focus goes to the new page.
-        let page = page.clone();
-        use_effect_with(*shown, move |_| {
-            let page = page.cast().filter(|_| !first.replace(false));
-            if let Some(page) = page {
-                focus_first(&page);
-            }
-        });
-    }
+    // What was pressed is gone: the focus goes to the new page.
+    use_effect_with((page.clone(), *shown), move |(page, _)| {
+        if let Some(page) = page.cast().filter(|_| !first.replace(false)) {
+            focus_first(&page);
+        }
+    });
     let to = |page: Shown| set_to::<_, MouseEvent>(&shown, page);
     let inside = match *shown {
         Shown::Menu => {

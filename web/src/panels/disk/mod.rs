@@ -65,13 +65,10 @@ pub(crate) fn DiskPanel(props: &Props) -> Html {
     let desk = use_desk();
     let lab = &props.lab;
     let choice = use_state(|| props.last.borrow().clone());
-    let choose = {
-        let (choice, last) = (choice.clone(), Rc::clone(&props.last));
-        Callback::from(move |new: DiskChoice| {
-            last.replace(new.clone());
-            choice.set(new);
-        })
-    };
+    let choose = callback!([choice, props.last], move |new: DiskChoice| {
+        last.replace(new.clone());
+        choice.set(new);
+    });
     // What is looked at closely on the bench is opened here.
     {
         let (choice, choose) = ((*choice).clone(), choose.clone());
@@ -100,21 +97,16 @@ pub(crate) fn DiskPanel(props: &Props) -> Html {
     });
     // How tall it is depends on what stands above it.
     let (node, tall) = (use_node_ref(), use_state_eq(|| 0_u32));
-    {
-        let (node, tall) = (node.clone(), tall.clone());
-        use_effect_with(disk.is_some(), move |_| {
-            let pane = node.cast::<Element>();
-            let size = pane.map(|pane| {
-                let measured = {
-                    let pane = pane.clone();
-                    Callback::from(move |()| tall.set(pane.client_height().unsigned_abs()))
-                };
-                measured.emit(());
-                Size::of(&pane, measured)
-            });
-            move || drop(size)
-        });
-    }
+    let measured = callback!([node, tall], move |()| {
+        if let Some(pane) = node.cast::<Element>() {
+            tall.set(pane.client_height().unsigned_abs());
+        }
+    });
+    use_effect_with((node.clone(), disk.is_some()), move |(node, _)| {
+        measured.emit(());
+        let size = node.cast().map(|pane| Size::of(&pane, measured));
+        move || drop(size)
+    });
     let room = Room::of(&desk, *tall, lines(&desk, (*outlook).as_ref()));
     let ask = FileAsk {
         choice: choice.shown.clone(),

@@ -98,8 +98,7 @@ pub(super) fn RecordCard(props: &Props) -> Html {
         page_with(&part.fields[at], part.row.at, per_page, bpage)
     });
     let turn = |fields: usize, bytes: usize| {
-        let (pages, pointer) = (pages.clone(), pointer.clone());
-        Callback::from(move |_: MouseEvent| {
+        callback!([pages, pointer], move |_: MouseEvent| {
             pointer.cursor.set(None);
             pages.set((fields, bytes));
         })

@@ -54,13 +54,10 @@ pub(crate) fn VaultPanel(props: &Props) -> Html {
             restoring.set(Some(name.clone()));
         })
     };
-    let on_back = {
-        let (restoring, left) = (restoring.clone(), left.clone());
-        Callback::from(move |_: MouseEvent| {
-            left.set(restoring.as_ref().cloned());
-            restoring.set(None);
-        })
-    };
+    let on_back = callback!([restoring, left], move |_: MouseEvent| {
+        left.set(restoring.as_ref().cloned());
+        restoring.set(None);
+    });
     // Whoever comes back is where it began.
     use_effect_with(left.clone(), |left| {
         if let Some(name) = left.as_ref() {

@@ -194,8 +194,7 @@ fn changing<E: 'static>(
     choice: &UseStateHandle<Choice>,
     change: impl Fn(&mut Choice, E) + 'static,
 ) -> Callback<E> {
-    let choice = choice.clone();
-    Callback::from(move |event: E| {
+    callback!([choice], move |event: E| {
         let mut new = (*choice).clone();
         change(&mut new, event);
         choice.set(new);

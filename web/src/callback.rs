@@ -1,0 +1,12 @@
+//! Callbacks that take clones of what they use.
+
+/// A [`yew::Callback`] whose closure owns a clone of everything in the list. A field goes by its own name:
+/// `callback!([draft, desk.act], move |_| …)` has `draft` and `act`.
+macro_rules! callback {
+    ([$($($path:ident).+),+], $closure:expr) => {{
+        $(let callback!(@last $($path)+) = $($path).+.clone();)+
+        yew::Callback::from($closure)
+    }};
+    (@last $name:ident) => { $name };
+    (@last $owner:ident $($rest:ident)+) => { callback!(@last $($rest)+) };
+}
