@@ -3,6 +3,7 @@
 mod actions;
 mod breach;
 mod caption;
+mod chosen;
 mod console;
 mod console_words;
 mod disk;

@@ -13,6 +13,7 @@ use zablab_core::view::frame::ServerRow;
 use zablab_core::view::tree::{TreeRow, TreeView};
 use zablab_core::view::znode::{DataView, NodeKind};
 
+use super::chosen::{Chosen, use_chosen};
 use super::piece::{bring_into_view, piece, span};
 use super::service_words::{self as words, Word};
 use super::tree_difference::differences;
@@ -39,6 +40,15 @@ pub(crate) struct TreeChoice {
     pub(crate) path: Option<String>,
 }
 
+impl TreeChoice {
+    /// Folds a node, or unfolds it.
+    fn toggle(&mut self, path: &str) {
+        if !self.toggled.remove(path) {
+            self.toggled.insert(path.to_owned());
+        }
+    }
+}
+
 /// Properties of [`TreePanel`].
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
@@ -52,25 +62,30 @@ pub(crate) struct Props {
 #[component]
 pub(crate) fn TreePanel(props: &Props) -> Html {
     let desk = use_desk();
-    let choice = use_state(|| props.last.borrow().clone());
-    let choose = callback!([choice, props.last], move |new: TreeChoice| {
-        last.replace(new.clone());
-        choice.set(new);
-    });
+    let choice = use_chosen(Rc::clone(&props.last));
     let rows = &props.rows;
-    let selected = rows.iter().find(|row| row.id == desk.selected);
-    let Some(row) = selected.or(rows.first()) else {
+    let row = rows.iter().find(|row| row.id == desk.selected);
+    let row = row.or(rows.first());
+    let server = row.map(|row| row.id);
+    let against = choice.against.filter(|other| Some(*other) != server);
+    let other = against.and_then(|id| rows.iter().find(|row| row.id == id));
+    let alone = server.filter(|_| other.is_none());
+    let asked = (props.lab.clone(), alone, choice.toggled.clone());
+    let tree = use_memo(asked, |(lab, server, toggled)| {
+        lab.ask(|lab| lab.tree((*server)?, toggled)).map(Rc::new)
+    });
+    let Some(row) = row else {
         return Html::default();
     };
-    let against = choice.against.filter(|other| *other != row.id);
-    let other = against.and_then(|id| rows.iter().find(|row| row.id == id));
     html! {
         <section class="service" aria-label={desk.word(crate::words::Word::Tree)} data-kind="panel" data-id="tree">
-            { chooser(&desk, row.id, other.map(|row| row.id), rows, &choice, &choose) }
+            { chooser(&desk, row.id, other.map(|row| row.id), rows, &choice) }
             if let Some(other) = other {
                 { differences(&desk, &props.lab, row, other) }
+            } else if let Some(view) = &*tree {
+                { znodes(&desk, &props.lab, row.id, view, &choice) }
             } else {
-                <Znodes lab={props.lab.clone()} row={row.clone()} choice={(*choice).clone()} {choose} />
+                <p class="svgone" data-kind="tree" data-id="gone">{ words::gone(desk.lang, row) }</p>
             }
         </section>
     }
@@ -82,20 +97,13 @@ fn chooser(
     server: ServerId,
     against: Option<ServerId>,
     rows: &[ServerRow],
-    choice: &TreeChoice,
-    choose: &Callback<TreeChoice>,
+    choice: &Chosen<TreeChoice>,
 ) -> Html {
     let none = (String::new(), Word::NoOther.get(desk.lang).to_owned());
     let others = rows.iter().filter(|row| row.id != server);
     let named = others.map(|row| (row.id.0.to_string(), words::server(desk.lang, row)));
     let options: Vec<(String, String)> = std::iter::once(none).chain(named).collect();
-    let on_pick = {
-        let choice = choice.clone();
-        choose.reform(move |value: String| TreeChoice {
-            against: value.parse().ok().map(ServerId),
-            ..choice.clone()
-        })
-    };
+    let on_pick = choice.changing(|it, id: String| it.against = id.parse().ok().map(ServerId));
     let value = against.map(|id| id.0.to_string()).unwrap_or_default();
     html! {
         <div class="svbar">
@@ -158,47 +166,29 @@ fn labelled(
     piece("span", "svcmp", inside)
 }
 
-/// Properties of [`Znodes`].
-#[derive(PartialEq, Properties)]
-struct ZnodesProps {
-    lab: LabHandle,
-    row: ServerRow,
-    choice: TreeChoice,
-    choose: Callback<TreeChoice>,
-}
-
 /// The tree of one server, and one node of it in full.
-#[component]
-fn Znodes(props: &ZnodesProps) -> Html {
-    let desk = use_desk();
-    let ZnodesProps {
-        lab,
-        row,
-        choice,
-        choose,
-    } = props;
-    let asked = (lab.clone(), row.id, choice.toggled.clone());
-    let found = use_memo(asked, |(lab, server, toggled)| {
-        lab.ask(|lab| lab.tree(*server, toggled))
-    });
-    let Some(view) = &*found else {
-        return html! { <p class="svgone" data-kind="tree" data-id="gone">{ words::gone(desk.lang, row) }</p> };
-    };
+fn znodes(
+    desk: &Desk,
+    lab: &LabHandle,
+    server: ServerId,
+    view: &Rc<TreeView>,
+    choice: &Chosen<TreeChoice>,
+) -> Html {
     let path = choice.path.clone().unwrap_or_else(|| first(view));
     let current = view.rows.iter().position(|row| row.path == path);
-    let onkeydown = keys(&found, current, choice, choose);
+    let onkeydown = keys(view, current, choice);
     html! {<>
         <p class="svsum" data-kind="tree" data-id="about">
             { words::about(desk.lang, view) }
             if !view.removed.is_empty() { <b>{ words::removed(desk.lang, &view.removed.join(" ")) }</b> }
         </p>
         <div class="svsplit">
-            <div class="znodes" role="tree" tabindex="0" {onkeydown} aria-label={words::tree_of(desk.lang, row.id)}
-                aria-activedescendant={current.map(item_id)} data-kind="znodes" data-id={row.id.to_string()}>
-                { for view.rows.iter().enumerate().map(|(at, row)| item(&desk, at, row, current, choice, choose)) }
+            <div class="znodes" role="tree" tabindex="0" {onkeydown} aria-label={words::tree_of(desk.lang, server)}
+                aria-activedescendant={current.map(item_id)} data-kind="znodes" data-id={server.to_string()}>
+                { for view.rows.iter().enumerate().map(|(at, row)| item(desk, at, row, current, choice)) }
                 if view.more > 0 { <p class="svmore" role="none">{ words::more(desk.lang, view.more) }</p> }
             </div>
-            { znode_card(&desk, lab, row.id, path) }
+            { znode_card(desk, lab, server, path) }
         </div>
     </>}
 }
@@ -219,26 +209,24 @@ fn item(
     at: usize,
     row: &TreeRow,
     current: Option<usize>,
-    choice: &TreeChoice,
-    choose: &Callback<TreeChoice>,
+    choice: &Chosen<TreeChoice>,
 ) -> Html {
     let now = current == Some(at);
-    let select = selecting(choice, &row.path);
+    let path = row.path.clone();
+    let onclick = choice.changing(move |choice, _| choice.path = Some(path.clone()));
     // Who has no children has nothing to unfold: there a press selects, as anywhere in the row.
-    let toggle = match row.children {
-        0 => select.clone(),
-        _ => toggling(choice, &row.path),
-    };
-    let ontoggle = choose.reform(move |event: MouseEvent| {
-        event.stop_propagation();
-        toggle.clone()
+    let ontoggle = (row.children > 0).then(|| {
+        callback!([choice, row.path], move |event: MouseEvent| {
+            event.stop_propagation();
+            choice.change(|choice| choice.toggle(&path));
+        })
     });
     let expanded = (row.children > 0).then(|| row.open.to_string());
     let level = row.level.min(LEVELS);
     html! {
         <div key={row.path.clone()} id={item_id(at)} role="treeitem" aria-level={row.level.to_string()} aria-expanded={expanded}
             aria-selected={now.to_string()} class={classes!("zn", format!("l{level}"), row.touched.map(|_| "touched"))}
-            onclick={choose.reform(move |_| select.clone())} data-kind="znode" data-id={row.path.clone()}>
+            {onclick} data-kind="znode" data-id={row.path.clone()}>
             <span class={classes!("ztw", row.open.then_some("open"))} onclick={ontoggle}>
                 if row.children > 0 { { Icon::Down.at(14) } }
             </span>
@@ -265,32 +253,14 @@ fn mark(kind: &NodeKind) -> Html {
     }
 }
 
-fn selecting(choice: &TreeChoice, path: &str) -> TreeChoice {
-    TreeChoice {
-        path: Some(path.to_owned()),
-        ..choice.clone()
-    }
-}
-
-fn toggling(choice: &TreeChoice, path: &str) -> TreeChoice {
-    let mut choice = choice.clone();
-    if !choice.toggled.remove(path) {
-        choice.toggled.insert(path.to_owned());
-    }
-    choice
-}
-
 /// Arrows and Home and End go through the rows; Right and Left unfold and fold; so do Space and Enter.
 fn keys(
-    found: &Rc<Option<TreeView>>,
+    view: &Rc<TreeView>,
     current: Option<usize>,
-    choice: &TreeChoice,
-    choose: &Callback<TreeChoice>,
+    choice: &Chosen<TreeChoice>,
 ) -> Callback<KeyboardEvent> {
-    let (found, choice, choose) = (Rc::clone(found), choice.clone(), choose.clone());
-    Callback::from(move |event: KeyboardEvent| {
-        let rows = (*found).as_ref().map_or(&[][..], |view| &view.rows);
-        let at = current.unwrap_or(0);
+    callback!([view, choice], move |event: KeyboardEvent| {
+        let (rows, at) = (&view.rows, current.unwrap_or(0));
         let Some(row) = rows.get(at) else {
             return;
         };
@@ -313,10 +283,10 @@ fn keys(
         event.prevent_default();
         event.stop_propagation();
         match to {
-            None => choose.emit(toggling(&choice, &row.path)),
+            None => choice.change(|choice| choice.toggle(&row.path)),
             Some(to) => {
                 show(to);
-                choose.emit(selecting(&choice, &rows[to].path));
+                choice.change(|choice| choice.path = Some(rows[to].path.clone()));
             }
         }
     })

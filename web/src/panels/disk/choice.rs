@@ -1,7 +1,7 @@
 //! What the user has chosen in the disk panel. It is kept while another panel is shown.
 
 use zablab_core::view::Target;
-use zablab_core::view::disk::Choice;
+use zablab_core::view::disk::{Choice, Pick};
 
 /// The file, the part, and how they are shown.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -16,4 +16,12 @@ pub(crate) struct DiskChoice {
     pub(crate) inspected: Option<Target>,
     /// The first part of the list, once the user went through it.
     pub(crate) first: Option<usize>,
+}
+
+impl DiskChoice {
+    /// Shows a part of a file; without a name, of the file that has it.
+    pub(super) fn open(&mut self, file: Option<String>, pick: Pick) {
+        self.shown = Choice { file, pick };
+        self.first = None;
+    }
 }

@@ -1,7 +1,7 @@
 //! The files of a disk: name, how much of it is safe, sizes.
 
 use yew::prelude::*;
-use zablab_core::view::disk::{Choice, DiskView, FileRow, Pick};
+use zablab_core::view::disk::{DiskView, FileRow, Pick};
 
 use super::choice::DiskChoice;
 use super::parts::pager;
@@ -9,6 +9,7 @@ use super::room::Room;
 use super::words::{self, Word};
 use crate::desk::Desk;
 use crate::motion::percent;
+use crate::panels::chosen::Chosen;
 use crate::panels::piece::span;
 use crate::picker::Picker;
 use crate::words::Word as Page;
@@ -19,32 +20,25 @@ pub(super) fn files(
     view: &DiskView,
     shown: Option<&str>,
     room: Room,
-    choice: &DiskChoice,
-    choose: &Callback<DiskChoice>,
+    choice: &Chosen<DiskChoice>,
 ) -> Html {
     let lang = desk.lang;
     let all = view.files.len();
-    let at = view
-        .files
-        .iter()
-        .position(|file| Some(file.name.as_str()) == shown);
-    let at = at.unwrap_or(0);
+    let is_shown = |file: &FileRow| Some(file.name.as_str()) == shown;
+    let at = view.files.iter().position(is_shown).unwrap_or(0);
     let first = at
         .saturating_sub(room.files / 2)
         .min(all.saturating_sub(room.files));
     let window = &view.files[first..(first + room.files).min(all)];
+    let on_pick = choice.changing(|choice, name| choice.open(Some(name), Pick::Newest));
     let open = |name: &str| {
-        let new = opened(choice, name);
-        choose.reform(move |_: MouseEvent| new.clone())
+        let name = name.to_owned();
+        on_pick.reform(move |_: MouseEvent| name.clone())
     };
     if room.files == 0 {
-        let options = view.files.iter();
-        let options: Vec<_> = options
-            .map(|file| (file.name.clone(), listed(desk, file)))
-            .collect();
+        let option = |file: &FileRow| (file.name.clone(), listed(desk, file));
+        let options: Vec<_> = view.files.iter().map(option).collect();
         let value = shown.unwrap_or_default().to_owned();
-        let choice = choice.clone();
-        let on_pick = choose.reform(move |name: String| opened(&choice, &name));
         return html! {
             <Picker label={Word::File.get(lang)} class="cmp" kind="disk-file" {options} {value} {on_pick} />
         };
@@ -63,20 +57,8 @@ pub(super) fn files(
                 <th scope="col" class="n">{ Page::OnDisk.get(lang) }</th>
                 <th scope="col" class="n">{ Page::Pending.get(lang) }</th>
             </tr></thead>
-            <tbody>{ for window.iter().map(|file| row(desk, file, shown, open(&file.name))) }</tbody>
+            <tbody>{ for window.iter().map(|file| row(desk, file, is_shown(file), open(&file.name))) }</tbody>
         </table>
-    }
-}
-
-/// A choice of a file.
-fn opened(choice: &DiskChoice, name: &str) -> DiskChoice {
-    DiskChoice {
-        shown: Choice {
-            file: Some(name.to_owned()),
-            pick: Pick::Newest,
-        },
-        first: None,
-        ..choice.clone()
     }
 }
 
@@ -90,8 +72,7 @@ fn listed(desk: &Desk, file: &FileRow) -> String {
     text
 }
 
-fn row(desk: &Desk, file: &FileRow, shown: Option<&str>, onclick: Callback<MouseEvent>) -> Html {
-    let now = Some(file.name.as_str()) == shown;
+fn row(desk: &Desk, file: &FileRow, now: bool, onclick: Callback<MouseEvent>) -> Html {
     let note = words::file_note(desk.lang, file);
     let loud = file.lost > 0 || file.back > 0 || file.name_pending;
     html! {

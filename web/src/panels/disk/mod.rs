@@ -28,7 +28,7 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 use zablab_core::view::Target;
-use zablab_core::view::disk::{Choice, FileAsk, Outlook, OutlookView, Pick};
+use zablab_core::view::disk::{FileAsk, Outlook, OutlookView, Pick};
 use zablab_core::view::frame::{ServerRow, Zx};
 
 pub(crate) use self::choice::DiskChoice;
@@ -37,6 +37,7 @@ use self::parts::{cells, list, switch};
 use self::record::{RecordCard, caption};
 use self::room::Room;
 use self::words::Word;
+use super::chosen::use_chosen;
 use super::piece::{line, piece, span};
 use super::tree::server_buttons;
 use crate::desk::{Desk, use_desk};
@@ -64,27 +65,22 @@ pub(crate) struct Props {
 pub(crate) fn DiskPanel(props: &Props) -> Html {
     let desk = use_desk();
     let lab = &props.lab;
-    let choice = use_state(|| props.last.borrow().clone());
-    let choose = callback!([choice, props.last], move |new: DiskChoice| {
-        last.replace(new.clone());
-        choice.set(new);
-    });
+    let choice = use_chosen(Rc::clone(&props.last));
     // What is looked at closely on the bench is opened here.
-    {
-        let (choice, choose) = ((*choice).clone(), choose.clone());
-        use_effect_with(desk.inspected.clone(), move |target| {
-            let shown = target.as_ref().and_then(pointed_at);
-            if let Some(shown) = shown.filter(|_| *target != choice.inspected) {
-                choose.emit(DiskChoice {
-                    shown,
-                    list: false,
-                    first: None,
-                    inspected: target.clone(),
-                    ..choice
-                });
-            }
+    let follower = choice.clone();
+    use_effect_with(desk.inspected.clone(), move |target| {
+        let (file, pick) = match target {
+            _ if *target == follower.inspected => return,
+            Some(Target::Entry(_, zxid)) => (None, Pick::Transaction(*zxid)),
+            Some(Target::File(_, name)) => (Some(name.clone()), Pick::Newest),
+            _ => return,
+        };
+        follower.change(|choice| {
+            choice.open(file, pick);
+            choice.list = false;
+            choice.inspected = target.clone();
         });
-    }
+    });
     let rows = &props.rows;
     let server = rows.iter().find(|row| row.id == desk.selected);
     let server = server.or(rows.first()).map_or(desk.selected, |row| row.id);
@@ -107,7 +103,7 @@ pub(crate) fn DiskPanel(props: &Props) -> Html {
         let size = node.cast().map(|pane| Size::of(&pane, measured));
         move || drop(size)
     });
-    let room = Room::of(&desk, *tall, lines(&desk, (*outlook).as_ref()));
+    let room = Room::for_panel(&desk, *tall, lines(&desk, (*outlook).as_ref()));
     let ask = FileAsk {
         choice: choice.shown.clone(),
         first: choice.first,
@@ -132,7 +128,7 @@ pub(crate) fn DiskPanel(props: &Props) -> Html {
     };
     let shown = (*file).as_ref();
     let name = shown.map(|file| file.name.as_str());
-    let listed = files(&desk, view, name, room, &choice, &choose);
+    let listed = files(&desk, view, name, room, &choice);
     html! {
         <section ref={node} class="diskpane" aria-label={desk.word(Page::Disk)} data-kind="panel" data-id="disk">
             <div class="dtop">
@@ -147,11 +143,11 @@ pub(crate) fn DiskPanel(props: &Props) -> Html {
             if let Some(shown) = shown {
                 <div class="dright">
                     if choice.list {
-                        <div class="drow">{ switch(&desk, room, &choice, &choose) }</div>
-                        { list(&desk, shown, room, &choice, &choose) }
+                        <div class="drow">{ switch(&desk, room, &choice) }</div>
+                        { list(&desk, shown, room, &choice) }
                     } else {
-                        { cells(&desk, shown, &choice, &choose) }
-                        <div class="drow">{ caption(desk.lang, shown) }{ switch(&desk, room, &choice, &choose) }</div>
+                        { cells(&desk, shown, &choice) }
+                        <div class="drow">{ caption(desk.lang, shown) }{ switch(&desk, room, &choice) }</div>
                         <RecordCard file={Rc::clone(&file)} {server} {room} lens={props.lens} bytes={choice.bytes} />
                     }
                 </div>
@@ -159,21 +155,6 @@ pub(crate) fn DiskPanel(props: &Props) -> Html {
                 { line("svgone", Word::NoFiles.get(desk.lang)) }
             }
         </section>
-    }
-}
-
-/// What of a disk a target names.
-fn pointed_at(target: &Target) -> Option<Choice> {
-    match target {
-        Target::Entry(_, zxid) => Some(Choice {
-            file: None,
-            pick: Pick::Transaction(*zxid),
-        }),
-        Target::File(_, name) => Some(Choice {
-            file: Some(name.clone()),
-            pick: Pick::Newest,
-        }),
-        _ => None,
     }
 }
 

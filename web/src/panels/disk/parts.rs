@@ -9,18 +9,14 @@ use super::room::Room;
 use super::words::{self, Word};
 use crate::desk::Desk;
 use crate::icon::Icon;
+use crate::panels::chosen::Chosen;
 use crate::panels::piece::span;
 
 /// The row of cells, with the part that is shown among them.
-pub(super) fn cells(
-    desk: &Desk,
-    file: &FileView,
-    choice: &DiskChoice,
-    choose: &Callback<DiskChoice>,
-) -> Html {
+pub(super) fn cells(desk: &Desk, file: &FileView, choice: &Chosen<DiskChoice>) -> Html {
     let lang = desk.lang;
     let now = file.part.as_ref().map_or(0, |part| part.row.number);
-    let open = |number: usize| picking(file, choice, choose, number);
+    let open = |number: usize| picking(file, choice, number);
     html! {
         <div class="drail" role="group" aria-label={Word::Parts.get(lang)}>
             { arrow(Word::Earlier.get(lang), "part-back", Icon::Back, (now > 0).then(|| open(now - 1))) }
@@ -31,15 +27,10 @@ pub(super) fn cells(
 }
 
 /// What is shown of the file: its newest record, fields or bytes, the list.
-pub(super) fn switch(
-    desk: &Desk,
-    room: Room,
-    choice: &DiskChoice,
-    choose: &Callback<DiskChoice>,
-) -> Html {
+pub(super) fn switch(desk: &Desk, room: Room, choice: &Chosen<DiskChoice>) -> Html {
     let one = |word: Word, id: &'static str, now: bool, new: DiskChoice| {
         html! {
-            <button type="button" class="dpin" aria-pressed={now.to_string()} onclick={choose.reform(move |_| new.clone())}
+            <button type="button" class="dpin" aria-pressed={now.to_string()} onclick={choice.changing(move |choice, _| *choice = new.clone())}
                 data-kind="disk" data-id={id}>{ word.get(desk.lang) }</button>
         }
     };
@@ -47,7 +38,7 @@ pub(super) fn switch(
         list,
         bytes,
         first: None,
-        ..choice.clone()
+        ..DiskChoice::clone(choice)
     };
     let newest = DiskChoice {
         shown: Choice::default(),
@@ -69,14 +60,10 @@ pub(super) fn switch(
 
 fn cell(desk: &Desk, row: &PartRow, now: bool, onclick: Callback<MouseEvent>) -> Html {
     let name = words::cell(desk.lang, row);
-    let text = match row.zxid {
-        Some(zxid) => zxid.counter.to_string(),
-        None => row
-            .about
-            .rsplit('/')
-            .next()
-            .filter(|s| !s.is_empty())
-            .map_or_else(|| row.word.get(desk.lang).to_owned(), str::to_owned),
+    let text = match (row.zxid, row.about.rsplit('/').next()) {
+        (Some(zxid), _) => zxid.counter.to_string(),
+        (None, None | Some("")) => row.word.get(desk.lang).to_owned(),
+        (None, Some(name)) => name.to_owned(),
     };
     let named = row.zxid.is_none().then_some("named");
     html! {
@@ -88,22 +75,10 @@ fn cell(desk: &Desk, row: &PartRow, now: bool, onclick: Callback<MouseEvent>) ->
 }
 
 /// The list.
-pub(super) fn list(
-    desk: &Desk,
-    file: &FileView,
-    room: Room,
-    choice: &DiskChoice,
-    choose: &Callback<DiskChoice>,
-) -> Html {
+pub(super) fn list(desk: &Desk, file: &FileView, room: Room, choice: &Chosen<DiskChoice>) -> Html {
     let lang = desk.lang;
     let last = file.first + file.rows.len();
-    let go = |first: usize| {
-        let new = DiskChoice {
-            first: Some(first),
-            ..choice.clone()
-        };
-        choose.reform(move |_: MouseEvent| new.clone())
-    };
+    let go = |first: usize| choice.changing(move |choice, _| choice.first = Some(first));
     let (back, on) = (file.first > 0, last < file.parts);
     let now = file.part.as_ref().map(|part| part.row.number);
     html! {
@@ -122,7 +97,7 @@ pub(super) fn list(
                     <th scope="col">{ Word::What.get(lang) }</th>
                     <th scope="col" class="n">{ "B" }</th>
                 </tr></thead>
-                <tbody>{ for file.rows.iter().map(|row| list_row(desk, row, now, picking(file, choice, choose, row.number))) }</tbody>
+                <tbody>{ for file.rows.iter().map(|row| list_row(desk, row, now, picking(file, choice, row.number))) }</tbody>
             </table>
         </div>
     }
@@ -146,22 +121,12 @@ fn list_row(desk: &Desk, row: &PartRow, now: Option<usize>, onclick: Callback<Mo
 }
 
 /// Opens a part of the file that is shown.
-fn picking(
-    file: &FileView,
-    choice: &DiskChoice,
-    choose: &Callback<DiskChoice>,
-    number: usize,
-) -> Callback<MouseEvent> {
-    let new = DiskChoice {
-        shown: Choice {
-            file: Some(file.name.clone()),
-            pick: Pick::Number(number),
-        },
-        list: false,
-        first: None,
-        ..choice.clone()
-    };
-    choose.reform(move |_| new.clone())
+fn picking(file: &FileView, choice: &Chosen<DiskChoice>, number: usize) -> Callback<MouseEvent> {
+    let name = file.name.clone();
+    choice.changing(move |choice, _| {
+        choice.open(Some(name.clone()), Pick::Number(number));
+        choice.list = false;
+    })
 }
 
 /// The class of bytes by what a power loss leaves of them.

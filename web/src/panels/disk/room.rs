@@ -44,7 +44,7 @@ pub(super) struct Room {
 
 impl Room {
     /// The room of a panel so tall, with so many lines of what recovery would do.
-    pub(super) fn of(desk: &Desk, tall: u32, lines: u32) -> Self {
+    pub(super) fn for_panel(desk: &Desk, tall: u32, lines: u32) -> Self {
         match desk.layout {
             Layout::Cockpit => Self::side(desk.width, tall, lines),
             Layout::Embed => Self::frame(tall),

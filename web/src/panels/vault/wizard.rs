@@ -18,6 +18,7 @@ use super::vault_words::{self as words, Word};
 use crate::desk::{Desk, use_desk};
 use crate::focus::focus_on;
 use crate::lab_handle::LabHandle;
+use crate::panels::chosen::{Chosen, use_chosen};
 use crate::panels::piece::{bring_into_view, line, piece, span};
 use crate::panels::tree_difference::table;
 use crate::picker::Picker;
@@ -73,10 +74,7 @@ impl Choice {
                 to: self.to.clone(),
                 all_stop: self.all_stop,
             }),
-            Way::Resync => {
-                let first = self.to.first_key_value();
-                first.map(|(server, _)| Plan::Resync(*server))
-            }
+            Way::Resync => self.to.keys().next().copied().map(Plan::Resync),
         }
     }
 }
@@ -85,27 +83,21 @@ impl Choice {
 #[component]
 pub(super) fn Wizard(props: &Props) -> Html {
     let desk = use_desk();
-    let choice = use_state(|| Choice {
+    let everybody = props.rows.iter().map(|row| row.id);
+    let at_first = use_mut_ref(|| Choice {
         way: Way::Joint,
-        to: props
-            .rows
-            .iter()
-            .map(|row| (row.id, props.backup.to_string()))
-            .collect(),
+        to: everybody.map(|id| (id, props.backup.to_string())).collect(),
         all_stop: true,
         until: None,
     });
-    let points = use_memo(
-        (props.lab.clone(), props.to, props.verdict.clone()),
-        |(lab, to, verdict)| {
-            let range = verdict.as_ref().map(|verdict| verdict.range);
-            match range {
-                None => points(lab, None, *to),
-                Some(Some((first, last))) => points(lab, Some(first), last),
-                Some(None) => Vec::new(),
-            }
-        },
-    );
+    let choice = use_chosen(at_first);
+    let range = props.verdict.as_ref().map(|verdict| verdict.range);
+    let asked = (props.lab.clone(), props.to, range);
+    let points = use_memo(asked, |(lab, to, range)| match *range {
+        None => points(lab, None, *to),
+        Some(Some((first, last))) => points(lab, Some(first), last),
+        Some(None) => Vec::new(),
+    });
     // Whoever opens it is in it.
     use_effect_with((), |()| focus_on("[data-kind=wizard][data-id=back]"));
     let plan = choice.plan(&props.backup);
@@ -189,21 +181,9 @@ fn dangers(desk: &Desk, risks: &[Risk]) -> Html {
     }
 }
 
-/// Changes something of what is chosen.
-fn changing<E: 'static>(
-    choice: &UseStateHandle<Choice>,
-    change: impl Fn(&mut Choice, E) + 'static,
-) -> Callback<E> {
-    callback!([choice], move |event: E| {
-        let mut new = (*choice).clone();
-        change(&mut new, event);
-        choice.set(new);
-    })
-}
-
-fn way(desk: &Desk, choice: &UseStateHandle<Choice>, way: Way) -> Html {
+fn way(desk: &Desk, choice: &Chosen<Choice>, way: Way) -> Html {
     let (id, name) = way.names();
-    let onchange = changing(choice, move |choice, _: Event| {
+    let onchange = choice.changing(move |choice, _: Event| {
         choice.way = way;
         if way == Way::Resync {
             choice.to = choice.to.pop_first().into_iter().collect();
@@ -229,33 +209,24 @@ fn points(lab: &LabHandle, from: Option<Zx>, to: Zx) -> Vec<(Zx, String)> {
 }
 
 /// Where history is to end.
-fn until(
-    desk: &Desk,
-    props: &Props,
-    choice: &UseStateHandle<Choice>,
-    points: &[(Zx, String)],
-) -> Html {
+fn until(desk: &Desk, props: &Props, choice: &Chosen<Choice>, points: &[(Zx, String)]) -> Html {
     let name = Word::Until.get(desk.lang);
     let end = (String::new(), words::to_the_end(desk.lang, props.to));
     let at = |(zxid, request): &(Zx, String)| (zxid.to_string(), format!("{zxid} {request}"));
     let options: Vec<(String, String)> = [end].into_iter().chain(points.iter().map(at)).collect();
-    let on_pick = changing(choice, |choice, value: String| {
-        choice.until = Zx::named(&value);
-    });
-    let value = choice
-        .until
-        .map_or_else(String::new, |zxid| zxid.to_string());
+    let on_pick = choice.changing(|choice, value: String| choice.until = Zx::named(&value));
+    let value = choice.until.map(|it| it.to_string()).unwrap_or_default();
     html! {
         <span class="wuntil">{ name }{ " " }<Picker label={name} class="cmp" kind="until" {options} {value} {on_pick} /></span>
     }
 }
 
 /// The servers that it is done to: some of them, or one.
-fn servers(desk: &Desk, props: &Props, choice: &UseStateHandle<Choice>) -> Html {
+fn servers(desk: &Desk, props: &Props, choice: &Chosen<Choice>) -> Html {
     let way = choice.way;
     let pick = |id: ServerId| {
         let backup = props.backup.to_string();
-        changing(choice, move |choice, _: MouseEvent| {
+        choice.changing(move |choice, _: MouseEvent| {
             if way == Way::Resync {
                 choice.to.clear();
             }
@@ -279,11 +250,11 @@ fn servers(desk: &Desk, props: &Props, choice: &UseStateHandle<Choice>) -> Html 
 }
 
 /// The backup of each server.
-fn backups(desk: &Desk, props: &Props, choice: &UseStateHandle<Choice>) -> Html {
+fn backups(desk: &Desk, props: &Props, choice: &Chosen<Choice>) -> Html {
     let option = |(name, to): &(String, Zx)| (name.clone(), format!("{name} {to}"));
     let options: Vec<(String, String)> = props.whole.iter().map(option).collect();
     let pick = |id: ServerId| {
-        changing(choice, move |choice, name: String| {
+        choice.changing(move |choice, name: String| {
             choice.to.insert(id, name);
         })
     };
@@ -308,10 +279,8 @@ impl Way {
     }
 }
 
-fn stop_all(desk: &Desk, choice: &UseStateHandle<Choice>) -> Html {
-    let onchange = changing(choice, |choice, _: Event| {
-        choice.all_stop = !choice.all_stop;
-    });
+fn stop_all(desk: &Desk, choice: &Chosen<Choice>) -> Html {
+    let onchange = choice.changing(|choice, _: Event| choice.all_stop = !choice.all_stop);
     html! {
         <label class="way wstop"><input type="checkbox" checked={choice.all_stop} {onchange} data-kind="way" data-id="all-stop" />{ Word::AllStop.get(desk.lang) }</label>
     }
@@ -331,18 +300,17 @@ fn results(desk: &Desk, drill: &DrillView) -> Html {
 fn trial(desk: &Desk, at: usize, outcome: &Outcome, declared: Option<u64>) -> Html {
     let lang = desk.lang;
     let planned = outcome.variation == Variation::None;
-    let (bad, state) = match (outcome.lost, outcome.red.is_empty()) {
-        (0, true) if outcome.still > 0 => (false, "risk"),
-        (0, true) => (false, "kept"),
-        (lost, true) if declared == Some(lost) => (false, "risk"),
-        (0, false) => (false, "risk"),
-        _ => (true, "lost"),
+    let state = match (outcome.lost, outcome.red.is_empty()) {
+        (0, true) if outcome.still == 0 => "kept",
+        (0, _) => "risk",
+        (lost, true) if declared == Some(lost) => "risk",
+        _ => "lost",
     };
     let keep = match planned {
         true => Word::KeepPlanned,
         false => Word::KeepVariation,
     };
-    let class = classes!("btn", bad.then_some("danger"));
+    let class = classes!("btn", (state == "lost").then_some("danger"));
     let mut facts = words::serves(lang, outcome);
     if !outcome.red.is_empty() {
         facts += " · ";
