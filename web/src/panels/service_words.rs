@@ -28,6 +28,15 @@ words::words! {
     Changed: "data set", "数据更新";
     AclChanged: "ACL set", "ACL 更新";
     ChildrenChanged: "children", "子节点变动";
+    // kinds of znodes
+    Persistent: "Persistent: it stays until it is deleted.", "持久 znode：保留到被删除为止。";
+    Container: "Container: the leader may delete it when its last child is gone.", "容器 znode：最后一个子 znode 删除后，领导者可将其删除。";
+    // what became of a write
+    NeverProposed: "in no log, because no leader proposed it", "不在任何日志中，因为没有领导者提出过";
+    DeletedSince: "and the znode was deleted since", "此后 znode 已被删除";
+    Declared: "given up by a restore, as listed before it", "还原时放弃，已事先列出";
+    Replaced: "another write has its zxid now", "它的 zxid 已属于另一个写入";
+    Displaced: "replaced by a write that knew nothing of it", "被另一个不知情的写入覆盖";
 }
 
 words::phrases! {
@@ -41,6 +50,10 @@ words::phrases! {
     older(more: u64): "{more} older ones are not shown.", "另有 {more} 条更早的写入未显示。";
     /// The accessible name of a tree.
     tree_of(server: ServerId): "Znodes of {server}", "{server} 的 znode";
+    /// What an ephemeral znode is.
+    ends_with_client(client: &str): "Ephemeral: it is deleted when the session of client {client} ends.", "临时 znode：客户端 {client} 的会话结束时被删除。";
+    /// The same when its client is not known.
+    ends_with_session(session: &str): "Ephemeral: it is deleted when session {session} ends.", "临时 znode：会话 {session} 结束时被删除。";
 }
 
 words::plurals! {
@@ -78,41 +91,20 @@ pub(super) fn kind(lang: Lang, kind: &NodeKind) -> String {
 
 /// The kind in a sentence.
 pub(super) fn kind_long(lang: Lang, kind: &NodeKind) -> String {
-    let plain = match kind {
-        NodeKind::Persistent => lang.pick(
-            "Persistent: it stays until it is deleted.",
-            "持久 znode：保留到被删除为止。",
+    match kind {
+        NodeKind::Persistent => Word::Persistent.get(lang).to_owned(),
+        NodeKind::Container => Word::Container.get(lang).to_owned(),
+        NodeKind::Ephemeral { session, client } => match client {
+            Some(client) => ends_with_client(lang, client),
+            None => ends_with_session(lang, session),
+        },
+        NodeKind::Ttl(ms) => say!(
+            lang,
+            "TTL {ms} ms: the leader may delete it when it has no children and was not changed for that time.",
+            "TTL {ms} ms：无子 znode 且超过该时间未修改后，领导者可将其删除。";
+            ms
         ),
-        NodeKind::Container => lang.pick(
-            "Container: the leader may delete it when its last child is gone.",
-            "容器 znode：最后一个子 znode 删除后，领导者可将其删除。",
-        ),
-        NodeKind::Ephemeral { session, client } => {
-            return match client {
-                Some(client) => say!(
-                    lang,
-                    "Ephemeral: it is deleted when the session of client {client} ends.",
-                    "临时 znode：客户端 {client} 的会话结束时被删除。";
-                    client
-                ),
-                None => say!(
-                    lang,
-                    "Ephemeral: it is deleted when session {session} ends.",
-                    "临时 znode：会话 {session} 结束时被删除。";
-                    session
-                ),
-            };
-        }
-        NodeKind::Ttl(ms) => {
-            return say!(
-                lang,
-                "TTL {ms} ms: the leader may delete it when it has no children and was not changed for that time.",
-                "TTL {ms} ms：无子 znode 且超过该时间未修改后，领导者可将其删除。";
-                ms
-            );
-        }
-    };
-    plain.to_owned()
+    }
 }
 
 /// `Data, 4 bytes`.
@@ -239,17 +231,10 @@ pub(super) fn progress(lang: Lang, view: &TreeDifference) -> String {
 
 /// `6 OK`, `none lost` or `1 at risk`, and, if there are any, `1 unknown`.
 pub(super) fn summary(lang: Lang, view: &LedgerView) -> (String, String, Option<String>) {
-    let LedgerView {
-        confirmed,
-        lost,
-        given_up,
-        unknown,
-        ..
-    } = view;
     let at_risk = |row: &&LedgerRow| row.fate == Fate::AtRisk;
     // Committed, though its client never heard of it.
     let is_lost = |row: &&LedgerRow| matches!(row.fate, Fate::Lost(_));
-    let lost = match lost {
+    let lost = match view.lost {
         0 if let at_risk @ 1.. = view.rows.iter().filter(at_risk).count() => {
             say!(lang, "{at_risk} at risk", "{at_risk} 个有风险"; at_risk)
         }
@@ -257,14 +242,14 @@ pub(super) fn summary(lang: Lang, view: &LedgerView) -> (String, String, Option<
             say!(lang, "{gone} lost", "丢失 {gone}"; gone)
         }
         0 => lang.pick("none lost", "无丢失").to_owned(),
-        _ if lost == given_up => say!(lang, "{lost} given up", "放弃 {lost}"; lost),
-        _ => say!(lang, "{lost} lost", "丢失 {lost}"; lost),
+        lost if lost == view.given_up => say!(lang, "{lost} given up", "放弃 {lost}"; lost),
+        lost => say!(lang, "{lost} lost", "丢失 {lost}"; lost),
     };
-    let unknown = match unknown {
+    let unknown = match view.unknown {
         0 => None,
         n => Some(say!(lang, "{n} unknown", "结果未知 {n}"; n)),
     };
-    let confirmed = say!(lang, "{confirmed} OK", "成功 {confirmed}"; confirmed);
+    let confirmed = say!(lang, "{confirmed} OK", "成功 {confirmed}"; confirmed = view.confirmed);
     (confirmed, lost, unknown)
 }
 
@@ -303,13 +288,7 @@ pub(super) fn fate(lang: Lang, row: &LedgerRow) -> &'static str {
 pub(super) fn place(lang: Lang, row: &LedgerRow) -> String {
     let disks = disks(lang, row);
     let mut parts = match row.fate {
-        Fate::NeverProposed => {
-            let said = lang.pick(
-                "in no log, because no leader proposed it",
-                "不在任何日志中，因为没有领导者提出过",
-            );
-            return said.to_owned();
-        }
+        Fate::NeverProposed => return Word::NeverProposed.get(lang).to_owned(),
         Fate::Kept | Fate::AtRisk => vec![lang.pick("committed", "已提交").to_owned(), disks],
         Fate::Open => vec![lang.pick("not committed", "未提交").to_owned(), disks],
         Fate::Lost(Gone::NoDisk) | Fate::Dropped(Gone::NoDisk) => vec![disks],
@@ -319,10 +298,7 @@ pub(super) fn place(lang: Lang, row: &LedgerRow) -> String {
         parts.push(applied(lang, row));
     }
     if row.deleted {
-        parts.push(
-            lang.pick("and the znode was deleted since", "此后 znode 已被删除")
-                .to_owned(),
-        );
+        parts.push(Word::DeletedSince.get(lang).to_owned());
     }
     parts.join(lang.pick(", ", "，"))
 }
@@ -330,18 +306,9 @@ pub(super) fn place(lang: Lang, row: &LedgerRow) -> String {
 fn overruled(lang: Lang, gone: Gone) -> String {
     let plain = match gone {
         Gone::NoDisk => "",
-        Gone::Declared => lang.pick(
-            "given up by a restore, as listed before it",
-            "还原时放弃，已事先列出",
-        ),
-        Gone::Replaced => lang.pick(
-            "another write has its zxid now",
-            "它的 zxid 已属于另一个写入",
-        ),
-        Gone::Displaced => lang.pick(
-            "replaced by a write that knew nothing of it",
-            "被另一个不知情的写入覆盖",
-        ),
+        Gone::Declared => Word::Declared.get(lang),
+        Gone::Replaced => Word::Replaced.get(lang),
+        Gone::Displaced => Word::Displaced.get(lang),
         Gone::Overruled { leader, epoch } => {
             return say!(lang, "{leader} began e{epoch} without it", "{leader} 开始 e{epoch} 时没有它"; leader, epoch);
         }

@@ -39,6 +39,16 @@ crate::words::words! {
     SameHere: "same", "相同";
     Differs: "differs", "不同";
     FirstDifference: "first difference", "首个差异";
+    Micro: "micro", "微步";
+    AboutMicro: "every instant: send, deliver, fsync, timer", "每个瞬间：发送、送达、刷盘、定时器";
+    Message: "message", "消息";
+    AboutMessage: "a message arrives, a disk or a client acts; no heartbeats", "消息到达、磁盘或客户端动作；略过心跳";
+    Phase: "phase", "阶段";
+    AboutPhase: "proposal, majority, commit, apply; round, epoch, sync", "提案、过半、提交、应用；轮次、纪元、同步";
+    Notable: "notable", "要点";
+    AboutNotable: "leader, commit, truncation, crash, snapshot, guarantee", "领导者、提交、截断、宕机、快照、检查项";
+    Chapter: "chapter", "章节";
+    AboutChapter: "a moment that the script names", "脚本中命名的时刻";
 }
 
 crate::words::phrases! {
@@ -62,40 +72,14 @@ crate::words::phrases! {
 
 /// The name of a unit, and what it stops at.
 pub(super) fn unit(lang: Lang, unit: Unit) -> (&'static str, &'static str) {
-    match unit {
-        Unit::Micro => (
-            lang.pick("micro", "微步"),
-            lang.pick(
-                "every instant: send, deliver, fsync, timer",
-                "每个瞬间：发送、送达、刷盘、定时器",
-            ),
-        ),
-        Unit::Message => (
-            lang.pick("message", "消息"),
-            lang.pick(
-                "a message arrives, a disk or a client acts; no heartbeats",
-                "消息到达、磁盘或客户端动作；略过心跳",
-            ),
-        ),
-        Unit::Phase => (
-            lang.pick("phase", "阶段"),
-            lang.pick(
-                "proposal, majority, commit, apply; round, epoch, sync",
-                "提案、过半、提交、应用；轮次、纪元、同步",
-            ),
-        ),
-        Unit::Notable => (
-            lang.pick("notable", "要点"),
-            lang.pick(
-                "leader, commit, truncation, crash, snapshot, guarantee",
-                "领导者、提交、截断、宕机、快照、检查项",
-            ),
-        ),
-        Unit::Beat => (
-            lang.pick("chapter", "章节"),
-            lang.pick("a moment that the script names", "脚本中命名的时刻"),
-        ),
-    }
+    let (name, about) = match unit {
+        Unit::Micro => (Word::Micro, Word::AboutMicro),
+        Unit::Message => (Word::Message, Word::AboutMessage),
+        Unit::Phase => (Word::Phase, Word::AboutPhase),
+        Unit::Notable => (Word::Notable, Word::AboutNotable),
+        Unit::Beat => (Word::Chapter, Word::AboutChapter),
+    };
+    (name.get(lang), about.get(lang))
 }
 
 /// `from step 35 of main, 120 steps`.

@@ -86,6 +86,10 @@ crate::words::plurals! {
     differs(n: u64): "{n} znode differs: before and after" | "{n} znodes differ: before and after", "数据树有 {n} 个 znode 不同：前后对比";
     /// `3 backups, 77,934 B`.
     backups(n: usize, bytes: &str): "{n} backup, {bytes} B" | "{n} backups, {bytes} B", "{n} 份备份，{bytes} B";
+    /// What came after the newest backup.
+    gap_after(n: u64, after: Zx, lost: &str):
+        "{n} write after {after} is in no backup (RPO gap){lost}" | "{n} writes after {after} are in no backup (RPO gap){lost}",
+        "{after} 之后有 {n} 个写入不在任何备份中（RPO 缺口）{lost}";
 }
 
 /// What a plan means, whatever the drill shows.
@@ -252,8 +256,7 @@ pub(super) fn ship(lang: Lang, ship: &ShipView) -> String {
 /// `b1 to e1·60: files ready on 2 of 3; 4 writes with OK are given up, as listed`.
 pub(super) fn restoring(lang: Lang, restoring: &RestoringView) -> String {
     let RestoringView { backup, to, .. } = restoring;
-    let staged: Vec<String> = restoring.staged.iter().map(ToString::to_string).collect();
-    let (ready, all) = (staged.len(), restoring.servers.len());
+    let (ready, all) = (restoring.staged.len(), restoring.servers.len());
     let lost = given_up(lang, restoring.lost.len() as u64);
     say!(
         lang,
@@ -280,18 +283,7 @@ pub(super) fn gap(lang: Lang, gap: GapView, lost: usize) -> String {
             "全部 {count} 个写入都不在可用的备份中（RPO 缺口）{lost}";
             count, lost
         ),
-        (_, 1) => say!(
-            lang,
-            "1 write after {after} is in no backup (RPO gap){lost}",
-            "{after} 之后有 1 个写入不在任何备份中（RPO 缺口）{lost}";
-            after, lost
-        ),
-        _ => say!(
-            lang,
-            "{count} writes after {after} are in no backup (RPO gap){lost}",
-            "{after} 之后有 {count} 个写入不在任何备份中（RPO 缺口）{lost}";
-            count, after, lost
-        ),
+        _ => gap_after(lang, count, after, &lost),
     }
 }
 
