@@ -89,7 +89,7 @@ impl Ui {
     }
 
     /// The view of a scenario when nobody asks for one.
-    fn of(scenario: &str) -> Self {
+    fn usual_for(scenario: &str) -> Self {
         if Lab::lessons().iter().any(|lesson| lesson == scenario) {
             Self::Story
         } else {
@@ -142,7 +142,7 @@ impl Place {
         let hash = hash();
         let bare = scenario.is_none() && at.is_none() && hash.len() < 2;
         let ui = ui.unwrap_or_else(|| match &scenario {
-            Some(id) => Ui::of(id),
+            Some(id) => Ui::usual_for(id),
             None if bare && remembered("view").as_deref() != Some("full") => Ui::Story,
             None => Ui::Full,
         });
@@ -166,10 +166,8 @@ impl Place {
 
     /// Language and theme as the part behind `#` says them: a host changes them so, in place.
     pub(crate) fn follow_looks(&mut self) {
-        let hash = hash();
-        let said = params(hash.strip_prefix('#').unwrap_or_default());
-        let get = |key: &str| said.as_ref().and_then(|said| said.get(key));
-        self.look_like(get("lang").as_deref(), get("theme").as_deref());
+        let [lang, theme] = ["lang", "theme"].map(hash_value);
+        self.look_like(lang.as_deref(), theme.as_deref());
     }
 
     /// Another language or theme, as a host wants it; nothing is remembered.
@@ -212,6 +210,11 @@ fn value(key: &str) -> Option<String> {
     params(&search())?.get(key)
 }
 
+/// A value behind `#`.
+fn hash_value(key: &str) -> Option<String> {
+    params(hash().strip_prefix('#')?)?.get(key)
+}
+
 fn saved() -> Option<String> {
     let meta = gloo_utils::document().query_selector("meta[name=zablab]");
     meta.ok()??.get_attribute("content")
@@ -219,11 +222,7 @@ fn saved() -> Option<String> {
 
 /// The name of the moment that the address asks for, behind `#` or before it.
 pub(crate) fn read_at() -> Option<String> {
-    let hash = hash();
-    let hash = hash.strip_prefix('#').unwrap_or_default();
-    params(hash)
-        .and_then(|hash| hash.get("at"))
-        .or_else(|| value("at"))
+    hash_value("at").or_else(|| value("at"))
 }
 
 /// Is the page for a lecture hall? See [`crate::projector`].
@@ -273,16 +272,12 @@ pub(crate) fn note(id: Option<&str>, ui: Ui) {
     match ui {
         // A host has chosen.
         Ui::Embed | Ui::Min => {}
-        ui if id.is_some_and(|id| Ui::of(id) == ui) => query.delete("ui"),
+        ui if id.is_some_and(|id| Ui::usual_for(id) == ui) => query.delete("ui"),
         ui => query.set("ui", ui.word()),
     }
     let query = query.to_string().as_string().unwrap_or_default();
     let path = window.location().pathname().unwrap_or_default();
-    let address = if query.is_empty() {
-        path.clone()
-    } else {
-        format!("{path}?{query}")
-    };
+    let address = path.clone() + &behind("?", &query);
     // A browser takes milliseconds to replace an address by itself.
     let hash = window.location().hash().unwrap_or_default();
     if hash.is_empty() && address.strip_prefix(&path) == Some(&search) {
@@ -310,13 +305,13 @@ pub(crate) fn link(scenario: Option<&str>, lang: Option<Lang>, embed: bool, hash
         embed.then(|| "ui=embed".to_owned()),
     ];
     let query: Vec<String> = parts.into_iter().flatten().collect();
-    let mark = if query.is_empty() { "" } else { "?" };
-    let hash = if hash.is_empty() {
-        String::new()
-    } else {
-        format!("#{hash}")
-    };
-    format!("{page}{mark}{}{hash}", query.join("&"))
+    page.to_owned() + &behind("?", &query.join("&")) + &behind("#", hash)
+}
+
+/// A part of an address behind its sign; an empty one needs none.
+fn behind(sign: &str, part: &str) -> String {
+    let sign = if part.is_empty() { "" } else { sign };
+    format!("{sign}{part}")
 }
 
 /// The name of a moment, as it stands behind `#`.

@@ -16,7 +16,7 @@ use web_sys::{Element, HtmlElement, Node};
 use yew::prelude::*;
 
 use crate::desk::{toggle, window_size};
-use crate::focus::focus;
+use crate::focus::{find_all, focus};
 use crate::listen::listen;
 use crate::projector;
 
@@ -197,62 +197,35 @@ pub(crate) fn on_key(event: &KeyboardEvent, panel: &NodeRef, close: &Callback<()
     let key = event.key();
     let target = event.target_dyn_into::<Element>();
     let tag = target.as_ref().map(Element::tag_name).unwrap_or_default();
-    let in_text = match &*tag {
-        "INPUT" => target.is_some_and(|t| t.get_attribute("type").as_deref() == Some("text")),
-        "SELECT" | "TEXTAREA" => true,
-        _ => false,
-    };
-    let step = match &*key {
-        "Escape" => {
-            event.prevent_default();
-            event.stop_propagation();
-            return close.emit(());
-        }
-        "ArrowDown" if tag != "SELECT" && tag != "TEXTAREA" => Step::By(1),
-        "ArrowUp" if tag != "SELECT" && tag != "TEXTAREA" => Step::By(-1),
-        "Home" if !in_text => Step::To(0),
-        "End" if !in_text => Step::To(-1),
+    let has_arrows = tag == "SELECT" || tag == "TEXTAREA";
+    let kind = target.and_then(|target| target.get_attribute("type"));
+    let in_text = has_arrows || tag == "INPUT" && kind.as_deref() == Some("text");
+    match &*key {
+        "Escape" => close.emit(()),
+        "ArrowDown" if !has_arrows => go(panel, |here| here.map_or(0, |at| at + 1)),
+        "ArrowUp" if !has_arrows => go(panel, |here| here.map_or(-1, |at| at - 1)),
+        "Home" if !in_text => go(panel, |_| 0),
+        "End" if !in_text => go(panel, |_| -1),
         _ => return,
-    };
-    if let Some(panel) = panel.cast::<Element>() {
-        event.prevent_default();
-        event.stop_propagation();
-        go(&panel, step);
     }
+    event.prevent_default();
+    event.stop_propagation();
 }
 
-#[derive(Clone, Copy)]
-enum Step {
-    By(i32),
-    To(i32),
-}
-
-fn go(panel: &Element, step: Step) {
-    let stops = stops(panel);
-    let count = stops.len() as i32;
-    if count == 0 {
-        return;
-    }
+/// Moves the focus from the control that has it, if one has, to another. They form a ring: -1 is the last.
+fn go(panel: &NodeRef, to: fn(Option<i32>) -> i32) {
+    let stops = panel.cast().map(|it| stops(&it)).unwrap_or_default();
     let active = gloo_utils::document().active_element();
-    let here = stops
-        .iter()
-        .position(|s| Some(s.as_ref()) == active.as_ref());
-    let to = match (step, here) {
-        (Step::To(to), _) => to,
-        (Step::By(by), Some(here)) => here as i32 + by,
-        (Step::By(by), None) => by.min(0),
-    };
-    focus(stops.get(to.rem_euclid(count) as usize).cloned());
+    let here = stops.iter().position(|it| active.as_ref() == Some(it));
+    let to = to(here.map(|at| at as i32)).checked_rem_euclid(stops.len() as i32);
+    focus(to.and_then(|to| stops.get(to as usize).cloned()));
 }
 
 fn stops(panel: &Element) -> Vec<HtmlElement> {
-    let Ok(found) = panel.query_selector_all(STOPS) else {
-        return Vec::new();
-    };
-    let all = (0..found.length()).filter_map(|at| found.item(at)?.dyn_into().ok());
+    let mut all = find_all(panel, STOPS);
     // What lies folded away has no box.
-    all.filter(|e: &HtmlElement| e.offset_parent().is_some())
-        .collect()
+    all.retain(|stop| stop.offset_parent().is_some());
+    all
 }
 
 /// Gives the focus to the first control in a box.
@@ -266,10 +239,7 @@ pub(crate) fn focus_first(panel: &Element) {
 fn side_of(around: &Element, panel: &Element) -> String {
     let (width, height) = window_size();
     let (width, height) = (f64::from(width), f64::from(height));
-    let (button, own) = (
-        around.get_bounding_client_rect(),
-        panel.get_bounding_client_rect(),
-    );
+    let [button, own] = [around, panel].map(Element::get_bounding_client_rect);
     let [top, bottom, left, right] =
         [button.top(), button.bottom(), button.left(), button.right()].map(projector::own);
     let [own_width, own_height] = [own.width(), own.height()].map(projector::own);

@@ -167,11 +167,7 @@ async fn inside(directory: &FileSystemDirectoryEntry) -> Vec<FileSystemEntry> {
         if portion.length() == 0 || all.len() >= ENTRIES_MAX {
             return all;
         }
-        all.extend(
-            portion
-                .iter()
-                .map(JsCast::unchecked_into::<FileSystemEntry>),
-        );
+        all.extend(portion.iter().map(FileSystemEntry::from));
     }
 }
 

@@ -5,7 +5,7 @@ use zablab_core::lab::{Card, Group};
 
 use super::gallery_words::{Word, lessons, long};
 use super::list::Listed;
-use crate::desk::use_desk;
+use crate::desk::Desk;
 use crate::icon::Icon;
 use crate::place;
 
@@ -25,13 +25,11 @@ fn key(lesson: &str) -> String {
 }
 
 /// Those that are listed, each a line; the first that is not done is the one to start.
-#[component]
-pub(super) fn Lessons(props: &Listed) -> Html {
-    let desk = use_desk();
+pub(super) fn lesson_list(desk: &Desk, listed: &Listed) -> Html {
     let lang = desk.lang;
-    let cards = &props.cards;
+    let cards = &listed.cards;
     let next = cards.iter().find(|card| !is_done(&card.id));
-    let next = next.filter(|_| !props.found).map(|card| &card.id);
+    let next = next.filter(|_| !listed.found).map(|card| &card.id);
     let line = |card: &Card| {
         let (done, next) = (is_done(&card.id), next == Some(&card.id));
         let class = classes!("lsrow", done.then_some("done"), next.then_some("next"));
@@ -43,13 +41,13 @@ pub(super) fn Lessons(props: &Listed) -> Html {
             <span class="lmin">{ long(lang, card.minutes) }</span>
             if next { <span class="btn primary">{ Word::Start.get(lang) }{ Icon::Next.html() }</span> }
         </>};
-        html! { <li key={card.id.clone()}>{ props.button(&desk, card, class, inside) }</li> }
+        html! { <li key={card.id.clone()}>{ listed.button(desk, card, class, inside) }</li> }
     };
     let minutes = cards.iter().map(|card| card.minutes).sum();
     html! {
         <section class="glessons">
             <div class="ghead">
-                if props.found {
+                if listed.found {
                     <h3>{ Word::Lessons.get(lang) }</h3>
                 } else {
                     <h3>{ Group::Start.title().get(lang) }</h3><span>{ lessons(lang, cards.len(), minutes) }</span>

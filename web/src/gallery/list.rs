@@ -2,16 +2,15 @@
 
 use yew::prelude::*;
 use zablab_core::lab::{Card, Group, Search};
-use zablab_core::view::Lang;
 
 use super::gallery_words::{Word, nothing, scenarios};
-use super::lessons::Lessons;
+use super::lessons::lesson_list;
 use super::sandbox::Sandbox;
 use super::theme::Theme;
 use super::walk;
 use crate::desk::Desk;
 
-/// Cards of one theme, and what is done with them: the properties of [`Lessons`] and [`Theme`].
+/// Cards of one theme, and what is done with them: the properties of [`Theme`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct Listed {
     pub(super) group: Group,
@@ -42,24 +41,21 @@ impl Listed {
 
 /// All there is, or what was found of it.
 pub(super) fn list(
+    desk: &Desk,
     cards: &[Card],
     query: &str,
     scenario: Option<&String>,
     on_pick: &Callback<String>,
-    lang: Lang,
     on_done: Callback<()>,
 ) -> Html {
-    let search = Search::new(query);
+    let (lang, search) = (desk.lang, Search::new(query));
     let fit: Vec<&Card> = cards.iter().filter(|card| card.is_about(&search)).collect();
     let found = !fit.is_empty() && !search.is_empty();
     let listed = if found { fit } else { cards.iter().collect() };
+    let in_group = |group| listed.iter().copied().filter(move |it| it.group == group);
     let theme = |group: Group| Listed {
         group,
-        cards: listed
-            .iter()
-            .filter(|card| card.group == group)
-            .map(|card| (*card).clone())
-            .collect(),
+        cards: in_group(group).cloned().collect(),
         found,
         scenario: scenario.cloned(),
         on_pick: on_pick.clone(),
@@ -69,13 +65,8 @@ pub(super) fn list(
     let elsewhere = |it: &Listed| {
         it.group == Group::Sandbox && !found && !it.cards.iter().any(|card| it.is_shown(card))
     };
-    let themes = Group::ALL
-        .into_iter()
-        .filter(|group| *group != Group::Start)
-        .map(theme);
-    let themes: Vec<Listed> = themes
-        .filter(|it| !it.cards.is_empty() && !elsewhere(it))
-        .collect();
+    let mut themes = Vec::from(Group::ALL.map(theme));
+    themes.retain(|it| it.group != Group::Start && !it.cards.is_empty() && !elsewhere(it));
     let number = themes.iter().map(|it| it.cards.len()).sum();
     let told = match (search.is_empty(), found) {
         (true, _) => String::new(),
@@ -88,7 +79,7 @@ pub(super) fn list(
                 if found { <span class="sr">{ scenarios(lang, listed.len()) }</span> }
                 if !told.is_empty() { <p>{ told }</p> }
             </div>
-            if !start.cards.is_empty() { <Lessons ..start /> }
+            if !start.cards.is_empty() { { lesson_list(desk, &start) } }
             <Sandbox {on_done} />
             if !themes.is_empty() {
                 <section class="gthemes">

@@ -11,14 +11,13 @@ mod theme;
 
 use std::rc::Rc;
 
-use wasm_bindgen::JsCast;
-use web_sys::{HtmlElement, HtmlInputElement};
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 use zablab_core::lab::{Action, Card, Lab, Search};
 use zablab_core::view::Lang;
 
 use crate::desk::{Layout, use_desk};
-use crate::focus::focus;
+use crate::focus::{find_all, focus};
 use crate::icon::Icon;
 use crate::sheet::{self, Sheet, use_sheet};
 use crate::words as page;
@@ -77,7 +76,7 @@ pub(crate) fn Gallery(props: &Props) -> Html {
         <>
             { button }
             <Sheet {node} id="gallery" title={Word::Gallery.get(lang)} {head} {calm}>
-                if shown { { list(&cards, &query, props.scenario.as_ref(), &on_pick, lang, close) } }
+                if shown { { list(&desk, &cards, &query, props.scenario.as_ref(), &on_pick, close) } }
             </Sheet>
         </>
     }
@@ -126,29 +125,22 @@ fn field(
 
 /// Walks from card to card with the arrows.
 fn walk(event: KeyboardEvent) {
-    let by: i64 = match event.key().as_str() {
+    let by = match event.key().as_str() {
         "ArrowDown" => 1,
         "ArrowUp" => -1,
         _ => return,
     };
-    let document = gloo_utils::document();
-    let (Ok(all), Some(here)) = (
-        document.query_selector_all(".gallery li:not([hidden]) > .scn"),
-        document.active_element(),
-    ) else {
+    let Some(here) = gloo_utils::document().active_element() else {
         return;
     };
     // They have their own use for arrows.
     if matches!(here.tag_name().as_str(), "SELECT" | "PRE") {
         return;
     }
-    let card = |at: u32| all.item(at)?.dyn_into::<HtmlElement>().ok();
-    let at = (0..all.length()).find(|at| card(*at).is_some_and(|c| *c == here));
-    let next = match at {
-        Some(at) => u32::try_from(i64::from(at) + by).ok(),
-        None => Some(0),
-    };
-    if let Some(next) = next.and_then(card) {
+    let cards = find_all(&gloo_utils::body(), ".gallery li:not([hidden]) > .scn");
+    let at = cards.iter().position(|card| **card == here);
+    let next = at.map_or(Some(0), |at| at.checked_add_signed(by));
+    if let Some(next) = next.and_then(|at| cards.get(at).cloned()) {
         event.prevent_default();
         focus(Some(next));
     }

@@ -8,7 +8,7 @@ mod legend;
 use yew::prelude::*;
 use zablab_core::lab::glossary;
 
-use crate::desk::use_desk;
+use crate::desk::{set_to, use_desk};
 use crate::icon::Icon;
 use crate::keys::keys;
 use crate::sheet::{Sheet, use_sheet};
@@ -29,7 +29,7 @@ pub(crate) fn Help(props: &Props) -> Html {
     let opened = use_state(|| 0_u32);
     let calls = *opened + props.summons;
     let node = use_sheet(calls);
-    let onclick = callback!([opened], move |_: MouseEvent| opened.set(*opened + 1));
+    let onclick = set_to(&opened, *opened + 1);
     html! {
         <>
             <button type="button" class="tool i" {onclick} aria-haspopup="dialog" title={Word::Help.get(lang)}

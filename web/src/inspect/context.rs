@@ -12,7 +12,7 @@ use zablab_core::view::Target;
 use zablab_core::view::inspect::Inspection;
 
 use super::named;
-use super::operations::Operations;
+use super::operations::operations;
 use super::words::Word;
 use crate::desk::{use_desk, window_size};
 use crate::focus::focus;
@@ -83,7 +83,7 @@ pub(crate) fn ContextMenu(props: &Props) -> Html {
             <button type="button" class="deed look" onclick={look} data-kind="menu" data-id="inspect">
                 <span><b>{ title.get(desk.lang) }</b></span><small>{ Word::LookClosely.get(desk.lang) }</small>
             </button>
-            <Operations {offers} on_done={close} />
+            { operations(&desk, &offers, &close) }
         </div>
     }
 }

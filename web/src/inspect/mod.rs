@@ -3,7 +3,7 @@
 //! ```text
 //!   click ──► desk.inspect(Target) ──► InspectPanel   state, why, history, operations
 //!   right click, long press, the menu key, Shift+F10 ──► ContextMenu ──┐
-//!   Faults ──► FaultMenu ─────────────────────────────────────────────┴─► Operations ──► desk.act
+//!   Faults ──► FaultMenu ─────────────────────────────────────────────┴─► operations ──► desk.act
 //! ```
 //! All three show the same list of operations, which the engine makes. Nothing here knows what an operation does.
 

@@ -10,25 +10,14 @@ use crate::desk::{Desk, use_desk};
 use crate::lab_handle::LabHandle;
 use crate::popover::use_close;
 
-/// Properties of [`Operations`].
-#[derive(PartialEq, Properties)]
-pub(super) struct Props {
-    pub(super) offers: Vec<Offers>,
-    /// Called when something was done.
-    #[prop_or_default]
-    pub(super) on_done: Callback<()>,
-}
-
-/// The list.
-#[component]
-pub(super) fn Operations(props: &Props) -> Html {
-    let desk = use_desk();
+/// The list. `on_done` is called when something was done.
+pub(super) fn operations(desk: &Desk, offers: &[Offers], on_done: &Callback<()>) -> Html {
     html! {
         <div class="deeds">
-            { for props.offers.iter().enumerate().map(|(at, group)| html! {
+            { for offers.iter().enumerate().map(|(at, group)| html! {
                 <details open={at == 0} key={group.name.en.clone()}>
                     <summary>{ group.name.get(desk.lang) }</summary>
-                    <ul>{ for group.all.iter().map(|offer| operation(&desk, offer, &props.on_done)) }</ul>
+                    <ul>{ for group.all.iter().map(|offer| operation(desk, offer, on_done)) }</ul>
                 </details>
             }) }
         </div>
@@ -70,10 +59,8 @@ pub(crate) struct MenuProps {
 /// The operations of a target inside of a box that closes when one is done.
 #[component]
 pub(crate) fn FaultMenu(props: &MenuProps) -> Html {
-    let offers = use_memo(
-        (props.lab.clone(), props.target.clone()),
-        |(lab, target)| lab.ask_mut(|lab| lab.offers(target)),
-    );
-    let on_done = use_close();
-    html! { <Operations offers={(*offers).clone()} {on_done} /> }
+    let (desk, close) = (use_desk(), use_close());
+    let asked = (props.lab.clone(), props.target.clone());
+    let offers = use_memo(asked, |(lab, target)| lab.ask_mut(|lab| lab.offers(target)));
+    operations(&desk, &offers, &close)
 }

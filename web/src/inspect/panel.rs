@@ -5,7 +5,7 @@ use zablab_core::lab::Action;
 use zablab_core::view::Target;
 use zablab_core::view::inspect::{Inspection, PastStep, Reason, Row, Source};
 
-use super::operations::Operations;
+use super::operations::operations;
 use super::words::{self, Word};
 use crate::desk::{Desk, use_desk};
 use crate::icon::{Icon, icon_button};
@@ -26,9 +26,7 @@ pub(crate) fn InspectPanel(props: &Props) -> Html {
     let desk = use_desk();
     let asked = (props.lab.clone(), desk.inspected.clone());
     let found = use_memo(asked, |(lab, target)| {
-        target
-            .as_ref()
-            .and_then(|target| lab.ask_mut(|lab| lab.explain(target)))
+        lab.ask_mut(|lab| lab.explain(target.as_ref()?))
     });
     let inside = match (&desk.inspected, &*found) {
         (None, _) => html! { <p class="svgone">{ Word::Nothing.get(desk.lang) }</p> },
@@ -64,7 +62,7 @@ fn shown(desk: &Desk, target: &Target, found: &Inspection, step: u64) -> Html {
             { section(Word::Why.get(lang), html! { <ul class="iwhy">{ for found.why.iter().map(|r| reason(desk, r)) }</ul> }) }
             { section(Word::State.get(lang), html! { <dl class="irows">{ for found.rows.iter().map(|r| row(desk, r)) }</dl> }) }
             if !found.offers.is_empty() {
-                { section(Word::Actions.get(lang), html! { <Operations offers={found.offers.clone()} /> }) }
+                { section(Word::Actions.get(lang), operations(desk, &found.offers, &Callback::noop())) }
             }
             { section(Word::History.get(lang), history(desk, found, step)) }
             if !found.near.is_empty() {
@@ -142,16 +140,9 @@ fn near(desk: &Desk, found: &Inspection) -> Html {
 }
 
 fn close(desk: &Desk) -> Html {
-    let name = Word::Close.get(desk.lang);
+    let (icon, name) = (Icon::Close.at(14), Word::Close.get(desk.lang));
     let onclick = desk.inspect.reform(|_: MouseEvent| None);
-    icon_button(
-        "btn quiet i",
-        Icon::Close.at(14),
-        name,
-        "inspect",
-        "close",
-        onclick,
-    )
+    icon_button("btn quiet i", icon, name, "inspect", "close", onclick)
 }
 
 fn go(desk: &Desk, icon: Icon, word: Word, id: &'static str, to: Option<u64>) -> Html {

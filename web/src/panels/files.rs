@@ -10,7 +10,7 @@ use std::sync::Arc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 use zablab_core::lab::{Action, ImportView, Lab, Profile, ServerId};
-use zablab_core::view::import::{DiskView, ReportLine};
+use zablab_core::view::import::{DiskView, VerdictView};
 
 use super::files_words::{self as words, Word};
 use super::piece::{line, piece, pressing};
@@ -139,29 +139,8 @@ fn brought(desk: &Desk, view: &Arc<ImportView>, plan: &Plan) -> Html {
 fn card(desk: &Desk, disk: &DiskView, alone: bool) -> Html {
     let lang = desk.lang;
     let bytes = disk.files.iter().map(|file| file.len).sum();
-    let (class, verdict) = match &disk.verdict {
-        Some(verdict) => {
-            let class = if verdict.starts { "ok" } else { "bad" };
-            let text = line("fverdict", verdict.text.get(lang).to_owned());
-            let facts = line("znote", words::facts(lang, disk, verdict));
-            let refused = verdict
-                .epochs_refused
-                .as_ref()
-                .map(|why| line("znote odd", words::epochs_refused(lang, why.get(lang))));
-            let next = verdict.next.as_ref();
-            let next = next.map(|next| line("znote", words::next(lang, next.get(lang))));
-            // What is out of the ordinary is shown at once.
-            let open = alone || verdict.report.iter().any(|line| line.unusual);
-            let report = verdict.report.iter().map(|line| told(desk, line));
-            let report = piece("ol", "freport", html! { { for report } });
-            let story = folded(open, Word::Report.get(lang).to_owned(), report);
-            (
-                class,
-                html! {<>{ text }{ facts }{ refused.unwrap_or_default() }{ next.unwrap_or_default() }{ story }</>},
-            )
-        }
-        None => ("", Html::default()),
-    };
+    let verdict = disk.verdict.as_ref();
+    let class = verdict.map_or("", |it| if it.starts { "ok" } else { "bad" });
     let rows = disk.files.iter().map(|file| {
         let cells = html! {<>
             { piece("td", "mono", file.name.clone().into()) }
@@ -175,23 +154,32 @@ fn card(desk: &Desk, disk: &DiskView, alone: bool) -> Html {
     let table = html! {
         <table class="ffiles"><thead><tr>{ for heads }</tr></thead><tbody>{ for rows }</tbody></table>
     };
-    let files = folded(
-        false,
-        words::files(lang, disk.files.len(), &words::size(bytes)),
-        table,
-    );
+    let count = words::files(lang, disk.files.len(), &words::size(bytes));
     html! {
         <article class={classes!("fdisk", class)} data-kind="brought" data-id={disk.name.clone()} data-state={class}>
             { piece("h3", "mono", disk.name.clone().into()) }
-            { verdict }
-            { files }
+            if let Some(verdict) = verdict { { findings(desk, disk, verdict, alone) } }
+            { folded(false, count, table) }
         </article>
     }
 }
 
-fn told(desk: &Desk, line: &ReportLine) -> Html {
-    let class = if line.unusual { "odd" } else { "" };
-    piece("li", class, line.text.get(desk.lang).to_owned().into())
+/// What recovery makes of a disk, and how it comes to that.
+fn findings(desk: &Desk, disk: &DiskView, verdict: &VerdictView, alone: bool) -> Html {
+    let lang = desk.lang;
+    // What is out of the ordinary is shown at once.
+    let open = alone || verdict.report.iter().any(|line| line.unusual);
+    let report = verdict.report.iter().map(|line| {
+        let class = if line.unusual { "odd" } else { "" };
+        piece("li", class, line.text.get(lang).into())
+    });
+    html! {<>
+        { line("fverdict", verdict.text.get(lang).to_owned()) }
+        { line("znote", words::facts(lang, disk, verdict)) }
+        if let Some(why) = &verdict.epochs_refused { { line("znote odd", words::epochs_refused(lang, why.get(lang))) } }
+        if let Some(next) = &verdict.next { { line("znote", words::next(lang, next.get(lang))) } }
+        { folded(open, Word::Report.get(lang).to_owned(), piece("ol", "freport", report.collect())) }
+    </>}
 }
 
 fn folded(open: bool, summary: String, inside: Html) -> Html {

@@ -96,6 +96,12 @@ pub(crate) fn ScriptBox(props: &Props) -> Html {
         true => download::offer(lab.ask(Lab::download_run)),
         false => download::offer_bytes("run.zab", text.as_bytes()),
     });
+    let tool = |word: Said, why: Said, id: &'static str, onclick: Callback<MouseEvent>| {
+        html! {
+            <button type="button" class="btn" {onclick} disabled={word == Said::Link && draft.is_some()} title={why.get(desk.lang)}
+                data-kind="script" data-id={id}>{ word.get(desk.lang) }</button>
+        }
+    };
     html! {
         <section class="scriptbox" aria-label={desk.word(Word::Script)}>
             <div class="zabtext">
@@ -116,9 +122,9 @@ pub(crate) fn ScriptBox(props: &Props) -> Html {
                 <input ref={file.clone()} class="hide" type="file" accept=".zab,text/plain" onchange={opened}
                     aria-label={desk.word(Word::OpenFile)} tabindex="-1" data-kind="script" data-id="file" />
                 <button type="button" class="btn" onclick={pressing(&file)} data-kind="script" data-id="open">{ desk.word(Word::OpenFile) }</button>
-                { tool(&desk, Said::Download, "download", save, false) }
-                { tool(&desk, Said::Copy, "copy", copy, false) }
-                { tool(&desk, Said::Link, "link", props.on_link.clone(), draft.is_some()) }
+                { tool(Said::Download, Said::AboutDownload, "download", save) }
+                { tool(Said::Copy, Said::AboutCopy, "copy", copy) }
+                { tool(Said::Link, Said::AboutLink, "link", props.on_link.clone()) }
                 <span class="gap" />
                 <button type="button" class="btn" onclick={revert} disabled={draft.is_none()} data-kind="script" data-id="revert">{ desk.word(Word::Revert) }</button>
                 <button type="button" class="btn primary" onclick={run} data-kind="script" data-id="run">{ desk.word(Word::Run) }</button>
@@ -141,20 +147,6 @@ fn behind(text: &str, line: Option<u32>, mark: &NodeRef, node: &NodeRef) -> Html
             if let Some(marked) = marked { <mark ref={mark.clone()}>{ marked.trim_end_matches('\n') }</mark>{ "\n" } }
             { after }{ "\n" }
         </pre>
-    }
-}
-
-fn tool(
-    desk: &Desk,
-    word: Said,
-    id: &'static str,
-    onclick: Callback<MouseEvent>,
-    disabled: bool,
-) -> Html {
-    html! {
-        <button type="button" class="btn" {onclick} {disabled} title={word.why(desk.lang)} data-kind="script" data-id={id}>
-            { word.get(desk.lang) }
-        </button>
     }
 }
 

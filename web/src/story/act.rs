@@ -80,23 +80,17 @@ pub(super) fn act(
         </>};
     }
     if let Some(challenge) = &told.challenge {
-        let then = match &told.then {
-            Some(card) => Some((
-                next_lesson(lang, card.minutes),
-                card.title.get(lang),
-                "lesson",
-                Tell::NextLesson,
-            )),
-            None => told.lesson.then(|| {
-                let above = Word::KnowBasics.get(lang).to_owned();
-                let label = Word::LoseOne.get(lang);
-                (above, label, "challenge", Tell::Challenge)
-            }),
-        };
-        return html! {<>
-            if let Some((above, label, id, of)) = then {
+        let then = |above: &str, label: &str, id: &'static str, of: Tell| {
+            html! {
                 <button type="button" key="then" class="btn primary onward then" onclick={tell.reform(move |_: MouseEvent| of)} data-kind="next" data-id={id}>
                     <span><small>{ above }</small>{ label }</span>{ Icon::Next.html() }</button>
+            }
+        };
+        return html! {<>
+            if let Some(card) = &told.then {
+                { then(&next_lesson(lang, card.minutes), card.title.get(lang), "lesson", Tell::NextLesson) }
+            } else if told.lesson {
+                { then(Word::KnowBasics.get(lang), Word::LoseOne.get(lang), "challenge", Tell::Challenge) }
             }
             <button type="button" key="next" class="btn go2" onclick={tell.reform(|_: MouseEvent| Tell::FreePlay)} data-kind="next" data-id="story">
                 { Icon::Power.html() }<span>{ Word::BreakIt.get(lang) }</span></button>

@@ -17,7 +17,7 @@ pub(super) fn foot(desk: &Desk, told: &Telling, frame: &Frame, more: More) -> Ht
         // Where there is room, the bracket on the picture says it.
         return html! { <div class="pfoot joins"><p><Marked text={question.joined.get(lang).to_owned()} /></p></div> };
     }
-    if more != More::Nothing && more.part().is_some() {
+    if more != More::Nothing {
         return html! { <div class={classes!("pfoot", "intro", more.class())}><p><Marked text={more.about().get(lang)} /></p></div> };
     }
     // Of two writes side by side nobody could tell which one it is about.

@@ -19,17 +19,13 @@ pub(crate) fn Marked(props: &Props) -> Html {
     let mut rest: &str = &props.text;
     while let Some(at) = rest.find(['{', '[']) {
         parts.push(with_issues(&rest[..at]));
-        let close = if rest[at..].starts_with('{') {
-            '}'
-        } else {
-            ']'
-        };
-        let Some(end) = rest[at..].find(close) else {
+        let is_server = rest[at..].starts_with('[');
+        let Some(end) = rest[at..].find(if is_server { ']' } else { '}' }) else {
             break;
         };
         let word = &rest[at + 1..at + end];
         rest = &rest[at + end + 1..];
-        if close == ']' {
+        if is_server {
             parts.push(html! { <span class="sref">{ word }</span> });
             continue;
         }
@@ -49,17 +45,16 @@ pub(crate) fn Marked(props: &Props) -> Html {
 /// `ZOOKEEPER-4646` is a link.
 fn with_issues(text: &str) -> Html {
     const PROJECT: &str = "ZOOKEEPER-";
-    let (mut parts, mut plain, mut from) = (Vec::new(), 0, 0);
-    while let Some(at) = text[from..].find(PROJECT).map(|at| from + at) {
-        from = at + PROJECT.len();
-        let number = text[from..].find(|sign: char| !sign.is_ascii_digit());
-        let end = number.map_or(text.len(), |length| from + length);
+    let (mut parts, mut plain) = (Vec::new(), 0);
+    for (at, _) in text.match_indices(PROJECT) {
+        let from = at + PROJECT.len();
+        let end = from + text[from..].bytes().take_while(u8::is_ascii_digit).count();
         if end > from {
             let issue = &text[at..end];
             let href = format!("https://issues.apache.org/jira/browse/{issue}");
             parts.push(html! { { &text[plain..at] } });
             parts.push(html! { <a {href} target="_blank" rel="noopener noreferrer" data-kind="issue" data-id={issue.to_owned()}>{ issue }</a> });
-            (plain, from) = (end, end);
+            plain = end;
         }
     }
     parts.push(html! { { &text[plain..] } });

@@ -33,9 +33,7 @@ pub(crate) struct Props {
 #[component]
 pub(crate) fn Present(props: &Props) -> Html {
     let lang = use_desk().lang;
-    let Props {
-        told, frame, tell, ..
-    } = props;
+    let (told, tell) = (&props.told, &props.tell);
     let (head, text) = match (&told.question, &told.answer) {
         (Some(question), Some((_, given))) => (question.head.get(lang), &given.why),
         (Some(question), None) => (question.stem.get(lang), &told.text),
@@ -56,8 +54,8 @@ pub(crate) fn Present(props: &Props) -> Html {
                 <h1><Marked text={head.to_owned()} /></h1>
                 <p class="hallsub"><Marked text={text.get(lang).to_owned()} /></p>
             </div>
-            <Pictures told={told.clone()} frame={Arc::clone(frame)} beside={props.beside.clone()} size={props.size} {tell} />
-            if let Some(question) = &told.question { { answers(question, props.chosen, !asks, lang, tell) } }
+            <Pictures told={told.clone()} frame={Arc::clone(&props.frame)} beside={props.beside.clone()} size={props.size} {tell} />
+            if let Some(question) = &told.question { { answers(lang, question, !asks, props) } }
         </main>
         <footer class="hallkeys">
             { hint(Word::SpaceKey.get(lang), does, "next", Tell::Next) }
@@ -67,13 +65,8 @@ pub(crate) fn Present(props: &Props) -> Html {
     </>}
 }
 
-fn answers(
-    question: &Question,
-    chosen: Option<usize>,
-    open: bool,
-    lang: Lang,
-    tell: &Callback<Tell>,
-) -> Html {
+fn answers(lang: Lang, question: &Question, open: bool, props: &Props) -> Html {
+    let (chosen, tell) = (props.chosen, &props.tell);
     let option = |at: usize| {
         let answer = &question.answers[at];
         let letter = char::from(b'A' + at as u8);

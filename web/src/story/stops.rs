@@ -35,17 +35,12 @@ pub(crate) fn Stops(props: &Props) -> Html {
     let next = props.more.next();
     let stop = |(at, chapter): (usize, &Chapter)| {
         let number = at + 1;
-        let class = match number.cmp(&told.number) {
-            std::cmp::Ordering::Less => "gone",
-            std::cmp::Ordering::Equal => "now",
-            std::cmp::Ordering::Greater => "fut",
+        let (class, name) = match number.cmp(&told.number) {
+            std::cmp::Ordering::Less => ("gone", chapter.name.get(lang)),
+            std::cmp::Ordering::Equal => ("now", chapter.name.get(lang)),
+            std::cmp::Ordering::Greater => ("fut", ""),
         };
         let hidden = chapter.step.is_none();
-        let name = if number > told.number {
-            ""
-        } else {
-            chapter.name.get(lang)
-        };
         html! {
             <li class={classes!(class, (hidden && asks).then_some("hid"))}>
                 <button type="button" onclick={ask(Tell::Chapter(number))} disabled={hidden} tabindex={(number != told.number.max(1)).then_some("-1")}
@@ -64,7 +59,7 @@ pub(crate) fn Stops(props: &Props) -> Html {
                 }
             } else {
                 <ol class="stops" aria-label={Word::Chapters.get(lang)} onkeydown={walk}>{ for told.chapters.iter().enumerate().map(stop) }</ol>
-                <span class="count"><b>{ told.number }</b><span>{ say::of(lang, told.chapters.len()) }</span></span>
+                <span class="count"><b>{ told.number }</b><span>{ say::out_of(lang, told.chapters.len()) }</span></span>
                 if !first {
                     <div class="keys">
                         { icon_button("btn i", Icon::Back.html(), Word::Back.get(lang), "story", "back", ask(Tell::Back)) }

@@ -68,7 +68,7 @@ crate::words::phrases! {
     /// The name of a stop.
     chapter(n: usize): "Chapter {n}", "第 {n} 章";
     /// Behind the number of a chapter.
-    of(all: usize): " of {all}", " / {all}";
+    out_of(all: usize): " of {all}", " / {all}";
     /// Clients that have no room of their own.
     more_clients(n: usize): "other clients: {n}", "另有 {n} 个客户端";
     /// The term of a leader.

@@ -47,7 +47,7 @@ pub(crate) fn BranchTree(props: &Props) -> Html {
     };
     html! {
         <div class="tree">
-            <ul>{ for order(&t.branches).into_iter().map(row) }</ul>
+            <ul>{ for order(&t.branches, None, 0).into_iter().map(row) }</ul>
             if let Some((at, branch)) = named.and_then(|at| Some((at, t.branches.get(at)?))) {
                 <Naming key={at} {at} name={branch.name.clone()} value={branch.title.get(lang).to_owned()} done={set_to(&named, None)} />
             }
@@ -115,21 +115,12 @@ pub(super) fn label(lang: Lang, branch: &Branch) -> String {
     say!(lang, "{name}: {title}", "{name}：{title}"; name, title)
 }
 
-/// Every branch below the one it left, with its depth.
-fn order(branches: &[Branch]) -> Vec<(usize, usize)> {
-    let mut order = Vec::new();
-    let mut open: Vec<(usize, usize)> = children(branches, None, 0);
-    while let Some((at, depth)) = open.pop() {
-        order.push((at, depth));
-        open.extend(children(branches, Some(at), depth + 1));
+/// What comes from `parent`: every branch below the one it left, with its depth.
+fn order(branches: &[Branch], parent: Option<usize>, depth: usize) -> Vec<(usize, usize)> {
+    let mut all = Vec::new();
+    for at in (0..branches.len()).filter(|at| branches[*at].parent == parent) {
+        all.push((at, depth));
+        all.extend(order(branches, Some(at), depth + 1));
     }
-    order
-}
-
-/// The last one first.
-fn children(branches: &[Branch], of: Option<usize>, depth: usize) -> Vec<(usize, usize)> {
-    let all = branches.iter().enumerate().rev();
-    all.filter(|(_, b)| b.parent == of)
-        .map(|(at, _)| (at, depth))
-        .collect()
+    all
 }

@@ -22,6 +22,7 @@ pub(crate) struct Props {
 pub(crate) fn BreakpointList(props: &Props) -> Html {
     let desk = use_desk();
     let lang = desk.lang;
+    let (zxid, wrong) = (use_node_ref(), use_state(|| false));
     let list = props.lab.ask(Lab::breakpoints);
     let any = list.iter().any(|b| b.on);
     let to = |direction, icon: Icon, word: Word, id: &'static str| {
@@ -38,7 +39,7 @@ pub(crate) fn BreakpointList(props: &Props) -> Html {
                 { to(Direction::Forward, Icon::NextNotable, Word::NextHit, "next") }
             </div>
             <ul>{ for list.iter().map(|b| check(&desk, b)) }</ul>
-            <Own lab={props.lab.clone()} servers={props.servers} />
+            { own(&desk, props.servers, zxid, &wrong) }
         </div>
     }
 }
@@ -57,11 +58,8 @@ fn check(desk: &Desk, b: &Breakpoint) -> Html {
 }
 
 /// Breakpoints with a parameter: a transaction, a server, a message.
-#[component]
-fn Own(props: &Props) -> Html {
-    let desk = use_desk();
+fn own(desk: &Desk, servers: u8, zxid: NodeRef, wrong: &UseStateHandle<bool>) -> Html {
     let lang = desk.lang;
-    let (zxid, wrong) = (use_node_ref(), use_state(|| false));
     let onsubmit = callback!([zxid, wrong, desk.act], move |event: SubmitEvent| {
         event.prevent_default();
         let Some(field) = zxid.cast::<HtmlInputElement>() else {
@@ -77,7 +75,7 @@ fn Own(props: &Props) -> Html {
         }
         wrong.set(!good);
     });
-    let servers: Vec<(String, String)> = (1..=props.servers)
+    let servers: Vec<(String, String)> = (1..=servers)
         .map(|id| (format!("fsync:{id}"), format!("S{id}")))
         .collect();
     let messages: Vec<(String, String)> = Lab::message_words()
@@ -92,10 +90,10 @@ fn Own(props: &Props) -> Html {
                     aria-invalid={wrong.then_some("true")} data-kind="breakpoint" data-id="zxid" /></label>
             <button type="submit" class="btn" data-kind="breakpoint" data-id="add-zxid">{ Word::Add.get(lang) }</button>
         </form>
-        if *wrong { <p class="mh bad" role="alert">{ Word::ZxidWrong.get(lang) }</p> }
+        if **wrong { <p class="mh bad" role="alert">{ Word::ZxidWrong.get(lang) }</p> }
         <div class="row">
-            { choice(&desk, Word::FsyncOn, "fsync", &servers) }
-            { choice(&desk, Word::MessageArrives, "message", &messages) }
+            { choice(desk, Word::FsyncOn, "fsync", &servers) }
+            { choice(desk, Word::MessageArrives, "message", &messages) }
         </div>
     </>}
 }

@@ -17,7 +17,6 @@ mod cover;
 mod go;
 mod more;
 mod slider;
-mod units;
 mod words;
 
 use yew::prelude::*;
@@ -31,7 +30,6 @@ pub(crate) use self::compare::ComparePanel;
 use self::go::GoField;
 use self::more::More;
 use self::slider::slider;
-use self::units::UnitList;
 pub(crate) use self::words::Word;
 use crate::desk::{Desk, Layout, use_desk};
 use crate::icon::{Icon, icon_button};
@@ -178,8 +176,19 @@ fn unit(desk: &Desk, t: &Transport) -> Html {
     let label = words::step_unit(desk.lang, name);
     let face = html! {<>{ label.clone() }{ Icon::Down.at(12) }</>};
     html! {
-        <Popover id="unit" {label} {face} class={classes!("quiet", "unit")} ><UnitList unit={t.unit} /></Popover>
+        <Popover id="unit" {label} {face} class={classes!("quiet", "unit")}>{ unit_list(desk, t.unit) }</Popover>
     }
+}
+
+/// How far one step goes: the five units, each with what it stops at.
+fn unit_list(desk: &Desk, chosen: Unit) -> Html {
+    let item = |unit: Unit| {
+        let (name, about) = words::unit(desk.lang, unit);
+        html! {
+            <Item kind="unit" id={unit.word()} onclick={desk.ask(Action::SetUnit(unit))} on={unit == chosen} {about}>{ name }</Item>
+        }
+    };
+    Unit::ALL.into_iter().map(item).collect()
 }
 
 fn branch(desk: &Desk, props: &Props) -> Html {

@@ -4,7 +4,7 @@ use yew::prelude::*;
 use zablab_core::lab::Transport;
 
 use super::words::{self, Word};
-use super::{BookmarkList, BranchTree, BreakpointList, GoField, UnitList, branches, edits};
+use super::{BookmarkList, BranchTree, BreakpointList, GoField, branches, edits, unit_list};
 use crate::desk::{set_to, use_desk};
 use crate::lab_handle::LabHandle;
 use crate::popover::{Item, focus_first};
@@ -64,7 +64,7 @@ pub(super) fn More(props: &Props) -> Html {
             </div>};
         }
         Shown::Branches => html! { <BranchTree lab={props.lab.clone()} /> },
-        Shown::Units => html! { <UnitList unit={t.unit} /> },
+        Shown::Units => unit_list(&desk, t.unit),
         Shown::Breakpoints => {
             html! { <BreakpointList lab={props.lab.clone()} servers={props.servers} /> }
         }

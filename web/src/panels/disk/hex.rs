@@ -22,11 +22,21 @@ pub(super) fn hex(
     per_line: usize,
 ) -> Html {
     let active = pointer.at();
-    let starts = range.clone().step_by(per_line);
+    let hex = &file.hex;
+    let row = |start: usize| {
+        let runs = runs(part, hex, start..range.end.min(start + per_line));
+        html! {
+            <div class="dhrow" role="none">
+                <span class="off" aria-hidden="true">{ hex.from + start as u64 }</span>
+                <span class="dhb" role="none">{ for runs.iter().map(|run| bytes(desk, part, hex, pointer, run)) }</span>
+                <span class="dha" aria-hidden="true">{ for runs.iter().map(|run| letters(hex, pointer, run)) }</span>
+            </div>
+        }
+    };
     html! {
         <div class="dhex" role="listbox" tabindex="0" onkeydown={pointer.keys()} aria-label={Word::Bytes.get(desk.lang)}
             aria-activedescendant={active.map(|at| format!("disk-byte-{at}"))} data-kind="disk-bytes" data-id={part.row.number.to_string()}>
-            { for starts.map(|start| row(desk, file, part, pointer, start..range.end.min(start + per_line))) }
+            { for range.clone().step_by(per_line).map(row) }
         </div>
     }
 }
@@ -38,37 +48,14 @@ struct Run {
     safety: Safety,
 }
 
-fn row(
-    desk: &Desk,
-    file: &FileView,
-    part: &PartView,
-    pointer: &Pointer,
-    range: Range<usize>,
-) -> Html {
-    let hex = &file.hex;
-    let runs = runs(part, hex, range.clone());
-    html! {
-        <div class="dhrow" role="none">
-            <span class="off" aria-hidden="true">{ hex.from + range.start as u64 }</span>
-            <span class="dhb" role="none">{ for runs.iter().map(|run| bytes(desk, part, hex, pointer, run)) }</span>
-            <span class="dha" aria-hidden="true">{ for runs.iter().map(|run| letters(hex, pointer, run)) }</span>
-        </div>
-    }
-}
-
 fn runs(part: &PartView, hex: &HexView, range: Range<usize>) -> Vec<Run> {
     let mut runs: Vec<Run> = Vec::new();
     for byte in range {
         let at = hex.from + byte as u64;
-        let field = part
-            .fields
-            .iter()
-            .position(|f| f.at <= at && at < f.at + f.len);
+        let has_it = |field: &FieldView| (field.at..field.at + field.len).contains(&at);
+        let field = part.fields.iter().position(has_it).unwrap_or(usize::MAX);
         let safety = hex.stretches.iter().find(|(end, _)| at < *end);
-        let (field, safety) = (
-            field.unwrap_or(usize::MAX),
-            safety.map_or(Safety::Durable, |(_, safety)| *safety),
-        );
+        let safety = safety.map_or(Safety::Durable, |(_, safety)| *safety);
         match runs.last_mut() {
             Some(run) if run.field == field && run.safety == safety => run.bytes.end = byte + 1,
             _ => runs.push(Run {

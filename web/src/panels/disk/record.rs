@@ -111,9 +111,7 @@ pub(super) fn RecordCard(props: &Props) -> Html {
         let on = (shown + room.fields < all).then(|| turn(fpage + 1, bpage));
         pager(&desk, Word::MoreFields, "fields", window, back, on)
     });
-    let len = usize::try_from(part.row.len)
-        .unwrap_or(usize::MAX)
-        .min(file.hex.bytes.len());
+    let len = part.row.len.min(file.hex.bytes.len() as u64) as usize;
     let start = (bpage * per_page).min(len);
     let end = len.min(start + per_page);
     let more_bytes = (len > per_page).then(|| {
@@ -126,7 +124,7 @@ pub(super) fn RecordCard(props: &Props) -> Html {
     html! {
         <div class="drec" onmouseleave={pointer.over(None)} data-kind="disk-record" data-id={part.row.number.to_string()}>
             if both || !props.bytes {
-                { table(&desk, part, &pointer, shown, room, props.server, props.lens) }
+                { table(&desk, part, &pointer, shown, props) }
             }
             if both || props.bytes {
                 { hex(&desk, file, part, &pointer, start..end, room.bytes) }
@@ -166,22 +164,14 @@ pub(super) fn caption(lang: Lang, file: &FileView) -> Html {
     }
 }
 
-fn table(
-    desk: &Desk,
-    part: &PartView,
-    pointer: &Pointer,
-    shown: usize,
-    room: Room,
-    server: ServerId,
-    lens: Option<Zx>,
-) -> Html {
-    let active = pointer.at();
+fn table(desk: &Desk, part: &PartView, pointer: &Pointer, shown: usize, props: &Props) -> Html {
+    let (active, room) = (pointer.at(), props.room);
     let window = part.fields.iter().enumerate().skip(shown).take(room.fields);
-    let open = part.row.zxid.is_some() && part.row.zxid == lens;
+    let open = part.row.zxid.is_some() && part.row.zxid == props.lens;
     html! {
         <table class="dfields" role="grid" tabindex="0" onkeydown={pointer.keys()} aria-label={Word::Fields.get(desk.lang)}
-            aria-activedescendant={active.map(field_id)} data-kind="disk-fields" data-id={server.to_string()}>
-            <tbody>{ for window.map(|(at, field)| field_row(desk.lang, at, field, active == Some(at), open, pointer)) }</tbody>
+            aria-activedescendant={active.map(field_id)} data-kind="disk-fields" data-id={props.server.to_string()}>
+            <tbody>{ for window.map(|(at, field)| field_row(desk.lang, at, field, open, pointer)) }</tbody>
         </table>
     }
 }
@@ -190,28 +180,19 @@ fn field_id(at: usize) -> String {
     format!("disk-field-{at}")
 }
 
-fn field_row(
-    lang: Lang,
-    at: usize,
-    field: &FieldView,
-    active: bool,
-    open: bool,
-    pointer: &Pointer,
-) -> Html {
+fn field_row(lang: Lang, at: usize, field: &FieldView, open: bool, pointer: &Pointer) -> Html {
+    let active = pointer.at() == Some(at);
     let tone = match field.tone {
         Tone::Plain => None,
         Tone::Good => Some("ok"),
         Tone::Bad => Some("bad"),
         Tone::Key => Some(if open { "key lens2" } else { "key" }),
     };
-    let rest = field.len - field.head.len() as u64;
     // As many bytes as leave room for the number of the others.
-    let bytes = if rest > 0 {
-        &field.head[..6]
-    } else {
-        &field.head[..]
+    let (bytes, more) = match field.len > field.head.len() as u64 {
+        true => (&field.head[..6], Some(format!("+{}", field.len - 6))),
+        false => (&field.head[..], None),
     };
-    let more = (rest > 0).then(|| format!("+{}", field.len - 6));
     html! {
         <tr id={field_id(at)} role="row" aria-selected={active.to_string()} class={classes!(tone)} onmouseenter={pointer.over(Some(at))}
             onclick={pointer.choose(at)} data-kind="disk-field" data-id={field.name}>
@@ -225,16 +206,8 @@ fn field_row(
 
 /// `00 ff 12`.
 pub(super) fn pairs(bytes: &[u8]) -> String {
-    const DIGITS: &[u8; 16] = b"0123456789abcdef";
-    let mut text = String::with_capacity(bytes.len() * 3);
-    for byte in bytes {
-        if !text.is_empty() {
-            text.push(' ');
-        }
-        text.push(char::from(DIGITS[usize::from(byte >> 4)]));
-        text.push(char::from(DIGITS[usize::from(byte & 15)]));
-    }
-    text
+    let pairs: Vec<String> = bytes.iter().map(|byte| format!("{byte:02x}")).collect();
+    pairs.join(" ")
 }
 
 /// The name of what is marked, and what it says.
