@@ -6,6 +6,7 @@
 //! ```
 //! Both are `tar` archives whose bytes are made piece by piece; who downloads them packs them.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::Lab;
@@ -74,13 +75,13 @@ impl Lab {
 
     /// The branch that is shown, as a script with the disks that it loads.
     pub fn download_run(&self) -> Download {
-        let mut places: Vec<(String, String)> = Vec::new();
+        let mut places = BTreeMap::new();
         let mut files = Vec::new();
         for (server, image) in loaded(self.branch_state()) {
             let dir = format!("disks/{}", server.0);
-            if place_of(&places, &image.name).is_none() {
+            if !places.contains_key(&image.name) {
                 files.extend(version_2(&format!("{dir}/"), &**image));
-                places.push((image.name.clone(), dir));
+                places.insert(image.name.clone(), dir);
             }
         }
         let script = match parse(&self.branch_state().script()) {
@@ -139,7 +140,7 @@ fn version_2(dir: &str, disk: &impl ReadFiles) -> Vec<(String, Content)> {
         .collect()
 }
 
-fn loaded(branch: &BranchState) -> impl Iterator<Item = (ServerId, &Arc<Image>)> {
+pub(super) fn loaded(branch: &BranchState) -> impl Iterator<Item = (ServerId, &Arc<Image>)> {
     let commands = branch.timeline.recording().commands.iter();
     commands.filter_map(|recorded| match &*recorded.command {
         Command::Load { server, image } => Some((*server, image)),
@@ -147,25 +148,12 @@ fn loaded(branch: &BranchState) -> impl Iterator<Item = (ServerId, &Arc<Image>)>
     })
 }
 
-/// Where the archive has an image.
-fn place_of<'a>(places: &'a [(String, String)], name: &str) -> Option<&'a str> {
-    let found = places.iter().find(|(image, _)| image == name);
-    found.map(|(_, place)| place.as_str())
-}
-
 /// The program with its disks where the archive has them.
-fn placed(program: &Program, places: &[(String, String)]) -> Program {
-    let actions = program.actions().map(|action| match action {
-        Action::Load {
-            dir,
-            server,
-            sha256,
-        } => Action::Load {
-            dir: place_of(places, dir).unwrap_or(dir).to_owned(),
-            server: *server,
-            sha256: sha256.clone(),
-        },
-        other => other.clone(),
-    });
-    Program::of(actions)
+fn placed(program: &Program, places: &BTreeMap<String, String>) -> Program {
+    Program::of(program.actions().cloned().map(|mut action| {
+        if let Action::Load { dir, .. } = &mut action {
+            *dir = places.get(dir).unwrap_or(dir).clone();
+        }
+        action
+    }))
 }

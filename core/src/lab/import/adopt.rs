@@ -7,14 +7,14 @@
 use std::sync::Arc;
 
 use super::super::Lab;
+use super::super::export::loaded;
 use super::super::transport::NoticeKind;
-use crate::base::ServerId;
+use crate::base::{Gather, ServerId};
 use crate::model::Ensemble;
 use crate::protocol::{Config, Profile};
 use crate::scenario::ast::Action;
 use crate::scenario::{Images, Program, print};
 use crate::storage::Image;
-use crate::world::Command;
 
 /// Most servers that can get a disk.
 const SERVERS_MAX: usize = 9;
@@ -53,30 +53,24 @@ impl Lab {
 
     /// Every disk that a script may load: those of all branches and edits, and those just brought in.
     pub(in crate::lab) fn images(&self) -> Images {
-        let mut images = Images::new();
         let branches = self.past.branches().chain(&self.branches);
-        for recorded in branches.flat_map(|branch| &branch.timeline.recording().commands) {
-            if let Command::Load { image, .. } = &*recorded.command {
-                images.insert(image.name.clone(), Arc::clone(image));
-            }
-        }
-        for image in self.imports.attic.values().chain(&self.imports.images) {
-            let free = !images.contains_key(&image.name);
-            if free {
-                images.insert(image.name.clone(), Arc::clone(image));
-            }
-        }
-        images
+        let used = branches.flat_map(|branch| loaded(branch).map(|(_, image)| image));
+        let brought = self.imports.attic.values().chain(&self.imports.images);
+        // A name means the disk that a branch has loaded, else the one that came first.
+        by_name(brought.rev().chain(used))
     }
+}
+
+/// Disks by their names; of two with one name the later one.
+pub(super) fn by_name<'a>(images: impl Iterator<Item = &'a Arc<Image>>) -> Images {
+    images.map(|it| (it.name.clone(), Arc::clone(it))).gather()
 }
 
 fn ensemble(servers: usize, profile: Profile) -> Arc<Config> {
     let voters = u8::try_from(servers).unwrap_or(u8::MAX);
     Arc::new(Config {
         ensemble: Ensemble::majority(voters, 0),
-        profile,
-        switches: profile.switches(),
-        ..Config::default()
+        ..super::judging::release(profile)
     })
 }
 

@@ -27,9 +27,9 @@ use super::work::{Work, WorkKind};
 use crate::base::Text;
 use crate::protocol::Profile;
 use crate::scenario::Images;
-use crate::storage::{BadArchive, Image, Piece, Unpacking};
+use crate::storage::{Image, Piece, Unpacking};
 use crate::view::import::DiskView;
-use judging::{Judging, Slice};
+use judging::Judging;
 use sorting::{Refused, Sorting};
 
 /// Bytes that are looked at for one step of work.
@@ -68,7 +68,7 @@ pub(super) struct Imports {
     /// Files that are coming.
     reading: Option<Reading>,
     /// Disks that are being judged.
-    judging: Option<Box<Judging>>,
+    judging: Option<Judging>,
     /// What is shown.
     shown: Option<Arc<ImportView>>,
     /// The disks that are shown.
@@ -185,12 +185,7 @@ impl Lab {
 
     /// The files cannot be read.
     pub fn import_failed(&mut self, id: ImportId, name: &str, why: Unread) {
-        self.import(id, |_| {
-            Err(match why {
-                Unread::File => Refused::Unreadable(name.to_owned()),
-                Unread::Gzip => Refused::Gzip(name.to_owned()),
-            })
-        });
+        self.import(id, |_| Err(Refused::Unread(name.to_owned(), why)));
     }
 
     /// All files have come; what they are is found out in slices of [`Lab::work`].
@@ -205,7 +200,7 @@ impl Lab {
             Ok(found) => {
                 let profile = self.imports.shown.as_ref().map(|shown| shown.profile);
                 let profile = profile.unwrap_or(Profile::V3_9_4);
-                self.imports.judging = Some(Box::new(Judging::new(found, profile)));
+                self.imports.judging = Some(Judging::new(found, profile));
             }
             Err(refused) => self.refuse_import(&refused),
         }
@@ -239,7 +234,7 @@ impl Lab {
 
     /// The import is over; the run and what was imported before stay.
     fn refuse_import(&mut self, refused: &Refused) {
-        (self.imports.reading, self.imports.judging) = (None, None);
+        self.stop_import();
         let kind = match refused {
             Refused::Limit(_) => NoticeKind::Limit,
             _ => NoticeKind::Refused,
@@ -261,8 +256,7 @@ impl Lab {
     /// Judges the disks that are shown as another release would.
     pub(super) fn judge(&mut self, profile: Profile) {
         if let Some(shown) = &self.imports.shown {
-            let again = Judging::again(shown, &self.imports.images, profile);
-            self.imports.judging = Some(Box::new(again));
+            self.imports.judging = Some(Judging::again(shown, &self.imports.images, profile));
         }
     }
 
@@ -270,10 +264,7 @@ impl Lab {
     pub(super) fn importing(&self) -> Option<Work> {
         let (kind, done, total) = match (&self.imports.reading, &self.imports.judging) {
             (Some(reading), _) => (WorkKind::Read, reading.done, reading.total),
-            (None, Some(judging)) => {
-                let (done, total) = judging.progress();
-                (WorkKind::Recover, done, total)
-            }
+            (None, Some(judging)) => (WorkKind::Recover, judging.done, judging.total),
             (None, None) => return None,
         };
         let kib = |bytes: u64| u32::try_from(bytes >> 10).unwrap_or(u32::MAX);
@@ -288,25 +279,27 @@ impl Lab {
 
     /// Goes on with what is being judged. True while there is more to do.
     pub(super) fn work_on_import(&mut self, steps: u64) -> bool {
-        let Some(judging) = self.imports.judging.take() else {
+        let Some(mut judging) = self.imports.judging.take() else {
             return false;
         };
         self.version += 1;
-        match judging.advance(steps.saturating_mul(BYTES_A_STEP)) {
-            Slice::More(judging) => self.imports.judging = Some(judging),
-            Slice::Judged { view, images } => {
-                (self.imports.shown, self.imports.images) = (Some(Arc::new(view)), images);
-            }
-            Slice::Disks { goal, images } => match goal {
-                Goal::Show => {}
-                Goal::Run(script) => self.load(&script, images, None, None),
-                Goal::Restore(saved) => {
-                    self.imports.attic = images;
-                    self.restore(&saved);
-                }
-            },
+        if !judging.advance(steps.saturating_mul(BYTES_A_STEP)) {
+            self.imports.judging = Some(judging);
+            return true;
         }
-        self.imports.judging.is_some() || self.job.is_some()
+        let named = adopt::by_name(judging.images.iter());
+        match judging.goal {
+            Goal::Show => {
+                self.imports.shown = Some(Arc::new(judging.view));
+                self.imports.images = judging.images;
+            }
+            Goal::Run(script) => self.load(&script, named, None, None),
+            Goal::Restore(saved) => {
+                self.imports.attic = named;
+                self.restore(&saved);
+            }
+        }
+        self.job.is_some()
     }
 }
 
@@ -325,7 +318,7 @@ impl Reading {
                 };
             }
         });
-        pushed.map_err(|bad| Refused::archive(name, &bad))?;
+        pushed.map_err(|bad| Refused::Archive(name.clone(), bad.text()))?;
         told
     }
 
@@ -333,15 +326,9 @@ impl Reading {
         match self.unpacking.take() {
             Some((name, unpacking)) => {
                 let whole = unpacking.finish();
-                whole.map_err(|bad| Refused::archive(&name, &bad))
+                whole.map_err(|bad| Refused::Archive(name, bad.text()))
             }
             None => Ok(()),
         }
-    }
-}
-
-impl Refused {
-    fn archive(name: &str, bad: &BadArchive) -> Self {
-        Self::Archive(name.to_owned(), bad.text())
     }
 }

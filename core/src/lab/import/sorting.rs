@@ -9,7 +9,7 @@
 
 use std::collections::BTreeMap;
 
-use super::Goal;
+use super::{Goal, Unread};
 use crate::base::{Order, Text};
 use crate::scenario::decode_any;
 use crate::storage::image::myid;
@@ -40,10 +40,8 @@ pub(super) enum Refused {
     Nothing(String),
     /// An archive cannot be read.
     Archive(String, Text),
-    /// A file that should be packed is not, or is damaged.
-    Gzip(String),
-    /// The browser refused a file.
-    Unreadable(String),
+    /// The bytes of a file did not come.
+    Unread(String, Unread),
 }
 
 /// Files as they come.
@@ -91,12 +89,12 @@ impl Refused {
             Self::Archive(name, why) => {
                 text!("{name} cannot be read: {why}.", "无法读取 {name}：{why}。"; name, why)
             }
-            Self::Gzip(name) => text!(
+            Self::Unread(name, Unread::Gzip) => text!(
                 "{name} cannot be unpacked: it is not gzip, or it is cut off.",
                 "无法解压 {name}：不是 gzip，或内容不完整。";
                 name
             ),
-            Self::Unreadable(name) => {
+            Self::Unread(name, Unread::File) => {
                 text!("The browser cannot read {name}.", "浏览器无法读取 {name}。"; name)
             }
         }
