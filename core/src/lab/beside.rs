@@ -180,14 +180,8 @@ fn same_place(run: &Lab, other: &Lab) -> u64 {
     }
     let next = both.beyond(at).first();
     let end = next.map_or(other.timeline.len(), |(_, next)| *next);
-    let time = |branch: &BranchState, steps: u64| {
-        let last = steps
-            .checked_sub(1)
-            .and_then(|last| branch.timeline.index(last));
-        last.map_or(0, |last| last.at.0)
-    };
-    let since = now.saturating_sub(time(run, here));
-    let until = Instant(time(other, there) + since + 1);
+    let since = now.saturating_sub(run.time_after(here).0);
+    let until = Instant(other.time_after(there).0 + since + 1);
     other.timeline.briefs().first_at(until).clamp(there, end)
 }
 
@@ -198,6 +192,12 @@ pub(super) fn corrected(scenario: &'static Scenario) -> Option<(&'static Scenari
 }
 
 impl BranchState {
+    /// When the last of so many steps happened.
+    fn time_after(&self, steps: u64) -> Instant {
+        let last = steps.checked_sub(1).and_then(|at| self.timeline.index(at));
+        last.map(|last| last.at).unwrap_or_default()
+    }
+
     /// Were the first `steps` steps the same in both?
     fn is_as(&self, run: &Self, steps: u64) -> bool {
         self.index.traces.agrees_with(&run.index.traces, steps)
@@ -205,10 +205,7 @@ impl BranchState {
 
     /// Goes on to the place behind `steps` steps of a run: while they are the same, step by step, else to its time.
     fn go_with(&mut self, run: &Self, steps: u64, at: Option<Instant>) {
-        let last = steps
-            .checked_sub(1)
-            .and_then(|last| run.timeline.index(last));
-        let at = at.or(last.map(|last| last.at)).unwrap_or_default();
+        let at = at.unwrap_or_else(|| run.time_after(steps));
         loop {
             let len = self.timeline.len();
             if len >= steps && self.is_as(run, steps) || !self.step_until(at) {

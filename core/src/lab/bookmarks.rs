@@ -43,10 +43,7 @@ impl Lab {
             branch.is_some_and(|(_, to)| mark.step <= *to)
         };
         let all = self.bookmarks.iter().enumerate();
-        let mut list: Vec<Bookmark> = all
-            .filter(|(_, m)| seen(m))
-            .map(|(id, m)| listed(id, m))
-            .collect();
+        let mut list: Vec<Bookmark> = all.filter(|(_, m)| seen(m)).map(listed).collect();
         list.order_by_key(|bookmark| bookmark.step);
         list
     }
@@ -55,10 +52,8 @@ impl Lab {
     fn reach(&self) -> Vec<(String, u64)> {
         let mut reach = vec![(self.branch_state().name.clone(), u64::MAX)];
         let (mut line, mut to) = (self.branch_state(), u64::MAX);
-        while let Some(parent) = line
-            .parent
-            .as_ref()
-            .filter(|_| reach.len() <= self.branches.len())
+        while let Some(parent) = &line.parent
+            && reach.len() <= self.branches.len()
         {
             to = to.min(line.from);
             reach.push((parent.clone(), to));
@@ -100,16 +95,10 @@ impl Lab {
     /// Goes to the next bookmark, from the last one to the first; or the other way.
     pub(super) fn step_bookmark(&mut self, direction: Direction) {
         let list = self.bookmarks();
-        let mut steps = list.iter().map(|b| b.step);
+        let steps = || list.iter().map(|b| b.step);
         let found = match direction {
-            Direction::Forward => steps
-                .clone()
-                .find(|s| *s > self.at)
-                .or_else(|| steps.next()),
-            Direction::Back => {
-                let before = steps.clone().rfind(|s| *s < self.at);
-                before.or_else(|| steps.next_back())
-            }
+            Direction::Forward => steps().find(|s| *s > self.at).or(steps().next()),
+            Direction::Back => steps().rfind(|s| *s < self.at).or(steps().next_back()),
         };
         if let Some(step) = found {
             self.playing = false;
@@ -124,7 +113,7 @@ pub(super) fn tidy(name: &str) -> String {
     words.join(" ").chars().take(NAME_MAX).collect()
 }
 
-fn listed(id: usize, mark: &Mark) -> Bookmark {
+fn listed((id, mark): (usize, &Mark)) -> Bookmark {
     let text = if mark.name.is_empty() {
         text!("step {step}", "第 {step} 步"; step = mark.step)
     } else {

@@ -11,15 +11,19 @@ use crate::base::Text;
 impl Lab {
     /// Every branch, in the order in which they were begun.
     pub(super) fn branch_list(&self) -> Vec<Branch> {
-        let place = |name: &String| self.branches.iter().position(|branch| branch.name == *name);
         let listed = |branch: &Arc<BranchState>| Branch {
             name: branch.name.clone(),
             title: branch.title.clone(),
             from: branch.from,
-            parent: branch.parent.as_ref().and_then(place),
+            parent: branch.parent.as_ref().and_then(|it| self.branch_named(it)),
             total: branch.timeline.len(),
         };
         self.branches.iter().map(listed).collect()
+    }
+
+    /// The place of a branch in their list.
+    pub(super) fn branch_named(&self, name: &str) -> Option<usize> {
+        self.branches.iter().position(|branch| branch.name == name)
     }
 
     /// A name that no branch has, nor one that an undo could bring back.
@@ -60,11 +64,7 @@ impl Lab {
         let shown = self.branch;
         self.edition += 1;
         if shown == at {
-            let parent = gone.parent.as_ref();
-            let place = self
-                .branches
-                .iter()
-                .position(|branch| Some(&branch.name) == parent);
+            let place = gone.parent.as_ref().and_then(|it| self.branch_named(it));
             self.branch = place.unwrap_or(0);
             self.playing = false;
             self.jump(self.at.min(gone.from));

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::events::event;
+use super::events::events;
 use super::transport::EventLine;
 use crate::base::{Order, StepId};
 use crate::check::verdict::LAMPS;
@@ -49,7 +49,8 @@ impl Cache {
     pub(super) fn look(&mut self, verdicts: &Verdicts, timeline: &Timeline) {
         let key: Vec<_> = verdicts.violations().map(|v| (v.property, v.at)).collect();
         if key != self.key {
-            let mut found: Vec<Breach> = verdicts.violations().map(|v| of(v, timeline)).collect();
+            let found = verdicts.violations().map(|v| described(v, timeline));
+            let mut found: Vec<Breach> = found.collect();
             found.order_by_key(|breach| (breach.lamp.is_none(), breach.lamp.clone()));
             self.shown = found.into();
             self.key = key;
@@ -57,12 +58,12 @@ impl Cache {
     }
 }
 
-fn of(violation: &Violation, timeline: &Timeline) -> Breach {
+fn described(violation: &Violation, timeline: &Timeline) -> Breach {
     let world = timeline.world();
     let lamp = LAMPS.iter().find(|(_, p)| *p == violation.property);
     let skipped = violation.witness.len().saturating_sub(WITNESSES);
     let steps = violation.witness[skipped..].iter();
-    let witness = steps.flat_map(|step| timeline.steps(step.0..step.0 + 1));
+    let witness = steps.flat_map(|step| events(timeline, step.0..step.0 + 1));
     Breach {
         property: violation.property.name().to_owned(),
         lamp: lamp.map(|(name, _)| (*name).to_owned()),
@@ -72,6 +73,6 @@ fn of(violation: &Violation, timeline: &Timeline) -> Breach {
         why: violation.assumption.as_ref().map(breach::assumption),
         at: violation.at.0 + 1,
         at_us: timeline.index(violation.at.0).map_or(0, |brief| brief.at.0),
-        witness: witness.map(|step| event(&step, world)).collect(),
+        witness: witness.collect(),
     }
 }

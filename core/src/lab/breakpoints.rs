@@ -88,7 +88,9 @@ impl Condition {
             Reached(Milestone::Truncated) => text!("a log is truncated", "日志被截断"),
             Self::WriteLost => text!("a write with OK is lost", "已返回成功的写入丢失"),
             Self::Fsync(server) => text!("fsync done on {server}", "{server} 完成 fsync"; server),
-            Self::Message(word) => text!("{word} arrives", "{word} 到达"; word = shown(word)),
+            Self::Message(word) => {
+                text!("{word} arrives", "{word} 到达"; word = word.to_ascii_uppercase())
+            }
             Reached(Milestone::Expired) => text!("a session expires", "会话过期"),
             Reached(Milestone::SnapshotBegun) => text!("a snapshot begins", "快照开始"),
             Reached(Milestone::SnapshotDone) => text!("a snapshot ends", "快照完成"),
@@ -106,7 +108,7 @@ impl Condition {
             fits.map(|(at, _)| *at).collect()
         };
         match self {
-            Reached(milestone) => branch.index.milestones.of(*milestone, after).collect(),
+            Reached(milestone) => branch.index.milestones.places(*milestone, after).collect(),
             Self::AnyCommit => commits(None),
             Self::Commit(zxid) => commits(Some(*zxid)),
             Self::Message(word) => branch.index.traces.arrivals(word, after..len),
@@ -120,25 +122,16 @@ impl Condition {
                 (after..len).filter(is).map(|step| step + 1).collect()
             }
             Self::WriteLost | Self::LampRed => {
-                let lamps = branch.timeline.monitor().lamps();
-                let of = lamps
-                    .iter()
-                    .filter(|l| *self == Self::LampRed || l.name == "I1");
-                let mut hits: Vec<u64> = of
-                    .filter_map(|l| Some(l.verdict.violation()?.at.0 + 1))
-                    .collect();
-                hits.retain(|at| *at > after);
+                let lamps = branch.timeline.monitor().lamps().into_iter();
+                let lamps = lamps.filter(|l| *self == Self::LampRed || l.name == "I1");
+                let broken = lamps.filter_map(|l| Some(l.verdict.violation()?.at.0 + 1));
+                let mut hits: Vec<u64> = broken.filter(|at| *at > after).collect();
                 hits.order_by_key(|at| *at);
                 hits.dedup();
                 hits
             }
         }
     }
-}
-
-/// As the wire words are written: `PROPOSAL`.
-fn shown(word: &str) -> String {
-    word.to_ascii_uppercase()
 }
 
 impl fmt::Display for Condition {
@@ -171,7 +164,8 @@ pub struct Breakpoint {
 /// The breakpoints that are set, with their places on the branch that is shown.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Breakpoints {
-    set: Vec<Condition>,
+    /// Changed by [`Self::replace`] only.
+    pub(super) set: Vec<Condition>,
     /// Which branch, which breakpoints, and how many steps of it are judged.
     judged: Option<(String, u64)>,
     /// Ascending, each with the first condition that is met there.
@@ -179,11 +173,6 @@ pub(super) struct Breakpoints {
 }
 
 impl Breakpoints {
-    /// Those that are set.
-    pub(super) fn set(&self) -> &[Condition] {
-        &self.set
-    }
-
     /// Sets them all anew.
     pub(super) fn replace(&mut self, set: Vec<Condition>) {
         self.set = set;
@@ -214,12 +203,8 @@ impl Breakpoints {
         }
         let mut new = Vec::new();
         for (at, condition) in self.set.iter().enumerate() {
-            new.extend(
-                condition
-                    .hits(branch, after)
-                    .into_iter()
-                    .map(|hit| (hit, at)),
-            );
+            let hits = condition.hits(branch, after);
+            new.extend(hits.into_iter().map(|hit| (hit, at)));
         }
         new.order();
         new.dedup_by_key(|(hit, _)| *hit);
@@ -250,11 +235,8 @@ impl Lab {
 
     /// Every place that a breakpoint names, as far as it was judged, with what is met there.
     pub(super) fn flags(&self) -> impl Iterator<Item = (u64, &Condition)> {
-        let set = &self.breakpoints.set;
-        self.breakpoints
-            .hits
-            .iter()
-            .map(|(hit, at)| (*hit, &set[*at]))
+        let Breakpoints { set, hits, .. } = &self.breakpoints;
+        hits.iter().map(|(hit, at)| (*hit, &set[*at]))
     }
 
     /// Judges what happened since it was asked last.

@@ -13,7 +13,7 @@ use super::events::event;
 use super::transport::EventLine;
 use super::unit::Unit;
 use crate::base::Text;
-use crate::check::verdict::{LAMPS, Verdict};
+use crate::check::verdict::Verdict;
 use crate::model::Zxid;
 use crate::view::caption;
 use crate::world::Host;
@@ -92,8 +92,7 @@ impl Lab {
     /// The two branches that are compared.
     pub fn compared(&self) -> Option<(usize, usize)> {
         let [left, right] = self.compared.as_ref()?;
-        let place = |name: &String| self.branches.iter().position(|branch| branch.name == *name);
-        Some((place(left)?, place(right)?))
+        Some((self.branch_named(left)?, self.branch_named(right)?))
     }
 
     /// The first step of the branch that is shown that differs from the one it is compared with.
@@ -144,30 +143,21 @@ fn rows([left, right]: [Vec<EventLine>; 2]) -> Vec<Row> {
 
 fn ends(sides: [&BranchState; 2]) -> Vec<End> {
     let hosts = sides.map(|branch| branch.timeline.world().hosts());
-    let mut ends: Vec<End> = hosts[0]
-        .iter()
-        .zip(hosts[1])
-        .map(|(a, b)| End {
-            what: Text::same(a.id.to_string()),
-            sides: [stand(a), stand(b)],
-        })
-        .collect();
+    let mut ends = Vec::new();
+    let mut add = |what, sides| ends.push(End { what, sides });
+    for (a, b) in hosts[0].iter().zip(hosts[1]) {
+        add(Text::same(a.id.to_string()), [a, b].map(stand));
+    }
     let writes = sides.map(confirmed);
     let only = |mine: usize| {
         let other = &writes[1 - mine];
         let only: Vec<&(Zxid, u64)> = writes[mine].iter().filter(|w| !other.contains(w)).collect();
         said(writes[mine].len(), &only)
     };
-    ends.push(End {
-        what: text!("writes with OK", "返回成功的写入"),
-        sides: [only(0), only(1)],
-    });
-    let lamps = sides.map(|branch| branch.timeline.monitor().lamps());
-    for (at, (name, _)) in LAMPS.iter().enumerate() {
-        ends.push(End {
-            what: Text::same(*name),
-            sides: [lamp(&lamps[0][at].verdict), lamp(&lamps[1][at].verdict)],
-        });
+    add(text!("writes with OK", "返回成功的写入"), [0, 1].map(only));
+    let [left, right] = sides.map(|branch| branch.timeline.monitor().lamps());
+    for (a, b) in left.iter().zip(&right) {
+        add(Text::same(a.name), [&a.verdict, &b.verdict].map(lamp));
     }
     ends
 }

@@ -83,7 +83,7 @@ impl Consoles {
         self.plays &= of_consoles;
     }
 
-    fn of(&mut self, client: &Client) -> &mut Terminal {
+    fn terminal(&mut self, client: &Client) -> &mut Terminal {
         let fresh = || Terminal::new(client);
         self.all.entry(client.id).or_insert_with(fresh)
     }
@@ -94,7 +94,7 @@ impl Consoles {
         self.heard = at;
         let mut asks = Vec::new();
         for client in world.clients() {
-            let terminal = self.of(client);
+            let terminal = self.terminal(client);
             if moved {
                 terminal.moved(client, &place(name, at.1));
             }
@@ -117,14 +117,8 @@ impl Lab {
         let Some(client) = self.console_client() else {
             return ConsoleView::default();
         };
-        let fresh;
-        let terminal = match self.consoles.all.get(&client.id) {
-            Some(terminal) => terminal,
-            None => {
-                fresh = Terminal::new(client);
-                &fresh
-            }
-        };
+        let fresh = Terminal::new(client);
+        let terminal = self.consoles.all.get(&client.id).unwrap_or(&fresh);
         ConsoleView {
             client: Some(client.id),
             prompt: terminal.prompt(client),
@@ -164,7 +158,7 @@ impl Lab {
     ) -> Option<T> {
         let client = self.client(id)?;
         self.consoles.version += 1;
-        Some(change(self.consoles.of(&client), &client))
+        Some(change(self.consoles.terminal(&client), &client))
     }
 
     // --- wishes ---
@@ -183,20 +177,9 @@ impl Lab {
     /// Takes a line; while another one is under way it waits.
     pub(super) fn enter(&mut self, id: ClientId, line: String) {
         self.consoles.chosen = Some(id);
-        let waits = self.at_console(id, |terminal, _| {
-            let busy = terminal.is_busy();
-            if busy && !terminal.wait(line.clone()) {
-                terminal.push(
-                    LineKind::Refused,
-                    text!(
-                        "Too many lines are waiting already.",
-                        "等待执行的行太多了。"
-                    ),
-                );
-            }
-            busy
-        });
-        if waits == Some(false) {
+        if self.consoles.all.get(&id).is_some_and(Terminal::is_busy) {
+            self.at_console(id, |terminal, _| terminal.wait(line));
+        } else {
             self.take_line(id, &line);
         }
     }
@@ -345,7 +328,7 @@ impl Lab {
             let terminal = terminal.taken_over(&new);
             self.consoles.all.insert(new.id, terminal);
         }
-        self.consoles.of(&new);
+        self.consoles.terminal(&new);
         self.consoles.choose(new.id);
         self.advise(
             new.id,
@@ -360,13 +343,10 @@ impl Lab {
         };
         let server = server.or(client.server).unwrap_or(client.next_server());
         let known = world.hosts().iter().any(|host| host.id == server);
-        let lines = match known {
-            true => status::answer(world, server, word),
-            false => Vec::new(),
-        };
-        self.at_console(id, |terminal, _| match known {
-            true => terminal.print(LineKind::Printed, lines),
-            false => terminal.push(
+        let lines = known.then(|| status::answer(world, server, word));
+        self.at_console(id, |terminal, _| match lines {
+            Some(lines) => terminal.print(LineKind::Printed, lines),
+            None => terminal.push(
                 LineKind::Refused,
                 text!("there is no server {server}", "没有服务器 {server}"; server = server.0),
             ),

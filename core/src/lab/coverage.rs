@@ -7,8 +7,6 @@
 
 use std::sync::Arc;
 
-use serde::Serialize;
-
 use super::Lab;
 use crate::base::ServerId;
 use crate::model::Zxid;
@@ -16,7 +14,7 @@ use crate::view::frame::Zx;
 use crate::world::{Outcome, Step, VaultEvent};
 
 /// A backup on the ruler.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cover {
     /// Its name.
     pub name: String,
@@ -33,7 +31,7 @@ pub struct Cover {
 }
 
 /// What no backup reaches at the moment shown.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CoverGap {
     /// After so many steps the first such transaction is committed.
     pub from: u64,
@@ -92,7 +90,7 @@ impl Coverage {
 
     /// A copy begins, or goes on.
     fn begin(&mut self, name: &Arc<str>, from: u64) {
-        match self.of(name) {
+        match self.copy_named(name) {
             Some(copy) => copy.end = None,
             None => self.copies.push(Span {
                 name: Arc::clone(name),
@@ -103,12 +101,12 @@ impl Coverage {
     }
 
     fn end(&mut self, name: &Arc<str>, at: u64, zxid: Option<Zxid>) {
-        if let Some(copy) = self.of(name) {
+        if let Some(copy) = self.copy_named(name) {
             copy.end = Some((at, zxid));
         }
     }
 
-    fn of(&mut self, name: &Arc<str>) -> Option<&mut Span> {
+    fn copy_named(&mut self, name: &Arc<str>) -> Option<&mut Span> {
         self.copies.iter_mut().find(|copy| copy.name == *name)
     }
 

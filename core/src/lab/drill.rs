@@ -173,7 +173,9 @@ pub(super) struct Drill {
     pub(super) of: Shown,
     view: DrillView,
     before: Before,
-    left: VecDeque<(Variation, VecDeque<Part>)>,
+    parts: Vec<Part>,
+    /// One for each trial.
+    variations: Vec<Variation>,
     now: Option<Trial>,
     kept: Vec<Arc<BranchState>>,
 }
@@ -183,7 +185,7 @@ pub(super) struct Drill {
 struct Before {
     lost: BTreeSet<(ClientId, u32)>,
     lost_count: u64,
-    red: BTreeSet<&'static str>,
+    red: BTreeSet<String>,
     at: Instant,
     /// What clients could read.
     tree: Option<(Zxid, DataTree)>,
@@ -221,8 +223,7 @@ impl Lab {
             tree: served(world).map(|db| (db.last_zxid, db.tree.clone())),
         };
         let parts = parts(&plan, world);
-        let trials = variations(&plan, world).into_iter();
-        let left: VecDeque<_> = trials.map(|it| (it, varied(it, &parts))).collect();
+        let variations = variations(&plan, world);
         let forecast = order(&plan, world).and_then(|order| world.forecast(&order).ok());
         self.drill = Some(Drill {
             of: self.shown(),
@@ -231,11 +232,12 @@ impl Lab {
                 plan,
                 lines: lines(&parts),
                 done: Vec::new(),
-                all: left.len(),
+                all: variations.len(),
                 declared: forecast.map(|declared| declared.lost.len() as u64),
                 refused: None,
             },
-            left,
+            parts,
+            variations,
             now: None,
             kept: Vec::new(),
         });
@@ -259,27 +261,23 @@ impl Lab {
         self.version += 1;
         let mut left = steps;
         while left > 0 && drill.view.runs() {
-            match drill.now.take() {
-                None => {
-                    let Some((variation, parts)) = drill.left.pop_front() else {
-                        break;
-                    };
-                    drill.now = Some(Trial {
-                        variation,
-                        branch: self.branch_state().fork(self.at, String::new()),
-                        parts,
-                        waits: None,
-                        serves: None,
-                        served: None,
-                        steps: 0,
-                    });
-                    left -= 1;
+            let mut trial = drill.now.take().unwrap_or_else(|| {
+                left -= 1;
+                let variation = drill.variations[drill.view.done.len()];
+                Trial {
+                    variation,
+                    branch: self.branch_state().fork(self.at, String::new()),
+                    parts: varied(variation, &drill.parts),
+                    waits: None,
+                    serves: None,
+                    served: None,
+                    steps: 0,
                 }
-                Some(mut trial) => match trial.go(&mut left) {
-                    Err(why) => drill.view.refused = Some(why),
-                    Ok(true) => drill.now = Some(trial),
-                    Ok(false) => drill.take(trial),
-                },
+            });
+            match trial.go(&mut left) {
+                Err(why) => drill.view.refused = Some(why),
+                Ok(true) => drill.now = Some(trial),
+                Ok(false) => drill.finish_trial(trial),
             }
         }
         let more = drill.view.runs();
@@ -311,7 +309,7 @@ impl Lab {
 }
 
 impl Drill {
-    fn take(&mut self, trial: Trial) {
+    fn finish_trial(&mut self, trial: Trial) {
         self.view.done.push(self.before.compare(&trial));
         let mut branch = trial.branch;
         branch.title = text!(
@@ -371,11 +369,9 @@ impl Before {
         let ledger = ledger_of(&trial.branch, timeline.world(), &mut LogIndex::default());
         let before = |row: &&LedgerRow| self.lost.contains(&(row.client, row.entry));
         let newly = |row: &&LedgerRow| is_lost(row) && !before(row);
-        let mut named: Vec<LostWrite> = ledger.rows.iter().filter(newly).filter_map(lost).collect();
+        let named = ledger.rows.iter().rev().filter(newly).filter_map(lost);
         let old = ledger.rows.iter().filter(before);
         let (still, back): (Vec<&LedgerRow>, Vec<&LedgerRow>) = old.partition(|row| is_lost(row));
-        named.reverse();
-        named.truncate(NAMED);
         let now_red = red(timeline.monitor(), timeline.len());
         Outcome {
             variation: trial.variation,
@@ -383,11 +379,8 @@ impl Before {
             lost: (ledger.lost + back.len() as u64).saturating_sub(self.lost_count),
             back: back.len() as u64,
             still: still.len() as u64,
-            named,
-            red: now_red
-                .difference(&self.red)
-                .map(|name| (*name).to_owned())
-                .collect(),
+            named: named.take(NAMED).collect(),
+            red: now_red.difference(&self.red).cloned().collect(),
             servers: timeline.world().hosts().iter().map(standing).collect(),
             tree: self.change(timeline.world()),
         }
@@ -405,11 +398,8 @@ impl Before {
 }
 
 /// What clients can read: the tree of the server that serves the most.
-fn served(world: &World) -> Option<&Database> {
-    let processes = world
-        .hosts()
-        .iter()
-        .filter_map(|host| host.process.as_ref());
+pub(super) fn served(world: &World) -> Option<&Database> {
+    let processes = world.hosts().iter().flat_map(|host| &host.process);
     let serving = processes.filter(|peer| peer.serves());
     serving.map(Peer::db).max_by_key(|db| db.last_zxid)
 }
@@ -427,11 +417,11 @@ fn lost(row: &LedgerRow) -> Option<LostWrite> {
 }
 
 /// The lamps that are red after so many steps.
-fn red(monitor: &crate::check::Monitor, steps: u64) -> BTreeSet<&'static str> {
+fn red(monitor: &crate::check::Monitor, steps: u64) -> BTreeSet<String> {
     let lamps = monitor.verdicts().before(StepId(steps)).lamps().into_iter();
     lamps
         .filter(|lamp| lamp.verdict.as_bool() == Some(false))
-        .map(|lamp| lamp.name)
+        .map(|lamp| lamp.name.to_owned())
         .gather()
 }
 
@@ -446,9 +436,8 @@ fn standing(host: &Host) -> Standing {
 
 /// Every server that runs answers clients, and one does.
 fn all_serve(world: &World) -> bool {
-    let mut up = world.hosts().iter().filter(|host| host.is_up()).peekable();
-    let serves = |host: &Host| host.process.as_ref().is_some_and(|peer| peer.serves());
-    up.peek().is_some() && up.all(serves)
+    let up = || world.hosts().iter().flat_map(|host| &host.process);
+    up().next().is_some() && up().all(Peer::serves)
 }
 
 /// What is done, one after another.
@@ -502,27 +491,16 @@ fn restore(order: RestoreOrder) -> Command {
 /// The trials: as planned, and with one server more that fails.
 fn variations(plan: &Plan, world: &World) -> Vec<Variation> {
     let voters = &world.config().ensemble.voters;
-    let up = |id: &&ServerId| world.host(**id).is_up();
-    let spared: Vec<Variation> = match plan {
-        Plan::Files { to, all_stop } => {
-            let spared = voters.iter().filter(|id| *all_stop || !to.contains_key(id));
-            let variation = |id: &ServerId| match all_stop {
-                true => Variation::Late(*id),
-                false => Variation::Dies(*id),
-            };
-            spared
-                .filter(|id| *all_stop || up(id))
-                .map(variation)
-                .collect()
-        }
-        Plan::Joint { .. } => Vec::new(),
-        Plan::Resync(server) => {
-            let others = voters.iter().filter(|id| *id != server).filter(up);
-            others.map(|id| Variation::Dies(*id)).collect()
-        }
+    let fails = |id: &ServerId| match plan {
+        // One server alone is nobody's last.
+        _ if voters.len() == 1 => None,
+        Plan::Joint { .. } => None,
+        Plan::Files { all_stop: true, .. } => Some(Variation::Late(*id)),
+        Plan::Files { to, .. } if to.contains_key(id) => None,
+        Plan::Resync(server) if server == id => None,
+        _ => world.host(*id).is_up().then_some(Variation::Dies(*id)),
     };
-    // One server alone is nobody's last.
-    let others = spared.into_iter().filter(|_| voters.len() > 1);
+    let others = voters.iter().filter_map(fails);
     [Variation::None].into_iter().chain(others).collect()
 }
 

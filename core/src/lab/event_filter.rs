@@ -195,13 +195,10 @@ impl Search {
         let world = timeline.world();
         if self.wants_past() {
             let from = self.below.saturating_sub(CHUNK);
-            for step in timeline.steps(from..self.below).iter().rev() {
-                if self.found.len() == FOUND {
-                    break;
-                }
-                if let Some(line) = self.line(step, world) {
-                    self.found.push_front(line);
-                }
+            let steps = timeline.steps(from..self.below);
+            let lines = steps.iter().rev().filter_map(|step| self.line(step, world));
+            for line in lines.take(FOUND - self.found.len()).collect::<Vec<_>>() {
+                self.found.push_front(line);
             }
             self.below = from;
         } else if self.wants_future(timeline.len()) {
@@ -227,10 +224,7 @@ impl Search {
             let mut said = format!("{} {} {}", line.who, line.change.en, line.change.zh);
             for caption in caption::captions(step, world) {
                 let text = caption.text();
-                said.push(' ');
-                said.push_str(&text.en);
-                said.push(' ');
-                said.push_str(&text.zh);
+                said.extend([" ", &text.en, " ", &text.zh]);
             }
             let said = said.to_lowercase();
             self.words.iter().all(|word| said.contains(word.as_str()))

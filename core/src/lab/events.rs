@@ -1,8 +1,17 @@
 //! A step as one line of the list of events.
 
+use std::ops::Range;
+
 use super::transport::EventLine;
+use crate::history::Timeline;
 use crate::view::caption;
 use crate::world::{Actor, Cause, Step, World};
+
+/// The lines of some steps, by replay.
+pub(super) fn events(timeline: &Timeline, steps: Range<u64>) -> Vec<EventLine> {
+    let steps = timeline.steps(steps).into_iter();
+    steps.map(|step| event(&step, timeline.world())).collect()
+}
 
 /// The line; of several sentences the one that matters most.
 pub(super) fn event(step: &Step, world: &World) -> EventLine {

@@ -11,7 +11,7 @@
 use std::sync::Arc;
 
 use super::events::event;
-use super::{Action, Lab, Shown};
+use super::{Action, Lab, Shown, console, edits};
 use crate::base::{Order, ServerId};
 use crate::check::Monitor;
 use crate::history::{MessageTrace, Timeline};
@@ -21,7 +21,7 @@ use crate::view::inspect::concern::{concerns, explains};
 use crate::view::inspect::offers;
 use crate::view::inspect::{Change, Inspection, Look, Offers, Operation, PastStep, Seen, Txn};
 use crate::view::{Target, Text};
-use crate::world::{Actor, Command, Outcome, Refusal, Step, World};
+use crate::world::{Actor, Command, Outcome, Step, World};
 
 /// Steps that are searched for the history of a target, from the newest back.
 const WINDOW: u64 = 768;
@@ -50,7 +50,7 @@ pub(super) struct InspectCache {
     trace: Option<MessageTrace>,
     step: Option<Step>,
     /// What was tried at other moments.
-    trials: Vec<(u64, Command, Option<Refusal>)>,
+    trials: Vec<(u64, Command, Result<String, Text>)>,
 }
 
 impl From<Operation> for Action {
@@ -83,7 +83,9 @@ impl Lab {
     /// What can be done about a target, for a menu.
     pub fn offers(&mut self, target: &Target) -> Vec<Offers> {
         let mut cache = self.cache(target);
-        let found = self.look_at(target, &cache, |look| Some(offers::of(target, look)));
+        let found = self.look_at(target, &cache, |look| {
+            Some(offers::for_target(target, look))
+        });
         let mut found = found.unwrap_or_default();
         self.judge_offers(&mut found, &mut cache);
         self.cache = cache;
@@ -99,13 +101,6 @@ impl Lab {
         let branch = self.branch_state();
         let moment = branch.timeline.here()?;
         let frame = self.frame();
-        let newest: Vec<_> = cache
-            .decisions
-            .iter()
-            .rev()
-            .take(DECISIONS)
-            .cloned()
-            .collect();
         let look = Look {
             world: &moment.world,
             frame: &frame,
@@ -117,7 +112,7 @@ impl Lab {
                 before: before_on_line(&branch.timeline, step.id.0),
             }),
             txn: transaction(branch.timeline.monitor(), target, self.at),
-            decisions: &newest,
+            decisions: &cache.decisions[cache.decisions.len().saturating_sub(DECISIONS)..],
         };
         make(&look)
     }
@@ -153,7 +148,7 @@ impl Lab {
         if let Some(moment) = timeline.here()
             && let Some(step) = &moment.step
         {
-            cache.take(step, target, &moment.world);
+            cache.note(step, target, &moment.world);
         }
         if let Target::Message(id) = target {
             if cache.trace.as_ref().is_none_or(|p| p.end.is_none()) {
@@ -187,12 +182,10 @@ impl Lab {
                 }
             }
             Target::Lamp(id) => {
-                let frame = self.frame();
-                let lamp = frame.lamps.iter().find(|lamp| lamp.id == *id);
-                let witness = lamp
-                    .and_then(|lamp| lamp.broken.as_ref())
-                    .map(|b| &b.witness);
-                cache.history = self.past_steps(witness.map_or(&[], |w| &w[..]));
+                let lamp = self.frame.lamps.iter().find(|lamp| lamp.id == *id);
+                if let Some(broken) = lamp.and_then(|lamp| lamp.broken.as_ref()) {
+                    cache.history = self.past_steps(&broken.witness);
+                }
             }
             _ => self.look_up(&mut cache, target),
         }
@@ -218,9 +211,8 @@ impl Lab {
     fn next_step(&self, cache: &InspectCache, target: &Target) -> Option<u64> {
         let (timeline, at) = (&self.branch_state().timeline, self.at);
         if let Some(trace) = &cache.trace {
-            let end = trace.end.map(|(step, _)| step);
-            let own = [Some(trace.sent), end].into_iter().flatten();
-            return own.filter(|step| *step >= at).min();
+            let own = own_steps(Some(trace), u64::MAX);
+            return own.into_iter().find(|step| *step >= at);
         }
         if matches!(target, Target::Step(_) | Target::Lamp(_)) {
             return None;
@@ -242,7 +234,7 @@ impl Lab {
         let world = self.branch_state().timeline.world();
         self.branch_state().timeline.replay_from(from, &mut |step| {
             if step.id.0 < end {
-                cache.take(step, target, world);
+                cache.note(step, target, world);
             }
             step.id.0 + 1 < end
         });
@@ -282,22 +274,14 @@ impl Lab {
         operation: &Operation,
         cache: &mut InspectCache,
     ) -> Result<String, Text> {
-        let command = match operation {
-            Operation::Do(command) => command.clone(),
-            Operation::Isolate(server) => super::edits::isolation(world, *server),
-            Operation::Connect(server) => {
-                super::edits::new_client(world, *server, super::console::TIMEOUT)
-            }
-            Operation::Write(server) => {
-                let commands = super::edits::writing(world, *server);
-                return tried(world, &commands).map_err(|refusal| refusal.text());
-            }
+        let commands = match operation {
+            Operation::Do(command) => vec![command.clone()],
+            Operation::Isolate(server) => vec![edits::isolation(world, *server)],
+            Operation::Connect(server) => vec![edits::new_client(world, *server, console::TIMEOUT)],
+            Operation::Write(server) => edits::writing(world, *server),
             Operation::WhatIf(change) => return self.try_change(change, cache),
         };
-        match refusal(world, &command) {
-            Some(refusal) => Err(refusal.text()),
-            None => Ok(print::command(&command)),
-        }
+        tried(world, &commands)
     }
 
     fn try_change(&self, change: &Change, cache: &mut InspectCache) -> Result<String, Text> {
@@ -305,29 +289,22 @@ impl Lab {
         let Some(command) = begin.command else {
             return Ok(String::new());
         };
-        let line = print::command(&command);
-        if matches!(change, Change::Done { .. }) {
-            let known = cache.trials.iter();
-            let mut known = known.filter(|(at, tried, _)| *at == begin.after && *tried == command);
-            let refusal = match known.next() {
-                Some((.., refusal)) => refusal.clone(),
-                None => {
-                    let then = self.branch_state().timeline.world_at(begin.after);
-                    let refusal = refusal(&then, &command);
-                    cache.trials.push((begin.after, command, refusal.clone()));
-                    refusal
-                }
-            };
-            if let Some(refusal) = refusal {
-                return Err(refusal.text());
-            }
+        if !matches!(change, Change::Done { .. }) {
+            return Ok(print::command(&command));
         }
-        Ok(line)
+        let mut known = cache.trials.iter();
+        if let Some((.., result)) = known.find(|(at, it, _)| *at == begin.after && *it == command) {
+            return result.clone();
+        }
+        let then = self.branch_state().timeline.world_at(begin.after);
+        let result = tried(&then, std::slice::from_ref(&command));
+        cache.trials.push((begin.after, command, result.clone()));
+        result
     }
 }
 
 impl InspectCache {
-    fn take(&mut self, step: &Step, target: &Target, world: &World) {
+    fn note(&mut self, step: &Step, target: &Target, world: &World) {
         if !concerns(step, target, world) {
             return;
         }
@@ -373,29 +350,19 @@ fn own_steps(trace: Option<&MessageTrace>, at: u64) -> Vec<u64> {
 /// What led to a step: who sent what arrived in it, or the step before it on the same line of time; and
 /// so on.
 fn chain(timeline: &Timeline, step: u64) -> Vec<u64> {
-    let mut steps = Vec::new();
-    let mut here = step;
-    while steps.len() < CHAIN {
-        let sender = timeline.index(here).and_then(|brief| brief.sender);
-        let Some(led) = sender.or_else(|| before_on_line(timeline, here)) else {
-            break;
-        };
-        steps.push(led);
-        here = led;
-    }
-    steps
+    let led_to = |here: &u64| {
+        let sender = timeline.index(*here)?.sender;
+        sender.or_else(|| before_on_line(timeline, *here))
+    };
+    let steps = std::iter::successors(led_to(&step), led_to);
+    steps.take(CHAIN).collect()
 }
 
 /// The step before it of the same server or client.
 fn before_on_line(timeline: &Timeline, step: u64) -> Option<u64> {
     let actor = timeline.index(step)?.actor;
-    let earlier = step.saturating_sub(WINDOW)..step;
-    let same = |at: &u64| {
-        timeline
-            .index(*at)
-            .is_some_and(|brief| brief.actor == actor)
-    };
-    earlier.rev().find(same)
+    let same = |at: &u64| timeline.index(*at).is_some_and(|it| it.actor == actor);
+    (step.saturating_sub(WINDOW)..step).rfind(same)
 }
 
 /// The transaction that a target names, as far as it was known after `at` steps.
@@ -413,27 +380,20 @@ fn transaction<'a>(monitor: &'a Monitor, target: &Target, at: u64) -> Option<Txn
     })
 }
 
-/// Why a command cannot be performed on that world. Most commands are judged by what they ask of a
-/// server; the rest is tried on a copy.
-fn refusal(world: &World, command: &Command) -> Option<Refusal> {
-    match command {
-        Command::Crash { server, .. }
-        | Command::CrashAt { server, .. }
-        | Command::Snapshot(server)
-        | Command::Purge { server, .. } => world.refuses_up(*server),
-        Command::Restart(server) | Command::Wipe(server) => world.refuses_down(*server),
-        Command::Heal(None) | Command::Clock { .. } => None,
-        _ => world.clone().perform(&Arc::new(command.clone())).err(),
-    }
-}
-
-/// Commands one behind the other: their lines, or the first refusal.
-fn tried(world: &World, commands: &[Command]) -> Result<String, Refusal> {
-    let mut world = world.clone();
-    let mut lines = Vec::new();
-    for command in commands {
-        world.perform(&Arc::new(command.clone()))?;
-        lines.push(print::command(command));
-    }
-    Ok(lines.join("\n"))
+/// Commands one behind the other: their lines, or the first refusal. Most single commands are judged by
+/// what they ask of a server; the rest is tried on a copy of the world.
+fn tried(world: &World, commands: &[Command]) -> Result<String, Text> {
+    let refusal = match commands {
+        [Command::Crash { server, .. } | Command::CrashAt { server, .. }]
+        | [Command::Snapshot(server) | Command::Purge { server, .. }] => world.refuses_up(*server),
+        [Command::Restart(server) | Command::Wipe(server)] => world.refuses_down(*server),
+        [Command::Heal(None) | Command::Clock { .. }] => None,
+        _ => {
+            let mut world = world.clone();
+            let refused = |command: &Command| world.perform(&Arc::new(command.clone())).err();
+            commands.iter().find_map(refused)
+        }
+    };
+    let lines: Vec<String> = commands.iter().map(print::command).collect();
+    refusal.map_or(Ok(lines.join("\n")), |refusal| Err(refusal.text()))
 }

@@ -144,7 +144,7 @@ impl Flights {
     }
 
     /// Where a message is.
-    pub(super) fn of(&self, message: u64, now_us: u64) -> Option<Flight> {
+    pub(super) fn flight(&self, message: u64, now_us: u64) -> Option<Flight> {
         let line = self.lines.get(&message)?;
         let since = |us: i64| u64::try_from(us - line.leaves_us).unwrap_or(0);
         Some(Flight::new(since(signed(now_us)), since(line.arrives_us)))
@@ -232,7 +232,7 @@ mod tests {
     }
 
     fn progress(flights: &Flights, now_us: u64) -> Option<u32> {
-        flights.of(7, now_us).map(Flight::progress)
+        flights.flight(7, now_us).map(Flight::progress)
     }
 
     #[test]

@@ -14,7 +14,7 @@ use super::console::Consoles;
 use super::disks::Shelves;
 use super::drill::Drill;
 use super::event_filter::Search;
-use super::events::event;
+use super::events::{event, events};
 use super::explain::InspectCache;
 use super::gallery::Group;
 use super::import::Imports;
@@ -173,7 +173,7 @@ impl Lab {
             speed: self.speed,
             unit: self.unit(),
             concurrent: self.concurrent_with(),
-            breakpoints: u32::try_from(self.breakpoints.set().len()).unwrap_or(u32::MAX),
+            breakpoints: u32::try_from(self.breakpoints.set.len()).unwrap_or(u32::MAX),
             differs: self.differs_from(),
             compared: self.compared(),
             marks: self.marks(),
@@ -414,12 +414,9 @@ impl Lab {
             lamps: lamps(&moment.verdicts, index.lamps_at(at), &moment.world),
         };
         self.frame = Arc::new(Frame::of(input, &mut self.logs));
-        let verdicts = moment.verdicts.clone();
-        self.breaches.look(&verdicts, &branch.timeline);
+        self.breaches.look(&moment.verdicts, &branch.timeline);
         if self.events.is_empty() {
-            let steps = branch.timeline.steps(at.saturating_sub(EVENTS as u64)..at);
-            let world = branch.timeline.world();
-            self.events = steps.iter().map(|step| event(step, world)).collect();
+            self.events = events(&branch.timeline, at.saturating_sub(EVENTS as u64)..at).into();
         }
         self.follow_beside();
     }

@@ -71,9 +71,7 @@ pub fn check_lesson(script: &str, texts: &str) -> Vec<Flaw> {
             return found.flaws;
         }
     };
-    for (key, what) in lesson_keys::flaws(&entries) {
-        found.key(&key, what);
-    }
+    lesson_keys::flaws(&entries, |key, what| found.key(key, what));
     found.texts(&entries, &program.config().ensemble);
     found.chapters(&entries, &program);
     match Lesson::read(&entries) {
@@ -154,7 +152,7 @@ impl Check {
     /// Each moment of the script has its texts, and each text its moment.
     fn chapters(&mut self, entries: &Entries, program: &Program) {
         let beats = beats(program);
-        for beat in &beats {
+        for beat in BTreeSet::from_iter(&beats) {
             for table in ["beats", "captions"] {
                 let has = |lang| entries.get(&format!("{table}.{beat}.{lang}")).is_some();
                 if !has("en") && !has("zh") {
@@ -165,8 +163,7 @@ impl Check {
                 }
             }
         }
-        let in_order: Vec<&String> = beats_in_order(program).collect();
-        for beat in in_order.iter().rev().skip(1) {
+        for beat in beats.iter().rev().skip(1) {
             let key = format!("next.{beat}");
             match entries.get(&format!("{key}.en")) {
                 None => self.key(&key, "missing: the button says what will happen"),
@@ -181,7 +178,7 @@ impl Check {
             let table = key.split('.').next().unwrap_or_default();
             let beat = key.split('.').nth(1).unwrap_or_default();
             let of_beat = ["beats", "captions", "next", "spotlight"].contains(&table);
-            if of_beat && key.ends_with(".en") && !beats.contains(beat) {
+            if of_beat && key.ends_with(".en") && !beats.contains(&beat) {
                 self.key(
                     key,
                     format!("never reached: the script has no `beat {beat}`"),
@@ -226,13 +223,13 @@ impl Check {
                     format!("{right} answers have `right = true`; one is right"),
                 );
             }
-            if !beats(program).contains(&question.at) {
+            if !beats(program).contains(&question.at.as_str()) {
                 let what = format!("never asked: the script has no `beat {}`", question.at);
                 self.key(&key, what);
             }
             if !question.then.is_empty() {
                 self.beat(&format!("{key}.then"), &question.then, program);
-                if beats_in_order(program).last() == Some(&question.then) {
+                if beats(program).ends_with(&[&question.then]) {
                     let what =
                         "the explanation would take the place of the last text: add a chapter";
                     self.key(&format!("{key}.then"), what);
@@ -277,11 +274,8 @@ impl Check {
     /// Clients, backups, tools and the start of free play are those that there are.
     fn names(&mut self, entries: &Entries, lesson: &Lesson, program: &Program) {
         let (mut clients, mut backups) = (BTreeSet::new(), BTreeSet::new());
-        for action in program.actions() {
-            let Action::Perform(command) = action else {
-                continue;
-            };
-            match &**command {
+        for command in commands(program) {
+            match command {
                 Command::Client { name, .. } => clients.insert(name),
                 Command::Backup { name, .. } => backups.insert(name),
                 _ => false,
@@ -310,7 +304,7 @@ impl Check {
     }
 
     fn beat(&mut self, key: &str, beat: &str, program: &Program) {
-        if !beats(program).contains(beat) {
+        if !beats(program).contains(&beat) {
             self.key(key, format!("the script has no `beat {beat}`"));
         }
     }
@@ -321,17 +315,13 @@ impl Check {
             _ => format!("write.{}", at + 1),
         };
         let Follow { client, path, .. } = &write.follow;
-        let asks = |action: &Action| match action {
-            Action::Perform(command) => match &**command {
-                Command::Invoke {
-                    client: who,
-                    request,
-                } => who == client && writes_to(request, path),
-                _ => false,
-            },
+        let asks = |command: &Command| match command {
+            Command::Invoke { request, .. } => {
+                command.client() == Some(client) && writes_to(request, path)
+            }
             _ => false,
         };
-        if !program.actions().any(asks) {
+        if !commands(program).any(asks) {
             let what = format!("client {client} never writes {path} in the script");
             self.key(&key, what);
         }
@@ -363,10 +353,8 @@ impl Check {
                 Some((entries.get(&key)?, Asked::Refuted(key)))
             });
             let lines = added.entry(at).or_default();
-            for (claims, why) in [(truth, Asked::Truth(of("truth")))]
-                .into_iter()
-                .chain(refuted)
-            {
+            let truth = (truth, Asked::Truth(of("truth")));
+            for (claims, why) in std::iter::once(truth).chain(refuted) {
                 lines.extend(claims.lines().map(|claim| (claim.to_owned(), why.clone())));
             }
         }
@@ -435,14 +423,18 @@ impl Check {
 }
 
 /// The named moments of a script, in its order.
-fn beats_in_order(program: &Program) -> impl Iterator<Item = &String> {
-    program.actions().filter_map(|action| match action {
-        Action::Beat(name) => Some(name),
+fn beats(program: &Program) -> Vec<&str> {
+    let names = program.actions().filter_map(|action| match action {
+        Action::Beat(name) => Some(name.as_str()),
         _ => None,
-    })
+    });
+    names.collect()
 }
 
-/// The same, to look them up.
-fn beats(program: &Program) -> BTreeSet<String> {
-    beats_in_order(program).cloned().collect()
+/// What a script does to the world.
+fn commands(program: &Program) -> impl Iterator<Item = &Command> {
+    program.actions().filter_map(|action| match action {
+        Action::Perform(command) => Some(&**command),
+        _ => None,
+    })
 }

@@ -24,33 +24,25 @@ const KEYS: &str = "
 ";
 
 /// Keys that nobody reads, and plain values that mean nothing: each with what to do.
-pub(super) fn flaws(entries: &Entries) -> Vec<(String, String)> {
-    let unknown = entries.keys().filter(|key| !is_known(key));
-    let unknown = unknown.map(|key| (key.to_owned(), "a lesson has no such key".to_owned()));
-    let gaps = gaps(entries.keys()).into_iter();
-    let gaps = gaps.map(|key| {
-        (
-            key,
-            "never read: the number before it is missing".to_owned(),
-        )
-    });
-    let mut found: Vec<(String, String)> = unknown.chain(gaps).collect();
+pub(super) fn flaws(entries: &Entries, mut found: impl FnMut(&str, &str)) {
+    for key in entries.keys().filter(|key| !is_known(key)) {
+        found(key, "a lesson has no such key");
+    }
+    for key in gaps(entries.keys()) {
+        found(&key, "never read: the number before it is missing");
+    }
     for key in ["order", "minutes"] {
         let value = entries.get(key).unwrap_or_default();
         if value.parse::<u32>().is_err() {
-            found.push((
-                key.to_owned(),
-                format!("expected a number, found {value:?}"),
-            ));
+            found(key, &format!("expected a number, found {value:?}"));
         }
     }
     let groups = Group::ALL.map(Group::id);
     let group = entries.get("group").unwrap_or_default();
     if !groups.contains(&group) {
         let what = format!("expected one of {}, found {group:?}", groups.join(", "));
-        found.push(("group".to_owned(), what));
+        found("group", &what);
     }
-    found
 }
 
 /// Does a lesson have such a key?

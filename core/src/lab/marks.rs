@@ -32,19 +32,11 @@ impl Lab {
         let lamps = branch.timeline.monitor().lamps();
         let told = branch.rest.is_none();
         let broken = lamps.iter().filter(|_| told).filter_map(|lamp| {
-            Some(Mark {
-                step: lamp.verdict.violation()?.at.0 + 1,
-                kind: MarkKind::Broken,
-                name: Text::same(lamp.name),
-                anchor: None,
-            })
+            let step = lamp.verdict.violation()?.at.0 + 1;
+            Some(mark(step, MarkKind::Broken, Text::same(lamp.name)))
         });
-        let bookmarks = self.bookmarks().into_iter().map(|bookmark| Mark {
-            step: bookmark.step,
-            kind: MarkKind::Bookmark,
-            name: bookmark.text,
-            anchor: None,
-        });
+        let bookmarks = self.bookmarks().into_iter();
+        let bookmarks = bookmarks.map(|it| mark(it.step, MarkKind::Bookmark, it.text));
         let mut marks: Vec<Mark> = beats.chain(deaths).chain(broken).chain(bookmarks).collect();
         marks.extend(self.thin_flags());
         marks.order_by_key(|mark| mark.step);
@@ -55,19 +47,22 @@ impl Lab {
     fn thin_flags(&self) -> Vec<Mark> {
         let total = self.branch_state().timeline.len().max(1);
         let mut last = None;
-        let mut flags = Vec::new();
-        for (step, condition) in self.flags() {
+        let begins_part = |(step, _): &(u64, _)| {
             let part = step * FLAGS / total;
-            if last != Some(part) {
-                last = Some(part);
-                flags.push(Mark {
-                    step,
-                    kind: MarkKind::Flag,
-                    name: condition.text(),
-                    anchor: None,
-                });
-            }
-        }
-        flags
+            last.replace(part) != Some(part)
+        };
+        let flags = self.flags().filter(begins_part);
+        let flags = flags.map(|(step, condition)| mark(step, MarkKind::Flag, condition.text()));
+        flags.collect()
+    }
+}
+
+/// A mark that no link can name.
+fn mark(step: u64, kind: MarkKind, name: Text) -> Mark {
+    Mark {
+        step,
+        kind,
+        name,
+        anchor: None,
     }
 }

@@ -47,7 +47,7 @@ impl Milestones {
     }
 
     /// Places of one kind, behind `after` steps.
-    pub(super) fn of(&self, milestone: Milestone, after: u64) -> impl Iterator<Item = u64> {
+    pub(super) fn places(&self, milestone: Milestone, after: u64) -> impl Iterator<Item = u64> {
         let rest = self.found.beyond(after).iter();
         rest.filter(move |(_, m)| *m == milestone)
             .map(|(at, _)| *at)

@@ -27,7 +27,7 @@ impl BranchState {
     /// The next step that the ensemble or a client notices: a quorum is lost or back, a client hears what became of
     /// its write, or that it never will.
     fn next_news(&self, at: u64) -> Option<u64> {
-        let news = |milestone| self.index.milestones.of(milestone, at).next();
+        let news = |milestone| self.index.milestones.places(milestone, at).next();
         let news = [
             news(Milestone::QuorumLost),
             news(Milestone::QuorumBack),
@@ -55,10 +55,8 @@ impl Lab {
 
     /// Shows the last chapter's way again.
     pub(super) fn again(&mut self, watch: bool) {
-        let end = match self.tour.take() {
-            Some(end) => end,
-            None => self.branch_state().previous_stop(Unit::Beat, self.at + 1),
-        };
+        let chapter = self.branch_state().previous_stop(Unit::Beat, self.at + 1);
+        let end = self.tour.take().unwrap_or(chapter);
         let start = self.branch_state().previous_stop(Unit::Beat, end);
         self.playing = false;
         self.jump(start);

@@ -3,7 +3,7 @@
 
 use super::Lab;
 use super::action::Action;
-use super::playback::{Pass, Playback};
+use super::playback::Playback;
 use super::transport::NoticeKind;
 use super::unit::Unit;
 
@@ -26,8 +26,8 @@ impl Lab {
                 return self.playing;
             };
             match playback.pass(time_us, branch.timeline.recording()) {
-                Pass::Waiting => break,
-                Pass::Show { left_us } if self.grow_to(shown + 1) => {
+                None if playback.wait_us().is_some() => break,
+                Some(left_us) if self.grow_to(shown + 1) => {
                     self.playback.iter_mut().for_each(Playback::shown);
                     shown += 1;
                     time_us = left_us;
@@ -42,7 +42,8 @@ impl Lab {
                         break;
                     }
                 }
-                Pass::Show { .. } | Pass::Nothing => {
+                // Nothing will ever happen again by itself, or the run may not grow.
+                _ => {
                     self.playing = false;
                     self.version += 1;
                     break;

@@ -16,8 +16,8 @@ use std::collections::BTreeMap;
 
 use super::Lab;
 use super::drill::Plan;
-use crate::base::{Gather, ServerId, Text};
-use crate::view::frame::{Frame, ServerRow, Zx};
+use crate::base::{ServerId, Text};
+use crate::view::frame::{ServerRow, Zx};
 use crate::view::ledger::Fate;
 use crate::world::World;
 
@@ -30,7 +30,7 @@ pub struct Risk {
     pub text: Text,
 }
 
-/// Where the disk of a voter ends when the plan has been carried out.
+/// Where the disk of a server ends when the plan has been carried out.
 #[derive(Clone, Debug)]
 struct End {
     server: ServerId,
@@ -38,15 +38,6 @@ struct End {
     at: Option<Zx>,
     /// The backup whose files it has.
     backup: Option<String>,
-}
-
-/// What a plan makes of a disk.
-#[derive(Clone, Debug)]
-struct Put {
-    /// The backup; none: it is emptied.
-    backup: Option<String>,
-    /// Where it ends.
-    at: Option<Zx>,
 }
 
 /// Confirmed writes that the backup does not have.
@@ -61,7 +52,7 @@ impl Lab {
         let Some(puts) = self.puts(plan) else {
             return Vec::new();
         };
-        let oldest = puts.values().filter_map(|put| put.at).min();
+        let oldest = puts.iter().filter_map(|put| put.at).min();
         let ends = self.ends(&puts);
         let mut risks = Vec::new();
         if let Plan::Joint { .. } = plan {
@@ -81,31 +72,23 @@ impl Lab {
     }
 
     /// What the plan makes of each disk that it touches; none when one of its backups is not whole.
-    fn puts(&self, plan: &Plan) -> Option<BTreeMap<ServerId, Put>> {
-        let put = |backup: &str, until: Option<Zx>| {
-            Some(Put {
+    fn puts(&self, plan: &Plan) -> Option<Vec<End>> {
+        let put = |server, backup: &str, until: Option<Zx>| {
+            Some(End {
+                server,
                 at: Some(until.or(self.ends_at(backup))?),
                 backup: Some(backup.to_owned()),
             })
         };
+        let all = self.frame.servers.iter();
         match plan {
-            Plan::Files { to, .. } => {
-                let each = to.iter().map(|(id, backup)| (*id, put(backup, None)));
-                let whole = each.filter_map(|(id, put)| Some((id, put?)));
-                Some(whole.gather()).filter(|puts: &BTreeMap<_, _>| puts.len() == to.len())
-            }
-            Plan::Joint { backup, until } => {
-                let put = put(backup, *until)?;
-                let all = self.frame.servers.iter().map(|row| row.id);
-                Some(all.map(|id| (id, put.clone())).gather())
-            }
-            Plan::Resync(server) => {
-                let emptied = Put {
-                    backup: None,
-                    at: None,
-                };
-                Some([(*server, emptied)].into())
-            }
+            Plan::Files { to, .. } => to.iter().map(|(id, name)| put(*id, name, None)).collect(),
+            Plan::Joint { backup, until } => all.map(|row| put(row.id, backup, *until)).collect(),
+            Plan::Resync(server) => Some(vec![End {
+                server: *server,
+                at: None,
+                backup: None,
+            }]),
         }
     }
 
@@ -146,15 +129,10 @@ impl Lab {
     }
 
     /// Where every voter ends.
-    fn ends(&self, puts: &BTreeMap<ServerId, Put>) -> Vec<End> {
-        let frame: &Frame = &self.frame;
-        let voters = frame.servers.iter().filter(|row| !row.observer);
-        let end = |row: &ServerRow| match puts.get(&row.id) {
-            Some(Put { backup, at }) => End {
-                server: row.id,
-                at: *at,
-                backup: backup.clone(),
-            },
+    fn ends(&self, puts: &[End]) -> Vec<End> {
+        let voters = self.frame.servers.iter().filter(|row| !row.observer);
+        let end = |row: &ServerRow| match puts.iter().find(|put| put.server == row.id) {
+            Some(put) => put.clone(),
             None => {
                 let put = self.branch_state().index.coverage.put_on(row.id, self.at);
                 let put = put.filter(|_| !row.power.has_memory());
@@ -171,9 +149,10 @@ impl Lab {
 }
 
 /// The voters that end at the same point by the plan, the earliest point first.
-fn groups(puts: &BTreeMap<ServerId, Put>, ends: &[End]) -> BTreeMap<Option<Zx>, Vec<ServerId>> {
+fn groups(puts: &[End], ends: &[End]) -> BTreeMap<Option<Zx>, Vec<ServerId>> {
     let mut groups: BTreeMap<Option<Zx>, Vec<ServerId>> = BTreeMap::new();
-    for end in ends.iter().filter(|end| puts.contains_key(&end.server)) {
+    let is_put = |end: &&End| puts.iter().any(|put| put.server == end.server);
+    for end in ends.iter().filter(is_put) {
         groups.entry(end.at).or_default().push(end.server);
     }
     groups
@@ -223,13 +202,9 @@ fn forgotten(ends: &[End], new: &[ServerId], told: &Told, point: Option<Zx>) -> 
             some
         ),
     };
-    let kind = match is_majority(new.len(), ends) {
-        true => "majority",
-        false => "minority",
-    };
-    let also = match kind {
-        "majority" => text!(", a majority,", "（已过半）"),
-        _ => text!("", " "),
+    let (kind, also) = match is_majority(new.len(), ends) {
+        true => ("majority", text!(", a majority,", "（已过半）")),
+        false => ("minority", text!("", " ")),
     };
     Some(Risk {
         kind,
@@ -260,15 +235,9 @@ fn declared(told: &Told, point: Option<Zx>) -> Option<Risk> {
 
 /// Empty servers that can begin without anybody else.
 fn empty(ends: &[End], creates: bool) -> Option<Risk> {
-    let empty: Vec<ServerId> = ends
-        .iter()
-        .filter(|e| e.at.is_none())
-        .map(|e| e.server)
-        .collect();
-    let rest = ends
-        .iter()
-        .filter(|e| e.at.is_some())
-        .max_by_key(|e| e.at)?;
+    let empty = ends.iter().filter(|e| e.at.is_none());
+    let empty: Vec<ServerId> = empty.map(|e| e.server).collect();
+    let rest = ends.iter().max_by_key(|e| e.at)?;
     if !creates || !is_majority(empty.len(), ends) {
         return None;
     }
@@ -314,13 +283,10 @@ fn mix(ends: &[End]) -> Option<Risk> {
 /// Clients that have seen what the restored servers do not have.
 fn client_ahead(ahead: &[(String, Zx)], point: Zx, joint: bool) -> Option<Risk> {
     let (_, seen) = ahead.iter().max_by_key(|(_, zxid)| *zxid)?;
-    let clients: Vec<&str> = ahead.iter().map(|(name, _)| name.as_str()).collect();
-    let one = clients.len() == 1;
-    let who = Text::list(clients);
-    let has = if one {
-        text!("has", "已")
-    } else {
-        text!("have", "已")
+    let who = Text::list(ahead.iter().map(|(name, _)| name));
+    let has = match ahead.len() {
+        1 => text!("has", "已"),
+        _ => text!("have", "已"),
     };
     let text = match joint {
         true => text!(

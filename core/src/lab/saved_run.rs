@@ -55,7 +55,7 @@ impl Lab {
     pub fn saved(&self) -> Option<String> {
         let source = &self.branch_state().whole().source;
         let untouched = |s: &Scenario| source.as_deref() == Some(s.script());
-        let unmarked = self.bookmarks.is_empty() && self.breakpoints.set().is_empty();
+        let unmarked = self.bookmarks.is_empty() && self.breakpoints.set.is_empty();
         if self.branches.len() == 1 && unmarked && self.scenario.is_some_and(untouched) {
             return None;
         }
@@ -74,7 +74,7 @@ impl Lab {
                 .map(|scenario| format!("scenario {}", scenario.id)),
         );
         lines.push(format!("shown {shown} {}", self.at));
-        let set = self.breakpoints.set().iter();
+        let set = self.breakpoints.set.iter();
         lines.extend(set.map(|condition| format!("break {condition}")));
         for Mark { branch, step, name } in &self.bookmarks {
             lines.push(format!("bookmark {branch} {step} {name}"));
@@ -94,7 +94,7 @@ impl Lab {
 
 impl SavedRun {
     /// The branch that the next script gave.
-    pub(super) fn take(&mut self, branch: BranchState) {
+    pub(super) fn add_branch(&mut self, branch: BranchState) {
         if let Some(line) = self.left.pop_front() {
             self.state.branches.push(Arc::new(BranchState {
                 name: line.name,

@@ -18,7 +18,7 @@ use crate::view::cover;
 use crate::view::difference::TreeDifference;
 use crate::view::ledger::{Books, LedgerView};
 use crate::view::tree::TreeView;
-use crate::view::vault::{Accounts, VaultView};
+use crate::view::vault::{DisasterCostView, VaultView};
 use crate::view::znode::ZnodeView;
 use crate::world::{Outcome, RequestOutcome, Step, World};
 
@@ -82,23 +82,20 @@ impl Lab {
         let lost = LedgerView::lost(&books(branch, &moment.world), &mut self.logs);
         let (index, at) = (&branch.index, self.at);
         let behind = |reached: Zxid| index.writes_after(reached, at);
-        let counts = |zxid: &&Zxid| index.is_committed(**zxid, at);
-        let lost_of_gap: Vec<Zxid> = lost.iter().filter(counts).copied().collect();
-        VaultView::of(
-            &moment.world,
-            &Accounts {
-                recoveries: index.recoveries.by(at).to_vec(),
-                gap: cover::gap(&moment.world, index.committed(at), &behind),
-                lost: &lost_of_gap,
-                toll: {
-                    let by_hand = index.recoveries.after_outage(at);
-                    branch
-                        .timeline
-                        .monitor()
-                        .disaster_cost_at(at, &lost, by_hand)
-                },
-            },
-        )
+        let gap = cover::gap(&moment.world, index.committed(at), &behind);
+        // What a restore has ended is committed no longer.
+        let in_gap = |zxid: &&Zxid| {
+            gap.is_some_and(|gap| **zxid > gap.after.into()) && index.is_committed(**zxid, at)
+        };
+        let monitor = branch.timeline.monitor();
+        let toll = monitor.disaster_cost_at(at, &lost, index.recoveries.after_outage(at));
+        VaultView {
+            recoveries: index.recoveries.by(at),
+            gap,
+            lost_in_gap: lost.iter().filter(in_gap).count(),
+            toll: toll.as_ref().map(DisasterCostView::from),
+            ..VaultView::of(&moment.world)
+        }
     }
 
     /// Shows the step in which a client was told of a request, or lost the connection it was sent on.

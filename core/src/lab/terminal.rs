@@ -163,7 +163,7 @@ impl Terminal {
         self.state = client.state;
         self.events = client.events.len();
         self.proof_refused = false;
-        let gone = |asked: &Asked| asked.of(client).is_none();
+        let gone = |asked: &Asked| asked.outcome(client).is_none();
         if self.asked.as_ref().is_some_and(gone) {
             self.stop(text!(
                 "Stopped, because the request does not exist yet at this moment.",
@@ -178,13 +178,16 @@ impl Terminal {
 
     // --- commands ---
 
-    /// Keeps a line for later. False when too many wait already.
-    pub(super) fn wait(&mut self, line: String) -> bool {
-        let room = self.ahead.len() < AHEAD_MAX;
-        if room {
-            self.ahead.push_back(line);
+    /// Keeps a line for later, unless too many wait already.
+    pub(super) fn wait(&mut self, line: String) {
+        if self.ahead.len() < AHEAD_MAX {
+            return self.ahead.push_back(line);
         }
-        room
+        let why = text!(
+            "Too many lines are waiting already.",
+            "等待执行的行太多了。"
+        );
+        self.push(LineKind::Refused, why);
     }
 
     /// The next line that waits, when no command is under way.
@@ -224,7 +227,7 @@ impl Terminal {
         let before = (self.printed, self.state, self.is_busy());
         self.hear_events(client);
         let mut next = None;
-        if let Some(answer) = self.asked.as_ref().map(|asked| asked.of(client)) {
+        if let Some(answer) = self.asked.as_ref().map(|asked| asked.outcome(client)) {
             match answer {
                 None => self.stop(text!(
                     "Stopped, because the request was undone.",
@@ -310,7 +313,7 @@ impl Terminal {
 impl Asked {
     /// What became of it: nothing when it does not stand in the client's history, no reply while it is
     /// open.
-    fn of(&self, client: &Client) -> Option<Option<Reply>> {
+    fn outcome(&self, client: &Client) -> Option<Option<Reply>> {
         let found = client.history.get(self.entry)?;
         if found.invoked != self.invoked || found.request != self.request {
             return None;

@@ -82,12 +82,7 @@ fn escaped(text: &str) -> Option<(String, &str)> {
     while let Some((at, c)) = chars.next() {
         match c {
             '"' => return Some((inside, text[at + 1..].trim_start())),
-            '\\' => inside.push(
-                chars
-                    .next()
-                    .map(|(_, c)| c)
-                    .filter(|c| "\"\\".contains(*c))?,
-            ),
+            '\\' => inside.push(chars.next().filter(|(_, c)| "\"\\".contains(*c))?.1),
             c => inside.push(c),
         }
     }

@@ -118,15 +118,9 @@ impl Traces {
         let Some(code) = words().position(|known| known == word) else {
             return Vec::new();
         };
-        let (from, to) = (
-            range.start as usize,
-            (range.end as usize).min(self.steps.len()),
-        );
-        let part = self.steps.get(from..to).unwrap_or_default().iter();
-        let found = part
-            .enumerate()
-            .filter(|(_, t)| usize::from(t.word) == code + 1);
-        found.map(|(at, _)| range.start + at as u64 + 1).collect()
+        let trace = |step: &u64| self.steps.get(*step as usize);
+        let arrives = |step: &u64| trace(step).is_some_and(|t| usize::from(t.word) == code + 1);
+        range.filter(arrives).map(|step| step + 1).collect()
     }
 
     /// Were two runs the same in their first `steps` steps?

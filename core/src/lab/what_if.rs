@@ -26,7 +26,7 @@ use crate::history::{MessageTrace, Recorded, StepKind};
 use crate::scenario::print;
 use crate::view::inspect::Change;
 use crate::view::{Text, caption};
-use crate::world::{Command, Endpoint, Outcome, PacketMatch, World};
+use crate::world::{Command, Endpoint, Outcome, PacketMatch};
 
 /// Left out commands that a notice names; more are counted.
 const NAMED: usize = 3;
@@ -151,7 +151,13 @@ impl Lab {
     fn match_of(&self, trace: &MessageTrace) -> (PacketMatch, String) {
         let world = self.branch_state().timeline.world();
         let message = &trace.message;
-        let packet = packet_match(world, trace);
+        let packet = PacketMatch {
+            from: world.endpoint(message.from),
+            to: world.endpoint(message.to),
+            word: message.payload.word().to_owned(),
+            zxid: message.payload.zxid(),
+            nth: trace.nth,
+        };
         let name = |end: &Endpoint| match end {
             Endpoint::Server(id) => id.to_string(),
             Endpoint::Client(name) => name.clone(),
@@ -170,14 +176,8 @@ impl Lab {
             self.job = Some(Job::WhatIf(replay));
             return;
         }
-        let Replay {
-            branch,
-            skipped,
-            shown,
-            ..
-        } = *replay;
-        self.adopt(branch, shown, |branch, old| {
-            branch_notice(branch, old, &skipped)
+        self.adopt(replay.branch, replay.shown, |branch, old| {
+            branch_notice(branch, old, &replay.skipped)
         });
     }
 }
@@ -196,9 +196,8 @@ impl Replay {
     }
 
     /// At most so many steps; true while there is more to do.
-    fn advance(&mut self, mut steps: u64) -> bool {
-        while steps > 0 {
-            steps -= 1;
+    fn advance(&mut self, steps: u64) -> bool {
+        for _ in 0..steps {
             let Some(next) = self.left.front() else {
                 if self.step_until(self.until) {
                     continue;
@@ -276,18 +275,6 @@ fn events_between(branch: &BranchState, at: Instant, end: u64) -> u64 {
     let brief = |step: &u64| branch.timeline.index(*step);
     let events = (first..end).filter(|s| brief(s).is_some_and(|b| b.kind != StepKind::Command));
     events.count() as u64
-}
-
-/// A trap that only that message falls into, when it is set just before the message is sent.
-pub(super) fn packet_match(world: &World, trace: &MessageTrace) -> PacketMatch {
-    let message = &trace.message;
-    PacketMatch {
-        from: world.endpoint(message.from),
-        to: world.endpoint(message.to),
-        word: message.payload.word().to_owned(),
-        zxid: message.payload.zxid(),
-        nth: trace.nth,
-    }
 }
 
 fn branch_notice(branch: &BranchState, old: &str, skipped: &[(String, Text)]) -> Text {

@@ -8,7 +8,6 @@ use crate::base::{ClientId, ServerId, Text};
 use crate::check::assumption::{BrokenAssumption, DamageKind};
 use crate::check::breach_detail::{BreachDetail, Difference};
 use crate::model::Zxid;
-use crate::storage::epochs::EpochFile;
 use crate::world::World;
 
 /// What is wrong. `world` only lends the names of clients.
@@ -40,7 +39,7 @@ pub fn what(what: &BreachDetail, world: &World) -> Text {
         } => text!(
             "{server}'s {file} went back from {from} to {to}.",
             "{server} 的 {file} 从 {from} 退回到 {to}。";
-            server, file = file_name(*file), from = from.0, to = to.0
+            server, file = file.name(), from = from.0, to = to.0
         ),
         BreachDetail::AcceptedBelowCurrent {
             server,
@@ -122,7 +121,7 @@ pub fn what(what: &BreachDetail, world: &World) -> Text {
             text!(
                 "{leader} leads epoch {epoch} but lacks {zxid}{more}. Committed data is lost.{told}",
                 "{leader} 是纪元 {epoch} 的领导者，却没有已提交的 {zxid}{more}，数据丢失。{told}";
-                leader, epoch, zxid = z(*zxid), more = others(*count), told = told(*confirmed)
+                leader, epoch, zxid = z(*zxid), more = others(*count), told = got_ok(*confirmed)
             )
         }
         BreachDetail::OnTooFewDisks {
@@ -132,7 +131,7 @@ pub fn what(what: &BreachDetail, world: &World) -> Text {
         } => {
             text!(
                 "{zxid} is committed, but {held}.{told}", "{zxid} 已提交，但{held}。{told}";
-                zxid = z(*zxid), held = who_holds(holders), told = told(*confirmed)
+                zxid = z(*zxid), held = who_holds(holders), told = got_ok(*confirmed)
             )
         }
         BreachDetail::AckBeforeDurable {
@@ -383,7 +382,7 @@ fn too_early(server: ServerId, zxid: Zxid, pending: Zxid) -> Text {
 }
 
 /// A client had been told.
-fn told(confirmed: bool) -> Text {
+fn got_ok(confirmed: bool) -> Text {
     match confirmed {
         true => text!(" A client had got OK for it.", "此前已向客户端返回成功。"),
         false => Text::default(),
@@ -419,13 +418,6 @@ fn tree_differs(server: ServerId, zxid: Zxid, path: &str, how: Difference) -> Te
         "{server} 在 {zxid} 的数据与已提交的写入不符：{path} {new}。";
         server, zxid = z(zxid), path, new = text
     )
-}
-
-const fn file_name(file: EpochFile) -> &'static str {
-    match file {
-        EpochFile::Accepted => "acceptedEpoch",
-        EpochFile::Current => "currentEpoch",
-    }
 }
 
 /// Too few to be in every quorum.

@@ -11,25 +11,19 @@
 //!
 //! In ZooKeeper: `DataTree`, compared the way two `zkCli` at two servers would.
 
-use std::cmp::Ordering;
-
-use serde::Serialize;
-
 use super::frame::Zx;
 use super::tree::process;
-use super::znode::{self, DataView};
+use super::znode::{self, DataView, acl_line, preview};
 use crate::base::ServerId;
-use crate::model::{Acl, Zxid};
+use crate::model::Zxid;
 use crate::tree::{DataTree, Znode};
 use crate::world::World;
 
 /// Rows of a view at most.
 pub const ROWS: usize = 500;
-/// Bytes of data that are shown of a value.
-const PREVIEW: usize = 64;
 
 /// Two trees.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TreeDifference {
     /// One server and the other, with the last transaction that each has applied.
     pub sides: [Side; 2],
@@ -45,7 +39,7 @@ pub struct TreeDifference {
 }
 
 /// One of the two.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Side {
     /// Which.
     pub server: ServerId,
@@ -54,7 +48,7 @@ pub struct Side {
 }
 
 /// How far one is behind the other.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Behind {
     /// Index of the one that is behind.
     pub side: usize,
@@ -63,7 +57,7 @@ pub struct Behind {
 }
 
 /// A path in which two trees differ.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DifferenceRow {
     /// The path.
     pub path: String,
@@ -72,7 +66,7 @@ pub struct DifferenceRow {
 }
 
 /// In what two trees differ at a path.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Differs {
     /// Only one side has the node.
     Only {
@@ -86,7 +80,7 @@ pub enum Differs {
 }
 
 /// One value of a node on both sides.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ValuePair {
     /// `data`, `acl`, or the name of a statistic in `zkCli`.
     pub name: &'static str,
@@ -104,10 +98,8 @@ impl TreeDifference {
         between: impl Fn(Zxid, Zxid) -> u64,
         leads_to: impl Fn(Zxid, Zxid) -> bool,
     ) -> Option<Self> {
-        let databases = [
-            process(world, servers[0])?.db(),
-            process(world, servers[1])?.db(),
-        ];
+        let [left, right] = servers.map(|server| process(world, server));
+        let databases = [left?.db(), right?.db()];
         let side = |at: usize| Side {
             server: servers[at],
             last: databases[at].last_zxid.into(),
@@ -129,14 +121,13 @@ impl TreeDifference {
     /// Compares the tree of one moment with that of another one, in the words of the later `world`: the
     /// rows, and how many were left out.
     pub fn rows_between(world: &World, trees: [&DataTree; 2]) -> (Vec<DifferenceRow>, u64) {
-        let mut found = Found {
-            world,
-            trees,
-            rows: Vec::new(),
-            more: 0,
+        let mut differing = side_by_side(trees).filter(|(_, nodes)| !is_same(trees, *nodes));
+        let row = |(path, nodes): (&str, _)| DifferenceRow {
+            path: path.to_owned(),
+            what: differs(world, trees, nodes),
         };
-        found.search();
-        (found.rows, found.more)
+        let rows = differing.by_ref().take(ROWS).map(row).collect();
+        (rows, differing.count() as u64)
     }
 
     /// The trees are the same.
@@ -145,85 +136,44 @@ impl TreeDifference {
     }
 }
 
-/// The search for differences.
-struct Found<'a> {
-    world: &'a World,
-    trees: [&'a DataTree; 2],
-    rows: Vec<DifferenceRow>,
-    more: u64,
+/// Every path with its node in each tree. Goes through both at once: both are in order of their paths.
+fn side_by_side(trees: [&DataTree; 2]) -> impl Iterator<Item = (&str, [Option<&Znode>; 2])> {
+    let mut sides = trees.map(|tree| tree.iter().peekable());
+    std::iter::from_fn(move || {
+        let next = sides.iter_mut().filter_map(|side| side.peek());
+        let path = next.map(|(path, _)| *path).min()?;
+        let nodes = [0, 1].map(|at| Some(sides[at].next_if(|(next, _)| *next == path)?.1));
+        Some((&path[..], nodes))
+    })
 }
 
-impl Found<'_> {
-    /// Goes through both trees at once: both are in order of their paths.
-    fn search(&mut self) {
-        let (mut left, mut right) = (
-            self.trees[0].iter().peekable(),
-            self.trees[1].iter().peekable(),
-        );
-        loop {
-            let order = match (left.peek(), right.peek()) {
-                (None, None) => return,
-                (Some(_), None) => Ordering::Less,
-                (None, Some(_)) => Ordering::Greater,
-                (Some((l, _)), Some((r, _))) => l.cmp(r),
-            };
-            let here = left.next_if(|_| order.is_le());
-            let there = right.next_if(|_| order.is_ge());
-            match (here, there) {
-                (Some((path, ours)), Some((_, theirs))) => self.compare(path, [ours, theirs]),
-                (Some((path, node)), None) => self.only(0, path, node),
-                (None, Some((path, node))) => self.only(1, path, node),
-                (None, None) => return,
-            }
-        }
-    }
+fn is_same(trees: [&DataTree; 2], nodes: [Option<&Znode>; 2]) -> bool {
+    let [Some(ours), Some(theirs)] = nodes else {
+        return false;
+    };
+    ours.stat == theirs.stat
+        && ours.children.size() == theirs.children.size()
+        && ours.data == theirs.data
+        && trees[0].acl_of(ours) == trees[1].acl_of(theirs)
+}
 
-    fn only(&mut self, side: usize, path: &str, node: &Znode) {
-        self.put(path, || Differs::Only {
-            side,
-            data: node
-                .data
-                .as_deref()
-                .map(|data| DataView::short(data, PREVIEW)),
-        });
-    }
-
-    fn compare(&mut self, path: &str, nodes: [&Znode; 2]) {
-        let lists = [
-            self.trees[0].acl_of(nodes[0]),
-            self.trees[1].acl_of(nodes[1]),
-        ];
-        let same_stat =
-            nodes[0].stat == nodes[1].stat && nodes[0].children.size() == nodes[1].children.size();
-        let same_data = nodes[0].data == nodes[1].data;
-        if same_stat && same_data && lists[0] == lists[1] {
-            return;
-        }
-        let world = self.world;
-        self.put(path, || {
-            let data = (!same_data).then(|| ValuePair {
-                name: "data",
-                values: nodes.map(quoted),
-            });
-            let acl = (lists[0] != lists[1]).then(|| ValuePair {
-                name: "acl",
-                values: lists.map(|list| list.map(|list| entries(list))),
-            });
-            let stats = differing_stats(world, nodes);
-            Differs::Values(data.into_iter().chain(stats).chain(acl).collect())
-        });
-    }
-
-    fn put(&mut self, path: &str, what: impl FnOnce() -> Differs) {
-        if self.rows.len() == ROWS {
-            self.more += 1;
-            return;
-        }
-        self.rows.push(DifferenceRow {
-            path: path.to_owned(),
-            what: what(),
-        });
-    }
+fn differs(world: &World, trees: [&DataTree; 2], nodes: [Option<&Znode>; 2]) -> Differs {
+    let [Some(ours), Some(theirs)] = nodes else {
+        let side = usize::from(nodes[0].is_none());
+        let data = nodes[side].and_then(preview);
+        return Differs::Only { side, data };
+    };
+    let data = (ours.data != theirs.data).then(|| ValuePair {
+        name: "data",
+        values: [ours, theirs].map(|node| Some(preview(node)?.quoted())),
+    });
+    let lists = [trees[0].acl_of(ours), trees[1].acl_of(theirs)];
+    let acl = (lists[0] != lists[1]).then(|| ValuePair {
+        name: "acl",
+        values: lists.map(|list| Some(acl_line(list?, ", "))),
+    });
+    let stats = differing_stats(world, [ours, theirs]);
+    Differs::Values(data.into_iter().chain(stats).chain(acl).collect())
 }
 
 fn differing_stats(world: &World, nodes: [&Znode; 2]) -> Vec<ValuePair> {
@@ -236,15 +186,4 @@ fn differing_stats(world: &World, nodes: [&Znode; 2]) -> Vec<ValuePair> {
             values: [our, their].map(|line| Some(line.also.unwrap_or(line.value))),
         })
         .collect()
-}
-
-/// The beginning of a node's data.
-fn quoted(node: &Znode) -> Option<String> {
-    let data = node.data.as_deref()?;
-    Some(DataView::short(data, PREVIEW).quoted())
-}
-
-fn entries(list: &[Acl]) -> String {
-    let entries: Vec<String> = list.iter().map(Acl::to_string).collect();
-    entries.join(", ")
 }

@@ -155,13 +155,8 @@ pub fn sessions(n: usize) -> Text {
 
 /// Where and why reading a log file ended.
 pub fn stop(stop: &Stop) -> Text {
-    let Stop {
-        file,
-        offset,
-        why,
-        hides,
-    } = stop;
-    let why = match why {
+    let Stop { file, offset, .. } = stop;
+    let why = match stop.why {
         StopWhy::Complete => text!("the file ends", "文件结束"),
         StopWhy::Padding => text!("only zeros follow", "之后全是零"),
         StopWhy::Torn => text!("the file ends inside a record", "文件在记录中间结束"),
@@ -169,7 +164,7 @@ pub fn stop(stop: &Stop) -> Text {
         StopWhy::Short => text!("a record is too short", "记录长度不足"),
         StopWhy::Empty => text!("the file is empty", "文件是空的"),
     };
-    let hides = hides.map_or_else(
+    let hides = stop.hides.map_or_else(
         Text::default,
         |zxid| text!(", although {zxid} comes after it", "，但其后还有 {zxid}"; zxid = z(zxid)),
     );

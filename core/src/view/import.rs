@@ -7,16 +7,14 @@
 //! The verdict is the one of `zablab recover`. Epoch files are no part of it: a lone server does not
 //! read them; what a member of an ensemble would say of them stands beside it.
 
-use serde::Serialize;
-
 use super::{findings, next_step};
 use crate::base::Text;
-use crate::model::Zxid;
 use crate::storage::epochs::{self, EpochFile};
 use crate::storage::{Content, FileName, Finding, Image, ReadFiles, Recovery};
+use crate::tree::Database;
 
 /// A disk that was brought in.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DiskView {
     /// What scripts call it.
     pub name: String,
@@ -29,7 +27,7 @@ pub struct DiskView {
 }
 
 /// A file of it.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FileView {
     /// Its name.
     pub name: String,
@@ -40,7 +38,7 @@ pub struct FileView {
 }
 
 /// What a server makes of a disk.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct VerdictView {
     /// It starts.
     pub starts: bool,
@@ -65,7 +63,7 @@ pub struct VerdictView {
 }
 
 /// A line of the report.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReportLine {
     /// What was found.
     pub text: Text,
@@ -94,21 +92,15 @@ impl VerdictView {
     /// What came of a recovery. With `resume` a log may be ahead of the epochs.
     pub fn of(image: &Image, recovery: &Recovery, resume: bool) -> Self {
         let found = &recovery.report;
-        let database = recovery.outcome.as_ref().ok().map(|database| {
-            let mut database = database.clone();
-            database.drop_orphan_ephemerals();
-            database
-        });
-        let zxid = database.as_ref().map(|database| database.last_zxid);
-        let nodes = database.as_ref().map_or(0, |d| d.tree.len());
-        let sessions = database.as_ref().map_or(0, |d| d.sessions.size());
-        let refused = recovery.outcome.as_ref().err().map(findings::refusal);
+        let zxid = super::disk::ends_of(recovery);
         let odd_epochs = zxid.and_then(|zxid| epochs::read(image, zxid, resume).err());
         Self {
             starts: zxid.is_some(),
-            text: match (&refused, zxid) {
-                (Some(why), _) => text!("does not start: {why}", "无法启动：{why}"; why),
-                (None, zxid) => starts(zxid.unwrap_or(Zxid::ZERO), nodes, sessions),
+            text: match &recovery.outcome {
+                Ok(database) => starts(database.clone()),
+                Err(why) => {
+                    text!("does not start: {why}", "无法启动：{why}"; why = findings::refusal(why))
+                }
             },
             zxid: zxid.map(|zxid| format!("{:#x}", zxid.0)),
             snapshot: found.iter().rev().find_map(|finding| match finding {
@@ -125,10 +117,12 @@ impl VerdictView {
     }
 }
 
-fn starts(zxid: Zxid, nodes: usize, sessions: usize) -> Text {
+fn starts(mut database: Database) -> Text {
+    database.drop_orphan_ephemerals();
+    let (nodes, sessions) = (database.tree.len(), database.sessions.size());
     text!(
         "starts at {hex}: {nodes}, {sessions}", "从 {hex} 启动：{nodes}，{sessions}";
-        hex = format!("{:#x}", zxid.0), nodes = findings::znodes(nodes), sessions = findings::sessions(sessions)
+        hex = format!("{:#x}", database.last_zxid), nodes = findings::znodes(nodes), sessions = findings::sessions(sessions)
     )
 }
 

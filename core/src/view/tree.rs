@@ -14,26 +14,22 @@
 
 use std::collections::BTreeSet;
 
-use serde::Serialize;
-
 use super::frame::Zx;
-use super::znode::{self, DataView, NodeKind, ZnodeView};
+use super::znode::{self, DataView, NodeKind};
 use crate::base::ServerId;
 use crate::model::{TxnBody, Zxid};
 use crate::protocol::Effect;
 use crate::protocol::zab::Peer;
-use crate::tree::{DataTree, Znode, path};
+use crate::tree::{Znode, path};
 use crate::world::{Actor, Outcome, Step, World};
 
 /// Rows of a view at most.
 pub const ROWS: usize = 500;
 /// Children with which a node is folded until somebody unfolds it.
 const MANY: usize = 100;
-/// Bytes of data in a row.
-const PREVIEW: usize = 64;
 
 /// The tree of a server.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TreeView {
     /// The last transaction that it applied.
     pub last: Zx,
@@ -50,7 +46,7 @@ pub struct TreeView {
 }
 
 /// One node as a row.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TreeRow {
     /// Its path.
     pub path: String,
@@ -73,7 +69,7 @@ pub struct TreeRow {
 }
 
 /// What a step did to a node, the most telling first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Touch {
     /// It was created.
     Created,
@@ -98,21 +94,43 @@ impl TreeView {
         let peer = process(world, server)?;
         let tree = &peer.db().tree;
         let touched = Touched::by(step, server);
-        let mut walk = Walk {
-            world,
-            tree,
-            toggled,
-            touched: &touched,
-            rows: Vec::new(),
-            more: 0,
-        };
-        walk.visit(path::ROOT, path::ROOT, 1);
+        let (mut rows, mut more) = (Vec::new(), 0);
+        // Nodes that are still to come, the next one last: path, name and level.
+        let mut left = vec![(path::ROOT.to_owned(), path::ROOT, 1)];
+        while let Some((path, name, level)) = left.pop() {
+            // A tree from a fuzzy snapshot may name a child that it does not have.
+            let Some(node) = tree.node(&path) else {
+                continue;
+            };
+            let many = node.children.size() > MANY || path == path::ZOOKEEPER;
+            let folded = many && path != path::ROOT;
+            let open = node.children.size() > 0 && folded == toggled.contains(&path);
+            if open {
+                let children = node.children.iter().rev();
+                left.extend(children.map(|name| (path::join(&path, name), &**name, level + 1)));
+            }
+            if rows.len() == ROWS {
+                more += 1;
+                continue;
+            }
+            rows.push(TreeRow {
+                name: name.to_owned(),
+                level,
+                children: node.children.size() as u64,
+                open,
+                kind: znode::kind(world, node),
+                data: znode::preview(node),
+                version: node.stat.version,
+                touched: touched.touch(&path, node),
+                path,
+            });
+        }
         Some(Self {
             last: peer.db().last_zxid.into(),
             serves: peer.serves(),
             nodes: tree.len() as u64,
-            rows: walk.rows,
-            more: walk.more,
+            rows,
+            more,
             removed: touched.removed,
         })
     }
@@ -127,69 +145,10 @@ pub fn children(world: &World, server: ServerId, path: &str) -> Vec<String> {
     children.map(|name| name.to_string()).collect()
 }
 
-impl ZnodeView {
-    /// One node of a server's tree, if both are there.
-    pub fn at(world: &World, server: ServerId, path: &str) -> Option<Self> {
-        let tree = &process(world, server)?.db().tree;
-        let node = tree.node(path)?;
-        Some(Self::of(world, tree, path, node))
-    }
-}
-
 /// The process of a server, if it runs.
 pub(super) fn process(world: &World, server: ServerId) -> Option<&Peer> {
     let host = world.hosts().iter().find(|host| host.id == server)?;
     host.process.as_ref()
-}
-
-/// The way through the tree.
-struct Walk<'a> {
-    world: &'a World,
-    tree: &'a DataTree,
-    toggled: &'a BTreeSet<String>,
-    touched: &'a Touched,
-    rows: Vec<TreeRow>,
-    more: u64,
-}
-
-impl Walk<'_> {
-    fn visit(&mut self, path: &str, name: &str, level: u32) {
-        // A tree from a fuzzy snapshot may name a child that it does not have.
-        let Some(node) = self.tree.node(path) else {
-            return;
-        };
-        let many = node.children.size() > MANY || path == path::ZOOKEEPER;
-        let folded = many && path != path::ROOT;
-        let open = node.children.size() > 0 && folded == self.toggled.contains(path);
-        if self.rows.len() < ROWS {
-            let row = self.row(path, name, level, node, open);
-            self.rows.push(row);
-        } else {
-            self.more += 1;
-        }
-        if open {
-            for child in node.children.iter() {
-                self.visit(&path::join(path, child), child, level + 1);
-            }
-        }
-    }
-
-    fn row(&self, path: &str, name: &str, level: u32, node: &Znode, open: bool) -> TreeRow {
-        TreeRow {
-            path: path.to_owned(),
-            name: name.to_owned(),
-            level,
-            children: node.children.size() as u64,
-            open,
-            kind: znode::kind(self.world, node),
-            data: node
-                .data
-                .as_deref()
-                .map(|data| DataView::short(data, PREVIEW)),
-            version: node.stat.version,
-            touched: self.touched.touch(path, node),
-        }
-    }
 }
 
 /// What the step shown did to one server's tree.
@@ -207,13 +166,13 @@ impl Touched {
         for outcome in here.into_iter().flat_map(|step| &step.outcomes) {
             if let Outcome::Effect(Effect::Apply(record)) = outcome {
                 touched.zxids.insert(record.zxid());
-                touched.take(&record.txn.body);
+                touched.note(&record.txn.body);
             }
         }
         touched
     }
 
-    fn take(&mut self, body: &TxnBody) {
+    fn note(&mut self, body: &TxnBody) {
         match body {
             TxnBody::Delete { path } | TxnBody::DeleteContainer { path } => {
                 self.removed.push(path.clone());
@@ -224,7 +183,7 @@ impl Touched {
             TxnBody::SetAcl { path, .. } => {
                 self.acls.insert(path.clone());
             }
-            TxnBody::Multi(bodies) => bodies.iter().for_each(|body| self.take(body)),
+            TxnBody::Multi(bodies) => bodies.iter().for_each(|body| self.note(body)),
             _ => {}
         }
     }

@@ -11,20 +11,17 @@
 
 use std::sync::Arc;
 
-use serde::Serialize;
-
 use super::caption;
 use super::frame::{GapView, Zx};
 use crate::base::{Duration, Order, ServerId, Text};
 use crate::check::DisasterCost;
-use crate::model::Zxid;
 use crate::storage::backup::{CopyOrder, Manifest, State, Tail, Warning, Way};
 use crate::world::World;
 pub use crate::world::vault::BackupKind;
 use crate::world::vault::{Backup, Held, Vault, Work};
 
 /// All of the vault.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct VaultView {
     /// The moment that is shown, in microseconds since the start of the run.
     pub now_us: u64,
@@ -53,7 +50,7 @@ pub struct VaultView {
 }
 
 /// A backup.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct VaultBackup {
     /// Its name; `Target::Backup` of it can be inspected.
     pub name: String,
@@ -90,7 +87,7 @@ pub struct VaultBackup {
 }
 
 /// How far a backup is.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum VaultState {
     /// It is being copied.
     Taking {
@@ -119,7 +116,7 @@ pub enum VaultState {
 }
 
 /// What a verification said.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct VerdictView {
     /// The first and the last point that it can be restored to; `None`: it cannot.
     pub range: Option<(Zx, Zx)>,
@@ -130,7 +127,7 @@ pub struct VerdictView {
 }
 
 /// A rule by which backups are taken.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PolicyView {
     /// The rule in words.
     pub words: Text,
@@ -141,7 +138,7 @@ pub struct PolicyView {
 }
 
 /// Logs that are shipped all the time.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ShipView {
     /// Whose logs.
     pub server: ServerId,
@@ -149,12 +146,10 @@ pub struct ShipView {
     pub every_us: u64,
     /// The backup that the next increment goes on from.
     pub last: String,
-    /// When that is due, in microseconds from now.
-    pub next_us: u64,
 }
 
 /// A joint restore under way.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RestoringView {
     /// Which backup.
     pub backup: String,
@@ -169,7 +164,7 @@ pub struct RestoringView {
 }
 
 /// What a disaster cost.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DisasterCostView {
     /// Confirmed writes that are gone.
     pub lost: Vec<Zx>,
@@ -184,7 +179,7 @@ pub struct DisasterCostView {
 }
 
 /// How a server came back.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RecoveryView {
     /// Which.
     pub server: ServerId,
@@ -201,7 +196,7 @@ pub struct RecoveryView {
 }
 
 /// By what a server came back.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Means {
     /// The leader sent the transactions that it lacked.
     Diff,
@@ -237,26 +232,12 @@ impl Means {
     }
 }
 
-/// What is asked besides the world.
-pub struct Accounts<'a> {
-    /// Committed writes that no backup reaches.
-    pub gap: Option<GapView>,
-    /// Writes that clients were told of and that are lost, without those that a restore has ended.
-    pub lost: &'a [Zxid],
-    /// What the last disaster cost.
-    pub toll: Option<DisasterCost>,
-    /// How servers came back.
-    pub recoveries: Vec<RecoveryView>,
-}
-
 impl VaultView {
-    /// The vault of a world.
-    pub fn of(world: &World, accounts: &Accounts<'_>) -> Self {
+    /// The vault of a world, without what only its history knows: cost, recoveries and gap.
+    pub fn of(world: &World) -> Self {
         let vault = world.vault();
         let mut all: Vec<_> = vault.iter().collect();
         all.order_by_key(|(name, backup)| (backup.begun_at, (*name).clone()));
-        let reached = accounts.gap.map(|gap| Zxid::from(gap.after));
-        let in_gap = |zxid: &&Zxid| reached.is_some_and(|reached| **zxid > reached);
         let now = world.now();
         let policy = vault.policy.as_ref().map(|rule| PolicyView {
             words: caption::policy(&rule.order),
@@ -267,7 +248,6 @@ impl VaultView {
             server: ship.order.from,
             every_us: ship.order.every.as_us(),
             last: ship.last.to_string(),
-            next_us: ship.next.since(now).as_us(),
         });
         Self {
             now_us: now.0,
@@ -278,10 +258,7 @@ impl VaultView {
             capacity: vault.capacity,
             cut: vault.cut,
             restoring: restoring(world),
-            toll: accounts.toll.as_ref().map(toll),
-            recoveries: accounts.recoveries.clone(),
-            gap: accounts.gap,
-            lost_in_gap: accounts.lost.iter().filter(in_gap).count(),
+            ..Self::default()
         }
     }
 }
@@ -355,6 +332,7 @@ fn state(backup: &Backup) -> VaultState {
         State::Broken(why) => return VaultState::Broken(why.text()),
         State::Taking { done, all } => (*done, (*all).max(*done)),
     };
+    let stopped = |why| VaultState::Stopped { done, all, why };
     match &backup.work {
         Work::Running(job) => VaultState::Taking {
             done,
@@ -362,16 +340,8 @@ fn state(backup: &Backup) -> VaultState {
             file: job.file().to_string(),
             eta_us: (all - done) * 1_000_000 / job.rate().max(1),
         },
-        Work::Stopped(why) => VaultState::Stopped {
-            done,
-            all,
-            why: caption::stopped(why),
-        },
-        Work::Idle => VaultState::Stopped {
-            done,
-            all,
-            why: text!("It is not under way.", "没有在进行。"),
-        },
+        Work::Stopped(why) => stopped(caption::stopped(why)),
+        Work::Idle => stopped(text!("It is not under way.", "没有在进行。")),
     }
 }
 
@@ -387,15 +357,15 @@ fn restoring(world: &World) -> Option<RestoringView> {
     })
 }
 
-fn toll(toll: &DisasterCost) -> DisasterCostView {
-    let rpo_us = toll.rpo().map(|d| d.as_us());
-    let rto_us = toll.rto().map(|d| d.as_us());
-    DisasterCostView {
-        lost: toll.lost.iter().map(|zxid| Zx::from(*zxid)).collect(),
-        undeclared: toll.undeclared as u64,
-        rpo_us,
-        rto_us,
-        words: cost(toll),
+impl From<&DisasterCost> for DisasterCostView {
+    fn from(toll: &DisasterCost) -> Self {
+        Self {
+            lost: toll.lost.iter().map(|zxid| Zx::from(*zxid)).collect(),
+            undeclared: toll.undeclared as u64,
+            rpo_us: toll.rpo().map(Duration::as_us),
+            rto_us: toll.rto().map(Duration::as_us),
+            words: cost(toll),
+        }
     }
 }
 

@@ -9,26 +9,24 @@
 //!
 //! In ZooKeeper: `StatPrinter`, `AclPrinter`.
 
-use std::fmt::Write;
-
-use serde::Serialize;
-
 use super::caption;
 use super::frame::Zx;
-use crate::base::SessionId;
+use crate::base::{ServerId, SessionId};
 use crate::model::{Acl, Zxid};
-use crate::tree::{DataTree, NodeOwner, Znode};
+use crate::tree::{NodeOwner, Znode};
 use crate::world::World;
 
 /// Bytes of data that are shown in full; more of them are counted.
 const DATA: usize = 16 * 1024;
+/// Bytes of data in a row.
+const PREVIEW: usize = 64;
 /// Bytes of a line of hex.
 const HEX_LINE: usize = 8;
 /// Digits that the server appends to the name of a sequential node.
 const SUFFIX: usize = 10;
 
 /// A znode in full.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ZnodeView {
     /// Its path.
     pub path: String,
@@ -45,7 +43,7 @@ pub struct ZnodeView {
 }
 
 /// What kind of node it is, as far as a tree knows.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NodeKind {
     /// It stays until it is deleted.
     Persistent,
@@ -63,7 +61,7 @@ pub enum NodeKind {
 }
 
 /// One statistic.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StatLine {
     /// Its name in `zkCli`: `cZxid`.
     pub name: &'static str,
@@ -74,7 +72,7 @@ pub struct StatLine {
 }
 
 /// Bytes for people.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DataView {
     /// The text, or the bytes in hex.
     pub text: String,
@@ -87,30 +85,31 @@ pub struct DataView {
 }
 
 impl ZnodeView {
-    pub(super) fn of(world: &World, tree: &DataTree, path: &str, node: &Znode) -> Self {
+    /// One node of a server's tree, if both are there.
+    pub fn at(world: &World, server: ServerId, path: &str) -> Option<Self> {
+        let tree = &super::tree::process(world, server)?.db().tree;
+        let node = tree.node(path)?;
         let list = tree.acl_of(node);
-        Self {
+        Some(Self {
             path: path.to_owned(),
             kind: kind(world, node),
             looks_sequential: looks_sequential(path),
             stat: stat(world, node),
             acl: list.map(|list| list.iter().map(Acl::to_string).collect()),
             data: node.data.as_deref().map(DataView::full),
-        }
+        })
     }
 }
 
 impl DataView {
     /// As much as a panel has room for.
     fn full(data: &[u8]) -> Self {
-        let shown = &data[..data.len().min(DATA)];
-        Self::of(data, shown, hex_dump)
+        Self::first_bytes(data, DATA, hex_dump)
     }
 
     /// The first `most` bytes, on one line.
     pub(super) fn short(data: &[u8], most: usize) -> Self {
-        let shown = &data[..data.len().min(most)];
-        Self::of(data, shown, hex_line)
+        Self::first_bytes(data, most, hex_line)
     }
 
     /// `"paid"`, or hex; with dots when there is more.
@@ -123,7 +122,8 @@ impl DataView {
         }
     }
 
-    fn of(data: &[u8], shown: &[u8], hex: fn(&[u8]) -> String) -> Self {
+    fn first_bytes(data: &[u8], most: usize, hex: fn(&[u8]) -> String) -> Self {
+        let shown = &data[..data.len().min(most)];
         let (text, bytes, is_hex) = match text_of(shown) {
             Some(text) => (text.to_owned(), text.len(), false),
             None => (hex(shown), shown.len(), true),
@@ -135,6 +135,17 @@ impl DataView {
             rest: (data.len() - bytes) as u64,
         }
     }
+}
+
+/// The beginning of a node's data.
+pub(super) fn preview(node: &Znode) -> Option<DataView> {
+    Some(DataView::short(node.data.as_deref()?, PREVIEW))
+}
+
+/// An access control list on one line.
+pub(super) fn acl_line(list: &[Acl], between: &str) -> String {
+    let entries: Vec<String> = list.iter().map(Acl::to_string).collect();
+    entries.join(between)
 }
 
 /// What kind of node it is.
@@ -175,6 +186,7 @@ pub(super) fn stat(world: &World, node: &Znode) -> Vec<StatLine> {
     };
     let plain = |name, number: i32| line(name, number.to_string(), None);
     let owner = SessionId(stat.ephemeral_owner);
+    let client = (owner.0 != 0).then(|| client_of(world, owner)).flatten();
     vec![
         zxid("cZxid", stat.czxid),
         line("ctime", utc(stat.ctime), None),
@@ -184,13 +196,7 @@ pub(super) fn stat(world: &World, node: &Znode) -> Vec<StatLine> {
         plain("cversion", stat.cversion),
         plain("dataVersion", stat.version),
         plain("aclVersion", stat.aversion),
-        line(
-            "ephemeralOwner",
-            owner.to_string(),
-            Some(owner)
-                .filter(|owner| owner.0 != 0)
-                .and_then(|owner| client_of(world, owner)),
-        ),
+        line("ephemeralOwner", owner.to_string(), client),
         plain("dataLength", stat.data_length),
         plain("numChildren", stat.num_children),
     ]
@@ -228,13 +234,8 @@ fn hex_dump(bytes: &[u8]) -> String {
             })
             .collect();
         let width = HEX_LINE * 3 - 1;
-        // Writing to a string does not fail.
-        let _ = writeln!(
-            text,
-            "{:04x}  {:width$}  {letters}",
-            at * HEX_LINE,
-            hex_line(line)
-        );
+        let (offset, hex) = (at * HEX_LINE, hex_line(line));
+        text += &format!("{offset:04x}  {hex:width$}  {letters}\n");
     }
     text
 }

@@ -2,12 +2,10 @@
 
 use std::ops::Range;
 
-use serde::Serialize;
-
 use super::meaning::{self, Group, Reading};
 use crate::base::Text;
 use crate::model::Zxid;
-use crate::storage::{Anatomy, Disk, Field, FileKind, Name, Part, PartKind, Value, Verdict};
+use crate::storage::{Anatomy, Disk, Field, FileKind, Name, Part, PartKind, Verdict};
 use crate::view::frame::Zx;
 use crate::world::World;
 
@@ -15,7 +13,7 @@ use crate::world::World;
 const HEAD: u64 = 8;
 
 /// Which part is wanted.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Pick {
     /// The newest record.
     #[default]
@@ -27,7 +25,7 @@ pub enum Pick {
 }
 
 /// Which file is wanted, and which part of it.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Choice {
     /// Its name; the newest log when there is no such file.
     pub file: Option<String>,
@@ -51,7 +49,7 @@ pub struct FileAsk {
 }
 
 /// A file.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FileView {
     /// Its name.
     pub name: String,
@@ -74,7 +72,7 @@ pub struct FileView {
 }
 
 /// A part on one line.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PartRow {
     /// Its number in the file; records count from 1.
     pub number: usize,
@@ -95,7 +93,7 @@ pub struct PartRow {
 }
 
 /// A part in full.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PartView {
     /// On one line.
     pub row: PartRow,
@@ -106,7 +104,7 @@ pub struct PartView {
 }
 
 /// A field.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FieldView {
     /// Where it starts.
     pub at: u64,
@@ -127,7 +125,7 @@ pub struct FieldView {
 }
 
 /// How a field is to be read.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tone {
     /// As it stands.
     Plain,
@@ -140,7 +138,7 @@ pub enum Tone {
 }
 
 /// What a power loss leaves.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Safety {
     /// It stays.
     Durable,
@@ -153,7 +151,7 @@ pub enum Safety {
 }
 
 /// Raw bytes.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct HexView {
     /// Where they start.
     pub from: u64,
@@ -232,19 +230,13 @@ impl Sheet<'_> {
     }
 
     fn row_of(&self, number: usize, part: &Part, fields: &[Field], verdict: &Verdict) -> PartRow {
-        let zxid = fields
-            .iter()
-            .filter(|field| field.name == Name::Zxid && is_record(part))
-            .find_map(|field| match field.value {
-                Value::Number(zxid) => Some(Zx::from(Zxid(zxid))),
-                _ => None,
-            });
+        let zxid = meaning::number_in(fields, Name::Zxid).filter(|_| is_record(part));
         let (word, about) = meaning::title(part, fields);
         PartRow {
             number,
             at: part.at.start,
             len: part.at.end - part.at.start,
-            zxid,
+            zxid: zxid.map(|zxid| Zxid(zxid).into()),
             word,
             about,
             safety: self.safety(part, verdict),
@@ -310,13 +302,12 @@ impl Sheet<'_> {
         };
         let mut at = range.start;
         while at < range.end {
-            let number = self.anatomy.part_at(at);
-            let Some((number, part)) = number.and_then(|n| Some((n, self.anatomy.part(n)?))) else {
+            let Some(row) = self.anatomy.part_at(at).and_then(|number| self.row(number)) else {
                 break;
             };
-            let end = part.at.end.min(range.end).max(at + 1);
-            match self.row(number).map(|row| row.safety) {
-                Some(Safety::Durable | Safety::Pending) => {
+            let end = (row.at + row.len).min(range.end).max(at + 1);
+            match row.safety {
+                Safety::Durable | Safety::Pending => {
                     for pending in self.pending(&(at..end)) {
                         if pending.start > at {
                             push(pending.start, Safety::Durable);
@@ -328,8 +319,7 @@ impl Sheet<'_> {
                         push(end, Safety::Durable);
                     }
                 }
-                Some(safety) => push(end, safety),
-                None => break,
+                safety => push(end, safety),
             }
             at = end;
         }

@@ -1,15 +1,14 @@
 //! Fields in words: their names, what such a field is, and what it says here.
 
-use serde::Serialize;
-
 use super::file::Tone;
 use crate::base::{SessionId, Text};
-use crate::model::{Acl, ErrorCode, Zxid};
+use crate::model::Zxid;
 use crate::storage::anatomy::ItemKind;
 use crate::storage::{Field, Name, Part, PartKind, Value, Verdict};
 use crate::tree::{NodeOwner, NodeStat};
 use crate::view::frame::Zx;
-use crate::view::znode::{DataView, client_of, utc};
+use crate::view::text::packet::error;
+use crate::view::znode::{DataView, acl_line, client_of, utc};
 use crate::world::World;
 
 /// Bytes of data that stand in a line.
@@ -18,7 +17,7 @@ const SHOWN: usize = 48;
 const SECONDS: i64 = 100_000_000;
 
 /// What a field belongs to: neighbours of one group are read together.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Group {
     /// Around a payload: checksum, length, end byte.
     Frame,
@@ -254,10 +253,7 @@ fn said(value: &Value, field: &Field) -> Text {
         Value::Data(None) => Text::same("null"),
         Value::Data(Some(data)) if data.is_empty() => text!("empty", "空"),
         Value::Data(Some(data)) => Text::same(short(data)),
-        Value::Acl(list) => {
-            let list: Vec<String> = list.iter().map(Acl::to_string).collect();
-            Text::same(list.join(", "))
-        }
+        Value::Acl(list) => Text::same(acl_line(list, ", ")),
         Value::Paths(paths) if paths.is_empty() => text!("none", "无"),
         Value::Paths(paths) => Text::same(paths.join(" ")),
         Value::Digest(version, digest) => Text::same(format!("v{version} {digest:x}")),
@@ -278,15 +274,17 @@ pub(super) fn tone(reading: &Reading<'_>, field: &Field) -> Tone {
     }
 }
 
+/// The number in the first field of that name.
+pub(super) fn number_in(fields: &[Field], name: Name) -> Option<i64> {
+    match fields.iter().find(|field| field.name == name)?.value {
+        Value::Number(number) => Some(number),
+        _ => None,
+    }
+}
+
 /// What a part is, and what it is about.
 pub(super) fn title(part: &Part, fields: &[Field]) -> (Text, String) {
-    let number = |name: Name| {
-        let found = fields.iter().find(|field| field.name == name);
-        found.and_then(|field| match field.value {
-            Value::Number(number) => Some(number),
-            _ => None,
-        })
-    };
+    let number = |name| number_in(fields, name);
     let about = fields.iter().find_map(|field| match &field.value {
         Value::Text(path) if path.is_empty() => Some("/".to_owned()),
         Value::Text(path) => Some(path.trim_end().to_owned()),
@@ -381,11 +379,6 @@ fn duration(ms: i64) -> String {
     } else {
         format!("{ms} ms")
     }
-}
-
-fn error(code: i64) -> String {
-    let known = i32::try_from(code).ok().and_then(ErrorCode::from_code);
-    known.map_or_else(|| code.to_string(), |code| code.to_string())
 }
 
 fn short(data: &[u8]) -> String {

@@ -13,8 +13,6 @@ mod file;
 mod meaning;
 mod outlook;
 
-use serde::Serialize;
-
 pub use self::file::{
     Choice, FieldView, FileAsk, FileView, HexView, PartRow, PartView, Pick, Safety, Tone,
 };
@@ -26,7 +24,7 @@ use crate::storage::{FileKind, FileName, PowerLoss, ReadFiles};
 use crate::world::{Host, Outcome, Step, World};
 
 /// A disk.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DiskView {
     /// An fsync comes before each acknowledgement.
     pub force_sync: bool,
@@ -39,7 +37,7 @@ pub struct DiskView {
 }
 
 /// A file.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FileRow {
     /// Its name.
     pub name: String,

@@ -3,8 +3,6 @@
 //! The recovery is the real one; here it gets words. There are two of it where something is pending:
 //! a power loss leaves what is durable, the death of the process alone leaves everything.
 
-use serde::Serialize;
-
 use crate::base::Text;
 use crate::model::Zxid;
 use crate::storage::epochs::{EpochRefusal, Epochs};
@@ -13,7 +11,7 @@ use crate::view::findings;
 use crate::view::frame::Zx;
 
 /// What would have to happen.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Cause {
     /// It dies, whichever way: nothing is pending.
     Crash,
@@ -26,7 +24,7 @@ pub enum Cause {
 }
 
 /// What a server would make of its bytes.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Outlook {
     /// After what.
     pub cause: Cause,
@@ -43,7 +41,7 @@ pub struct Outlook {
 }
 
 /// All of it.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct OutlookView {
     /// One line for each thing that could happen.
     pub lines: Vec<Outlook>,
@@ -69,10 +67,9 @@ impl Outlook {
         Self {
             cause,
             story: story(recovery, files),
-            ends: match refusal {
-                None => ends_of(recovery).map(Zx::from),
-                Some(_) => None,
-            },
+            ends: ends_of(recovery)
+                .filter(|_| refusal.is_none())
+                .map(Zx::from),
             refusal,
             epochs: epochs
                 .and_then(|read| read.as_ref().ok())
@@ -125,23 +122,17 @@ fn story(recovery: &Recovery, files: &impl ReadFiles) -> Text {
         told.push(text!("replay {range}", "重放 {range}"; range));
     }
     for finding in &recovery.report {
-        match (finding, dropped(finding, files)) {
+        told.push(match (finding, dropped(finding, files)) {
             (Finding::LogEnds(Stop { file, .. }), Some(bytes)) => {
-                told.push(text!("{bytes} B of {file} dropped", "丢弃 {file} 的 {bytes} 字节"; bytes, file));
-            }
-            (Finding::TrustedEmpty | Finding::UntrustedEmpty, _) => {
-                told.push(findings::finding(finding));
+                text!("{bytes} B of {file} dropped", "丢弃 {file} 的 {bytes} 字节"; bytes, file)
             }
             (Finding::LogEnds(stop), None) if stop.why == StopWhy::Empty => {
-                told.push(
-                    text!("{file} removed: it is empty", "删除空文件 {file}"; file = stop.file),
-                );
+                text!("{file} removed: it is empty", "删除空文件 {file}"; file = stop.file)
             }
-            (finding, None) if findings::is_unusual(finding) => {
-                told.push(findings::finding(finding));
-            }
-            _ => {}
-        }
+            (Finding::TrustedEmpty | Finding::UntrustedEmpty, _) => findings::finding(finding),
+            _ if findings::is_unusual(finding) => findings::finding(finding),
+            _ => continue,
+        });
     }
     Text::joined(told, ", ", "，")
 }

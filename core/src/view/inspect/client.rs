@@ -19,10 +19,7 @@ pub(super) fn inspect(id: ClientId, look: &Look<'_>) -> Option<Inspection> {
     let title = text!("client {name}", "客户端 {name}"; name);
     let mut it = Inspection::new(title, about.clone());
     it.row(text!("connection", "连接"), about);
-    let server = client
-        .server
-        .map_or_else(words::none, |s| Text::same(s.to_string()));
-    it.row(text!("server", "服务器"), server);
+    it.row(text!("server", "服务器"), words::list(client.server));
     let session = view.session.as_ref();
     let id = session.map_or_else(words::none, |s| Text::same(s.id.clone()));
     it.row(text!("session", "会话"), id);

@@ -27,7 +27,7 @@ pub fn concerns(step: &Step, target: &Target, world: &World) -> bool {
         Target::Entry(server, zx) => {
             step.actor == Actor::Server(*server) && of_zxid(step, (*zx).into())
         }
-        Target::Transaction(zx) => of_zxid(step, (*zx).into()) || told(step, (*zx).into()),
+        Target::Transaction(zx) => of_zxid(step, (*zx).into()) || answers(step, (*zx).into()),
         Target::File(server, name) => {
             step.actor == Actor::Server(*server) && step.outcomes.iter().any(|o| of_file(o, name))
         }
@@ -178,7 +178,7 @@ fn is_about(message: &Message, zxid: Zxid) -> bool {
     of_log && message.payload.zxid() == Some(zxid)
 }
 
-fn told(step: &Step, zxid: Zxid) -> bool {
+fn answers(step: &Step, zxid: Zxid) -> bool {
     let told = |o: &Outcome| matches!(o, Outcome::Told { txn: Some(z), .. } if *z == zxid);
     step.outcomes.iter().any(told)
 }
@@ -215,10 +215,8 @@ fn of_link(step: &Step, a: ServerId, b: ServerId) -> bool {
                 || (me == Actor::Server(b) && *peer == a);
         }
         Cause::Command(command) => {
-            let both = |x: &Endpoint, y: &Endpoint| {
-                let is = |e: &Endpoint| [Endpoint::Server(a), Endpoint::Server(b)].contains(e);
-                is(x) && is(y)
-            };
+            let ends = [a, b].map(Endpoint::Server);
+            let both = |x, y| ends.contains(x) && ends.contains(y);
             match &**command {
                 Command::Cut(x, y)
                 | Command::CutOneWay { from: x, to: y }

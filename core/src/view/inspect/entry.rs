@@ -17,7 +17,7 @@ pub(super) fn on_server(server: ServerId, zx: Zx, look: &Look<'_>) -> Option<Ins
     let row = look.frame.servers.iter().find(|row| row.id == server)?;
     let txn = look.txn?;
     let cell = cell(look, row, zx);
-    let about = cell.map_or_else(|| text!("decided long ago", "早已确定"), said);
+    let about = cell.map_or_else(|| text!("decided long ago", "早已确定"), words::cell);
     let title = text!("{zx} on {server}", "{server} 上的 {zx}"; zx, server);
     let mut it = Inspection::new(title, about.clone());
     it.row(text!("here", "此处"), about);
@@ -30,12 +30,10 @@ pub(super) fn on_server(server: ServerId, zx: Zx, look: &Look<'_>) -> Option<Ins
             text!("it returned OK to a client", "由它返回成功"),
             words::yes_no(cell.told),
         );
+        reason(&mut it, cell.state);
     }
     general(&mut it, zx, txn);
     holders(&mut it, look, zx);
-    if let Some(cell) = cell {
-        reason(&mut it, cell.state);
-    }
     it.near(
         text!("{zx} on all servers", "所有服务器上的 {zx}"; zx),
         Target::Transaction(zx),
@@ -56,7 +54,7 @@ pub(super) fn everywhere(zx: Zx, look: &Look<'_>) -> Option<Inspection> {
     general(&mut it, zx, txn);
     for row in &look.frame.servers {
         if let Some(cell) = cell(look, row, zx) {
-            it.row(Text::same(row.id.to_string()), said(cell));
+            it.row(Text::same(row.id.to_string()), words::cell(cell));
         }
     }
     holders(&mut it, look, zx);
@@ -80,10 +78,6 @@ fn cell(look: &Look<'_>, row: &ServerRow, zx: Zx) -> Option<Cell> {
     row.cells.get(at).copied()
 }
 
-fn said(cell: Cell) -> Text {
-    words::cell(cell.state, cell.durable)
-}
-
 fn general(it: &mut Inspection, zx: Zx, txn: Txn<'_>) {
     it.zxid(Text::same("zxid"), zx);
     it.plain(text!("what", "内容"), packet::txn(txn.record));
@@ -104,14 +98,11 @@ fn general(it: &mut Inspection, zx: Zx, txn: Txn<'_>) {
 /// Whose disks hold it, and whose acknowledgements a leader has.
 fn holders(it: &mut Inspection, look: &Look<'_>, zx: Zx) {
     let voters = look.frame.servers.iter().filter(|row| !row.observer);
-    let held: Vec<String> = voters
-        .clone()
-        .filter(|row| cell(look, row, zx).is_some_and(|c| c.durable))
-        .map(|row| row.id.to_string())
-        .collect();
+    let held = voters.filter(|row| cell(look, row, zx).is_some_and(|c| c.durable));
+    let held: Vec<ServerId> = held.map(|row| row.id).collect();
     if look.frame.columns.shown.contains(&zx) {
         let (count, needed) = (held.len(), look.frame.ensemble.majority);
-        let names = words::list(held.into_iter());
+        let names = words::list(held);
         it.row(
             text!("on disk at", "已落盘的服务器"),
             text!(
@@ -126,7 +117,7 @@ fn holders(it: &mut Inspection, look: &Look<'_>, zx: Zx) {
             continue;
         };
         if let Some(proposal) = leading.outstanding.get(&zx.into()) {
-            let acks = words::list(proposal.acks.iter().map(ToString::to_string));
+            let acks = words::list(proposal.acks.iter());
             let name = host.id;
             it.row(
                 text!("ACKs that {name} has", "{name} 已收到的 ACK"; name),

@@ -17,20 +17,16 @@ pub(super) fn inspect(a: ServerId, b: ServerId, look: &Look<'_>) -> Option<Inspe
     }
     let (end_a, end_b) = (End::Server(a), End::Server(b));
     let cut = look.world.is_cut(end_a, end_b);
-    let ways = [(a, b), (b, a)];
-    let deaf = ways.map(|(from, to)| {
-        look.world
-            .is_cut_from(End::Server(from), End::Server(to))
-            .then_some((from, to))
-    });
+    let deaf = [(end_a, end_b), (end_b, end_a)].map(|(from, to)| look.world.is_cut_from(from, to));
+    let one_way =
+        |from, to| text!("cut from {from} to {to} only", "仅 {from} 到 {to} 断开"; from, to);
     let slow = look.world.slowness(end_a, end_b).as_us();
     let about = match (deaf, slow) {
-        ([Some(_), Some(_)], _) => text!("cut in both directions", "双向都已断开"),
-        ([Some((from, to)), None] | [None, Some((from, to))], _) => {
-            text!("cut from {from} to {to} only", "仅 {from} 到 {to} 断开"; from, to)
-        }
-        ([None, None], 0) => text!("works", "正常"),
-        ([None, None], _) => text!("slow", "变慢"),
+        ([true, true], _) => text!("cut in both directions", "双向都已断开"),
+        ([true, false], _) => one_way(a, b),
+        ([false, true], _) => one_way(b, a),
+        ([false, false], 0) => text!("works", "正常"),
+        ([false, false], _) => text!("slow", "变慢"),
     };
     let title = text!("link {a}–{b}", "链路 {a}–{b}"; a, b);
     let mut it = Inspection::new(title, about);
@@ -44,10 +40,7 @@ pub(super) fn inspect(a: ServerId, b: ServerId, look: &Look<'_>) -> Option<Inspe
     all.order_by_key(|m| m.id);
     it.plain(text!("messages on it", "途中的消息"), all.len());
     for m in all.into_iter().take(MESSAGES) {
-        let (from, to) = (
-            message::name(look.world, m.from),
-            message::name(look.world, m.to),
-        );
+        let [from, to] = [m.from, m.to].map(|end| message::name(look.world, end));
         let word = packet::payload(&m.payload);
         it.near(
             Text::same(format!("{from}→{to} {word}")),

@@ -7,7 +7,7 @@ use crate::protocol::{ClientPacket, ServerPacket};
 use crate::world::Payload;
 
 /// What it is for.
-pub(super) fn of(payload: &Payload) -> (Text, Source) {
+pub(super) fn of_message(payload: &Payload) -> (Text, Source) {
     match payload {
         Payload::Peer(packet) => peer(packet),
         Payload::ToServer(ClientPacket::Connect { .. }) => (

@@ -25,7 +25,7 @@ pub(super) fn inspect(look: &Look<'_>) -> Option<Inspection> {
         it.zxid(Text::same("zxid"), zxid);
     }
     way(&mut it, look, trace);
-    let (text, source) = meaning::of(&message.payload);
+    let (text, source) = meaning::of_message(&message.payload);
     it.because(text, source);
     near(&mut it, look.world, trace, zxid);
     Some(it)
@@ -39,8 +39,7 @@ fn way(it: &mut Inspection, look: &Look<'_>, trace: &MessageTrace) {
     it.row(text!("sent", "发出"), at(sent, trace.sent));
     match trace.end.filter(|(step, _)| *step < look.at) {
         Some((step, Arrival::Delivered)) => {
-            let held = words::seconds(due);
-            it.plain(text!("arrived", "到达"), format!("{held} (#{})", step + 1));
+            it.row(text!("arrived", "到达"), at(due, step));
         }
         Some((step, Arrival::Dropped)) => {
             let text = text!("#{n}, but not accepted", "#{n}，但未被接收"; n = step + 1);
@@ -86,29 +85,14 @@ fn about(trace: &MessageTrace, at: u64) -> Text {
 
 fn near(it: &mut Inspection, world: &World, trace: &MessageTrace, zxid: Option<Zx>) {
     let ends = [trace.message.from, trace.message.to];
-    // A client may come only later.
-    let is_there = |end: &&End| match end {
-        End::Client(id) => usize::from(id.0) < world.clients().len(),
-        End::Server(_) => true,
-    };
-    for end in ends.iter().filter(is_there) {
-        it.near(
-            Text::same(name(world, *end)),
-            match end {
-                End::Server(id) => Target::Server(*id),
-                End::Client(id) => Target::Client(*id),
-            },
-        );
+    for (name, target) in ends.into_iter().filter_map(|end| who(world, end)) {
+        it.near(Text::same(name), target);
     }
     if let Some(zxid) = zxid.filter(|z| z.counter > 0) {
         it.near(Text::same(zxid.to_string()), Target::Transaction(zxid));
     }
     if let [End::Server(a), End::Server(b)] = ends {
-        let (a, b) = (a.min(b), a.max(b));
-        it.near(
-            text!("link {a}–{b}", "链路 {a}–{b}"; a, b),
-            Target::Link(a, b),
-        );
+        it.near_link(a, b);
     }
     let sent = trace.sent;
     it.near(
@@ -119,10 +103,15 @@ fn near(it: &mut Inspection, world: &World, trace: &MessageTrace, zxid: Option<Z
 
 /// Also of a client that comes only later.
 pub(super) fn name(world: &World, end: End) -> String {
+    who(world, end).map_or_else(|| "client".to_owned(), |(name, _)| name)
+}
+
+/// The name of an end, and the end as a target; none for a client that comes only later.
+pub(super) fn who(world: &World, end: End) -> Option<(String, Target)> {
+    let target = match end {
+        End::Server(id) => Target::Server(id),
+        End::Client(id) => Target::Client(id),
+    };
     let name = wire::name(end, world);
-    if name.is_empty() {
-        "client".to_owned()
-    } else {
-        name
-    }
+    (!name.is_empty()).then_some((name, target))
 }

@@ -28,8 +28,6 @@ mod words;
 
 use std::sync::Arc;
 
-use serde::Serialize;
-
 pub use operation::{Change, Offer, Offers, Operation};
 pub use source::Source;
 
@@ -43,7 +41,7 @@ use crate::protocol::Decision;
 use crate::world::{Step, World};
 
 /// Something looked at closely.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Inspection {
     /// What it is: `S2`, `PROPOSAL e1·7`.
     pub title: Text,
@@ -66,7 +64,7 @@ pub struct Inspection {
 }
 
 /// A name and a value.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Row {
     /// What.
     pub name: Text,
@@ -79,7 +77,7 @@ pub struct Row {
 }
 
 /// Why something is so.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reason {
     /// In a sentence.
     pub text: Text,
@@ -90,7 +88,7 @@ pub struct Reason {
 }
 
 /// A step that concerned the target.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PastStep {
     /// Its number; shown after `step + 1` steps.
     pub step: u64,
@@ -101,7 +99,7 @@ pub struct PastStep {
 }
 
 /// Something that belongs to the target.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Near {
     /// What it is to the target.
     pub name: Text,
@@ -123,7 +121,7 @@ pub struct Look<'a> {
     pub step: Option<Seen<'a>>,
     /// The transaction, for a target that is one.
     pub txn: Option<Txn<'a>>,
-    /// Decisions that concern the target, newest first, each with its step.
+    /// Decisions that concern the target, oldest first, each with its step.
     pub decisions: &'a [(u64, ServerId, Decision)],
 }
 
@@ -167,15 +165,13 @@ impl Inspection {
             Target::Step(_) => step::inspect(look)?,
             Target::Link(a, b) => link::inspect(*a, *b, look)?,
         };
-        it.offers = offers::of(target, look);
-        let decided = look
-            .decisions
-            .iter()
-            .map(|(step, server, decision)| Reason {
-                text: Caption::Decided(*server, decision.clone()).text(),
-                source: source::of(decision),
-                step: Some(*step),
-            });
+        it.offers = offers::for_target(target, look);
+        let newest = look.decisions.iter().rev();
+        let decided = newest.map(|(step, server, decision)| Reason {
+            text: Caption::Decided(*server, decision.clone()).text(),
+            source: source::of_decision(decision),
+            step: Some(*step),
+        });
         it.why.splice(0..0, decided);
         Some(it)
     }
@@ -213,6 +209,13 @@ impl Inspection {
             source,
             step: None,
         });
+    }
+
+    /// The link between two servers is near.
+    fn near_link(&mut self, a: ServerId, b: ServerId) {
+        let (a, b) = (a.min(b), a.max(b));
+        let name = text!("link {a}–{b}", "链路 {a}–{b}"; a, b);
+        self.near(name, Target::Link(a, b));
     }
 
     fn near(&mut self, name: Text, target: Target) {

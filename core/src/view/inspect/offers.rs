@@ -20,7 +20,7 @@ const RETAIN: u32 = 3;
 const LATE_MS: [u64; 3] = [20, 200, 2_000];
 
 /// The operations for a target, in groups.
-pub fn of(target: &Target, look: &Look<'_>) -> Vec<Offers> {
+pub fn for_target(target: &Target, look: &Look<'_>) -> Vec<Offers> {
     let mut groups = match target {
         Target::Server(id) => server(*id, look),
         Target::Client(id) => client(*id, look),

@@ -3,8 +3,6 @@
 //! An operation is not done here. The lab does it, says why it cannot be done, and writes its line of
 //! script.
 
-use serde::Serialize;
-
 use crate::base::{Duration, ServerId, Text};
 use crate::world::Command;
 
@@ -43,14 +41,13 @@ pub enum Change {
 }
 
 /// An operation as it is offered.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Offer {
     /// Its name on the page, like `crash-power`; one of its kind for one target.
     pub id: String,
     /// What it does, in a few words.
     pub label: Text,
     /// What it does.
-    #[serde(skip)]
     pub operation: Operation,
     /// It takes something away that does not come back by itself.
     pub destructive: bool,
@@ -61,7 +58,7 @@ pub struct Offer {
 }
 
 /// Deeds that belong together.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Offers {
     /// What they are about, like `Disk`.
     pub name: Text,

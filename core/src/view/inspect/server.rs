@@ -33,11 +33,7 @@ pub(super) fn inspect(id: ServerId, look: &Look<'_>) -> Option<Inspection> {
             text!("its leader {leader}", "它的领导者 {leader}"; leader),
             Target::Server(leader),
         );
-        let (a, b) = (id.min(leader), id.max(leader));
-        it.near(
-            text!("link {a}–{b}", "链路 {a}–{b}"; a, b),
-            Target::Link(a, b),
-        );
+        it.near_link(id, leader);
     }
     let clients = look.frame.clients.iter();
     for client in clients.filter(|c| c.server == Some(id)).take(CLIENTS) {
@@ -74,11 +70,8 @@ fn numbers(it: &mut Inspection, row: &ServerRow, host: &Host) {
         it.row(text!("role", "角色"), words::role(role));
         it.row(text!("phase", "阶段"), caption::phase(phase));
     }
-    let leader = row
-        .leader
-        .map_or_else(words::none, |l| Text::same(l.to_string()));
     if row.power.has_memory() {
-        it.row(text!("leader", "领导者"), leader);
+        it.row(text!("leader", "领导者"), words::list(row.leader));
     }
     if row.claims {
         it.row(
@@ -115,7 +108,7 @@ fn memory(it: &mut Inspection, look: &Look<'_>, host: &Host, peer: &Peer) {
         it.plain(text!("round", "轮次"), peer.round());
     }
     if let Part::Leading(leading) = peer.part() {
-        let learners = leading.learners.keys().map(ToString::to_string);
+        let learners = leading.learners.keys();
         it.row(text!("learners", "学习者"), words::list(learners));
         it.plain(
             text!("proposals not committed", "未提交的提案"),
@@ -151,21 +144,15 @@ fn disk(it: &mut Inspection, row: &ServerRow, host: &Host) {
             format!("{} B, {} B", disk.durable, disk.pending),
         );
     }
-    let bad = [
-        (
-            disk.full,
-            text!("full: writes are refused", "已满：拒绝写入"),
-        ),
-        (
-            disk.lying,
-            text!(
-                "lies: reports writes as stored that are not",
-                "谎报：没有落盘，也返回成功"
-            ),
-        ),
-    ];
-    for (_, what) in bad.into_iter().filter(|(is, _)| *is) {
-        it.row(text!("disk", "磁盘"), what).bad = true;
+    let mut bad = |what| it.row(text!("disk", "磁盘"), what).bad = true;
+    if disk.full {
+        bad(text!("full: writes are refused", "已满：拒绝写入"));
+    }
+    if disk.lying {
+        bad(text!(
+            "lies: reports writes as stored that are not",
+            "谎报：没有落盘，也返回成功"
+        ));
     }
     if host.slow > 1 {
         let times = host.slow;

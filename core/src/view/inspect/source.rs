@@ -4,14 +4,12 @@
 //! source. Names are those of release 3.9. The paper is *Zab: High-performance broadcast for
 //! primary-backup systems* (Junqueira, Reed, Serafini; DSN 2011).
 
-use serde::Serialize;
-
 use crate::base::Text;
 use crate::protocol::Decision;
 use crate::protocol::decision::LeaveReason;
 
 /// A reference.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Source {
     /// `Leader.tryToCommit`; nothing where no release decides so: a correction of this project.
     pub code: Option<&'static str>,
@@ -20,7 +18,7 @@ pub struct Source {
 }
 
 /// A part of the paper.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Paper {
     /// Who is prospective leader; the paper leaves it open.
     Oracle,
@@ -77,7 +75,7 @@ impl Source {
 }
 
 /// Where a decision is written down.
-pub const fn of(decision: &Decision) -> Source {
+pub const fn of_decision(decision: &Decision) -> Source {
     use Paper::{Broadcast, Discovery, Oracle, Synchronization};
     let (code, paper) = match decision {
         Decision::NeedsSnap | Decision::Restored { durable: true, .. } => return Source::OURS,

@@ -1,13 +1,13 @@
 //! A step: what caused it, what changed, what came of it.
 
 use super::source::Source;
-use super::{Inspection, Look, meaning, words};
+use super::{Inspection, Look, meaning, message, words};
 use crate::base::Text;
 use crate::protocol::Timer;
 use crate::view::caption;
 use crate::view::target::Target;
 use crate::view::text::packet;
-use crate::world::{Actor, Cause, Outcome};
+use crate::world::{Cause, Outcome};
 
 /// Messages that are listed.
 const MESSAGES: usize = 8;
@@ -22,7 +22,8 @@ pub(super) fn inspect(look: &Look<'_>) -> Option<Inspection> {
     let title = text!("step {number}", "第 {number} 步"; number);
     let mut it = Inspection::new(title, about);
     it.plain(text!("when", "时间"), words::seconds(step.at.0));
-    if let Some(who) = who(look, step.actor) {
+    let actor = step.actor.end();
+    if let Some(who) = actor.and_then(|end| message::who(look.world, end)) {
         it.plain(text!("by", "执行者"), &who.0);
         it.near(Text::same(who.0), who.1);
     }
@@ -35,15 +36,14 @@ pub(super) fn inspect(look: &Look<'_>) -> Option<Inspection> {
         it.row(text!("also", "此外"), caption.text());
     }
     if let Cause::Delivered(m) | Cause::Dropped(m) = &step.cause {
-        let (text, source) = meaning::of(&m.payload);
+        let (text, source) = meaning::of_message(&m.payload);
         it.because(text, source);
         let word = packet::payload(&m.payload);
         it.near(
             text!("what arrived: {word}", "到达的消息：{word}"; word),
             Target::Message(m.id),
         );
-    }
-    if !matches!(step.cause, Cause::Delivered(_) | Cause::Dropped(_)) {
+    } else {
         let (text, code) = why(&step.cause);
         it.because(text, Source::code(code));
     }
@@ -63,10 +63,7 @@ pub(super) fn inspect(look: &Look<'_>) -> Option<Inspection> {
         _ => None,
     });
     for m in sent.take(MESSAGES) {
-        let (word, to) = (
-            packet::payload(&m.payload),
-            super::message::name(look.world, m.to),
-        );
+        let (word, to) = (packet::payload(&m.payload), message::name(look.world, m.to));
         it.near(
             text!("sends {to} {word}", "发给 {to}：{word}"; to, word),
             Target::Message(m.id),
@@ -228,17 +225,6 @@ fn timer_why(timer: Timer) -> (Text, &'static str) {
             ),
             "ZabLab",
         ),
-    }
-}
-
-fn who(look: &Look<'_>, actor: Actor) -> Option<(String, Target)> {
-    match actor {
-        Actor::Server(id) => Some((id.to_string(), Target::Server(id))),
-        Actor::Client(id) => {
-            let client = look.world.clients().get(usize::from(id.0))?;
-            Some((client.name.clone(), Target::Client(id)))
-        }
-        Actor::World => None,
     }
 }
 

@@ -41,11 +41,15 @@ pub(super) fn vault(look: &Look<'_>) -> Inspection {
 
 /// Every way to take a backup, server by server; and what can happen to the vault itself.
 pub(super) fn all(look: &Look<'_>) -> Vec<Offers> {
-    let servers = look.world.hosts().iter().map(|host| of(host, look));
+    let servers = look
+        .world
+        .hosts()
+        .iter()
+        .map(|host| ways_to_take(host, look));
     servers.chain([faults(look)]).collect()
 }
 
-fn of(host: &Host, look: &Look<'_>) -> Offers {
+fn ways_to_take(host: &Host, look: &Look<'_>) -> Offers {
     let from = host.id;
     let name = free_name(look, "b");
     let kept = |kind| Command::Backup {

@@ -3,7 +3,7 @@
 use crate::base::Text;
 use crate::protocol::Timer;
 use crate::protocol::zab::state::Role;
-use crate::view::frame::CellState;
+use crate::view::frame::{Cell, CellState};
 
 pub(super) fn role(role: Role) -> Text {
     match role {
@@ -29,8 +29,8 @@ pub(super) fn timer(timer: Timer) -> Text {
     }
 }
 
-pub(super) fn cell(state: CellState, durable: bool) -> Text {
-    match (state, durable) {
+pub(super) fn cell(cell: Cell) -> Text {
+    match (cell.state, cell.durable) {
         (CellState::Missing, _) => text!("not here", "没有"),
         (CellState::Truncated, _) => text!("cut off", "已截断"),
         (CellState::Stray, _) => text!("in the data, but not in the log", "数据里有，日志里没有"),
@@ -62,7 +62,7 @@ pub(super) fn seconds(us: u64) -> String {
 }
 
 /// `S1, S2`, or none.
-pub(super) fn list(names: impl Iterator<Item = String>) -> Text {
+pub(super) fn list(names: impl IntoIterator<Item = impl ToString>) -> Text {
     let all = Text::list(names);
     if all.is_empty() { none() } else { all }
 }

@@ -25,7 +25,7 @@ pub use self::stored::{node, record};
 use super::breach;
 use super::caption::{self, Caption};
 use super::{findings, wire};
-use crate::base::{Instant, ServerId};
+use crate::base::Instant;
 use crate::check::Violation;
 use crate::history::classify::is_background_message;
 pub use crate::model::zxid::{in_files, in_script};
@@ -185,17 +185,12 @@ impl Page<'_> {
     /// Consecutive sends of the same thing are one line.
     fn sent(&mut self, message: &Message, rest: &[Outcome]) -> usize {
         let what = packet::payload(&message.payload);
+        let same = |m: &Message| m.from == message.from && packet::payload(&m.payload) == what;
         let mut to = vec![message.to];
-        for next in rest {
-            match next {
-                Outcome::Sent(m)
-                    if m.from == message.from && packet::payload(&m.payload) == what =>
-                {
-                    to.push(m.to);
-                }
-                _ => break,
-            }
-        }
+        to.extend(rest.iter().map_while(|next| match next {
+            Outcome::Sent(m) if same(m) => Some(m.to),
+            _ => None,
+        }));
         self.say(kind::of_message(&message.payload), |p| {
             let names: Vec<String> = to.iter().map(|e| p.end(*e)).collect();
             format!("{} → {} {what}", p.end(message.from), names.join(","))
@@ -234,29 +229,19 @@ impl Page<'_> {
 
     /// What changed between the state before and the state after.
     fn transition(&mut self) {
-        let Actor::Server(server) = self.step.actor else {
+        let (Actor::Server(server), Some(now)) = (self.step.actor, self.step.after) else {
             return;
         };
-        let (before, after) = (self.step.before, self.step.after);
-        match (before, after) {
-            (None, Some(now)) => {
-                self.say(Kind::State, |_| format!("{server} is up, {}", role(now)))
-            }
-            (Some(was), Some(now)) => self.moved(server, was, now),
-            _ => {}
-        }
-    }
-
-    fn moved(&mut self, server: ServerId, was: Status, now: Status) {
+        let Some(was) = self.step.before else {
+            return self.say(Kind::State, |_| format!("{server} is up, {}", role(now)));
+        };
         if (was.role, was.leader) != (now.role, now.leader) {
             self.say(Kind::State, |_| {
-                let phase = match now.role {
-                    Role::Looking => "",
-                    _ => now.phase.word(),
-                };
-                format!("{server} {} ⇨ {} {phase}", role(was), role(now))
-                    .trim_end()
-                    .to_owned()
+                let roles = format!("{server} {} ⇨ {}", role(was), role(now));
+                match now.role {
+                    Role::Looking => roles,
+                    _ => format!("{roles} {}", now.phase.word()),
+                }
             });
         } else if was.phase != now.phase {
             self.say(Kind::State, |_| {

@@ -58,18 +58,10 @@ fn peer(packet: &Packet) -> String {
             format!("acceptedEpoch={accepted}")
         }
         Packet::LeaderInfo { epoch } | Packet::NewLeader { epoch } => format!("epoch {epoch}"),
-        Packet::AckEpoch {
-            current: Some(epoch),
-            last_zxid,
-        } => {
-            format!("currentEpoch={epoch} last={last_zxid}")
-        }
-        Packet::AckEpoch {
-            current: None,
-            last_zxid,
-        } => {
-            format!("does not count, last={last_zxid}")
-        }
+        Packet::AckEpoch { current, last_zxid } => match current {
+            Some(epoch) => format!("currentEpoch={epoch} last={last_zxid}"),
+            None => format!("does not count, last={last_zxid}"),
+        },
         Packet::Diff { zxid }
         | Packet::Trunc { zxid }
         | Packet::Commit { zxid }
@@ -95,12 +87,16 @@ fn peer(packet: &Packet) -> String {
 
 /// `1.7 create /a`.
 pub fn txn(record: &Record) -> String {
-    let TxnBody::Error { code } = record.txn.body else {
-        let body = body(&record.txn.body);
-        return format!("{} {body}", record.zxid());
-    };
-    let name = ErrorCode::from_code(code).map_or_else(|| code.to_string(), |c| c.to_string());
-    format!("{} error {name}", record.zxid())
+    match &record.txn.body {
+        TxnBody::Error { code } => format!("{} error {}", record.zxid(), error((*code).into())),
+        other => format!("{} {}", record.zxid(), body(other)),
+    }
+}
+
+/// The name of an error, or its number when it has none.
+pub fn error(code: i64) -> String {
+    let known = i32::try_from(code).ok().and_then(ErrorCode::from_code);
+    known.map_or_else(|| code.to_string(), |code| code.to_string())
 }
 
 fn body(body: &TxnBody) -> String {
@@ -158,15 +154,9 @@ pub fn power_loss(lost: &PowerLoss) -> Vec<String> {
 }
 
 fn file_loss(loss: &FileLoss) -> String {
-    let FileLoss {
-        file,
-        lost,
-        kept,
-        torn,
-        vanished,
-    } = loss;
-    let torn = if *torn { ", torn in a record" } else { "" };
-    match (vanished, lost, kept) {
+    let file = &loss.file;
+    let torn = if loss.torn { ", torn in a record" } else { "" };
+    match (loss.vanished, loss.lost, loss.kept) {
         (true, ..) => format!("{file}: the file itself is lost"),
         (_, 0, 0) => format!("{file}: only its length is lost"),
         (_, lost, 0) => format!("{file}: {lost} B are lost{torn}"),

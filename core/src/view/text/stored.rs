@@ -7,9 +7,9 @@
 use std::sync::Arc;
 
 use crate::base::calendar::Moment;
-use crate::model::{Acl, ErrorCode, Record, TxnBody};
+use crate::model::{Acl, Record, TxnBody};
 use crate::tree::{NodeOwner, Znode};
-use crate::view::znode::DataView;
+use crate::view::znode::{DataView, acl_line};
 
 /// Bytes of data that a line shows.
 const SHOWN: usize = 48;
@@ -94,7 +94,10 @@ fn body(body: &TxnBody) -> String {
             version,
         } => format!("{word} {path} {} version={version}", data(bytes.as_deref())),
         TxnBody::SetAcl { path, acl, version } => {
-            format!("{word} {path} acl={} aversion={version}", list(acl))
+            format!(
+                "{word} {path} acl={} aversion={version}",
+                acl_line(acl, ",")
+            )
         }
         TxnBody::CreateSession { timeout_ms } => format!("{word} timeout={timeout_ms}ms"),
         TxnBody::CloseSession { paths } => {
@@ -113,11 +116,7 @@ fn body(body: &TxnBody) -> String {
             let len = bytes.as_ref().map_or(0, |bytes| bytes.len());
             format!("{word} type={code} {len} B")
         }
-        TxnBody::Error { code } => {
-            let name = ErrorCode::from_code(*code);
-            let name = name.map_or_else(|| code.to_string(), |code| code.to_string());
-            format!("{word} {name}")
-        }
+        TxnBody::Error { code } => format!("{word} {}", super::packet::error((*code).into())),
     }
 }
 
@@ -125,7 +124,7 @@ fn made(path: &str, bytes: &Option<Arc<[u8]>>, acl: &[Acl], parent_cversion: i32
     format!(
         "{path} {} acl={} parentCVersion={parent_cversion}",
         data(bytes.as_deref()),
-        list(acl)
+        acl_line(acl, ",")
     )
 }
 
@@ -134,11 +133,6 @@ fn data(bytes: Option<&[u8]>) -> String {
         || "null".to_owned(),
         |bytes| DataView::short(bytes, SHOWN).quoted(),
     )
-}
-
-fn list(acl: &[Acl]) -> String {
-    let entries: Vec<String> = acl.iter().map(Acl::to_string).collect();
-    entries.join(",")
 }
 
 fn moment(ms: i64) -> String {
