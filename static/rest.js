@@ -1,6 +1,7 @@
 
 // The rest of the page's code: functions that the first lesson does not call. `cargo xtask build` puts this behind the
-// page's script. The rest comes when the page is usable; at once when the page begins elsewhere, or misses a function.
+// page's script. The rest comes at the end of the lesson, or when the reader reaches for something that is no part of it;
+// at once when the page begins elsewhere, or misses a function.
 const rest = (() => {
   // In a page that was saved as one file it is in the file.
   const place = document.querySelector('meta[name=zablab-rest]')?.content;
@@ -17,30 +18,77 @@ const rest = (() => {
     const streams = answer.headers.get('Content-Type') === 'application/wasm';
     return streams ? WebAssembly.compileStreaming(answer) : WebAssembly.compile(await answer.arrayBuffer());
   };
-  const bring = () => here || compiled().then(put, () => addEventListener('online', bring, { once: true }));
-  const usable = new MutationObserver(() => { usable.disconnect(); bring(); });
-  if (place) usable.observe(document.documentElement, { attributeFilter: ['data-ready'] });
+  let coming;
+  const bring = () => coming ??= here ? Promise.resolve() : compiled().then(put, () => {
+    coming = undefined;
+    addEventListener('online', bring, { once: true });
+  });
+
+  const say = (en, zh) => document.documentElement.lang.startsWith('zh') ? zh : en;
+  const toast = (className, role, textContent) => {
+    const says = Object.assign(document.createElement('p'), { className, textContent });
+    says.setAttribute('role', role);
+    return document.body.appendChild(says);
+  };
+
+  // What `xtask/src/first_lesson.js` uses.
+  const CONTROLS = '.tell *, .stops *, .keys *, [data-id=lang]';
+  const KEYS = /^(Arrow.*|Page.*|Home|End|Tab|Shift|Control|Alt|Meta|Enter|Escape|F\d+|[ a-dlw1-9])$/i;
+  const leavesLesson = ({ key, target, ctrlKey, metaKey, altKey }) => {
+    if (key) return !(ctrlKey || metaKey || altKey || KEYS.test(key));
+    const control = target.closest?.('button');
+    return control && (!control.matches(CONTROLS) || control.closest('[data-kind=end]'));
+  };
+  const lineIsSlow = () => performance.getEntriesByType('resource')
+    .some(file => file.name.endsWith('.wasm') && file.responseEnd - file.responseStart > 1000);
+  // On a slow line the last press waits for the rest, so that the page does not freeze in `need`.
+  let held;
+  const reaches = async event => {
+    if (here || !leavesLesson(event)) return;
+    const brought = bring();
+    if (!['click', 'keydown'].includes(event.type) || !lineIsSlow()) return;
+    event.preventDefault();
+    event.stopImmediatePropagation();
+    held = event;
+    const loads = toast('toast', 'status', say('Loading…', '正在载入……'));
+    await brought;
+    loads.remove();
+    if (held !== event) return;
+    if (here) event.target.dispatchEvent(new event.constructor(event.type, event));
+    else missing();
+  };
+  const watch = () => {
+    for (const name of ['pointerover', 'focusin', 'click', 'keydown']) addEventListener(name, reaches, true);
+    addEventListener('dragenter', bring);
+    // The host of a frame may ask for anything at any time.
+    new MutationObserver((_, chapters) => {
+      if (parent === window && !document.querySelector('[data-kind=end]')) return;
+      chapters.disconnect();
+      bring();
+    }).observe(document.documentElement, { attributeFilter: ['data-chapter', 'data-playback'] });
+  };
 
   const missing = () => {
-    const zh = document.documentElement.lang.startsWith('zh');
-    const says = document.createElement('p');
-    says.className = 'toast bad';
-    says.setAttribute('role', 'alert');
-    says.textContent = zh ? '页面的其余部分没有载入。' : 'The rest of the page did not load.';
+    const says = toast('toast bad', 'alert', say('The rest of the page did not load.', '页面的其余部分没有载入。'));
     const again = document.createElement('a');
     again.href = location.href;
-    again.textContent = zh ? '再试一次' : 'Try again';
+    again.textContent = say('Try again', '再试一次');
     again.onclick = () => location.reload();
     says.append(' ', again);
-    document.body.append(says);
+  };
+
+  // Who once chose "Show more" begins with parts that the lesson does not draw.
+  const showsMore = () => {
+    try { return localStorage.getItem('zablab.more'); } catch { return false; }
   };
 
   return {
     imports: undefined,
-    early: place && document.querySelector('.coming') ? compiled() : undefined,
+    early: place && (document.querySelector('.coming') || showsMore()) ? compiled() : undefined,
     async begins(exports) {
       first = exports;
       if (rest.early) put(await rest.early);
+      else if (place) watch();
     },
     // In the middle of a call: it cannot wait for anything but this.
     need() {
@@ -50,7 +98,10 @@ const rest = (() => {
       request.overrideMimeType('text/plain; charset=x-user-defined');
       try {
         request.send();
-        put(new WebAssembly.Module(Uint8Array.from(request.responseText, sign => sign.charCodeAt(0))));
+        const signs = request.responseText;
+        const bytes = new Uint8Array(signs.length);
+        for (let at = 0; at < bytes.length; at += 1) bytes[at] = signs.charCodeAt(at);
+        put(new WebAssembly.Module(bytes));
       } catch (error) {
         missing();
         throw error;

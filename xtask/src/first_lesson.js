@@ -7,6 +7,14 @@ for (const clock of [Date, performance]) {
   const now = clock.now.bind(clock);
   clock.now = () => now() + (late += 4);
 }
+// Frames do not fly with it. One of the readers has a slow machine.
+window.requestAnimationFrame = draw => setTimeout(() => draw(performance.now()), reply === 'c' ? 700 : 20);
+window.cancelAnimationFrame = asked => clearTimeout(asked);
+
+const reply = new URLSearchParams(location.search).get('reply');
+// Who skips the question has been here before.
+const kept = { hints: 'seen', lang: 'en', theme: 'dark', view: 'story', 'done.leader-dies': 'yes' };
+if (reply === 'skip') for (const key in kept) localStorage.setItem(`zablab.${key}`, kept[key]);
 
 const request = new XMLHttpRequest();
 request.open('GET', './marked.wasm', false);
@@ -19,17 +27,54 @@ const pause = ms => new Promise(done => setTimeout(done, ms));
 const seen = css => [...document.querySelectorAll(css)].filter(item => item.getClientRects().length && !item.disabled);
 const press = key => document.activeElement.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
 const ended = () => document.querySelector('[data-kind=end]');
-for (let turn = 1; turn < 200; turn += 1) {
+const click = async item => {
+  item?.focus();
+  for (const name of ['pointerover', 'pointerdown', 'mousedown']) item?.dispatchEvent(new PointerEvent(name, { bubbles: true }));
+  item?.click();
+  await pause(50);
+};
+const stands = async () => {
+  for (let turn = 0; turn < 100 && document.documentElement.dataset.playback === 'playing'; turn += 1) await pause(200);
+};
+const type = async keys => {
+  for (const key of keys) {
+    press(key);
+    await pause(50);
+  }
+};
+// All that a reader may do without leaving the lesson: see `static/rest.js`.
+const lookAround = async () => {
+  for (const term of seen('[data-kind=term]')) {
+    await click(term);
+    await type(['Escape']);
+    await click(term);
+    await click(document.body);
+  }
+  await click(seen('[data-kind=chapter]').findLast(stop => stop.ariaCurrent));
+  await type(['ArrowUp', 'Tab', 'Escape', 'l', document.documentElement.dataset.chapter[0]]);
+  await click(seen('[data-id=lang]')[0]);
+  for (const name of ['resize', 'visibilitychange', 'pagehide']) dispatchEvent(new Event(name));
+  postMessage('');
+};
+for (let turn = 1; turn < 40 && !ended(); turn += 1) {
   await pause(500);
-  if (ended()) break;
-  const answers = seen('[data-kind=answer]');
-  const chosen = answers.some(answer => answer.checked);
-  const [next] = answers.length && !chosen ? answers : seen('[data-kind=next]');
-  // By hand and by key, and now and then back.
-  next?.focus();
-  if (turn % 9 === 0) press('ArrowLeft');
-  else if (turn % 5 === 0) press('ArrowRight');
-  else next?.click();
+  await lookAround();
+  if (seen('[data-kind=answer]').length) {
+    await type(['ArrowRight', 'Enter']);
+    if (reply === 'skip') await click(seen('[data-kind=skip]')[0]);
+    await click(seen('[data-kind=answer]')[0]);
+    await type([reply]);
+    await click(seen('[data-kind=sure]').at(-1));
+  }
+  await click(seen('[data-kind=next]')[0]);
+  // Now and then without waiting, and back.
+  if (turn === 2) {
+    await type([' ', 'ArrowLeft', 'w']);
+    for (const id of ['back', 'again']) await click(seen(`[data-id=${id}]`)[0]);
+  }
+  await stands();
 }
+await type(['w']);
+await stands();
 await pause(3000);
 if (ended()) document.body.dataset.ran = new Uint8Array(memory.buffer, {start}, {count}).join('');

@@ -1,7 +1,7 @@
 //! The release page: one folder, `dist/`, that any web server can offer under any path.
 //!
 //! trunk builds it; two things are then made stricter than trunk can:
-//! - the wasm loses its name section (a third of its size);
+//! - the wasm loses its name section (a third of its size), unless `ZABLAB_NAMES` is set;
 //! - the script that starts the page moves from the HTML into a file, so that the page runs under a
 //!   content security policy without inline scripts.
 //!
@@ -26,7 +26,10 @@ pub(crate) fn run(args: &[String]) -> Result<(), String> {
 /// Builds `dist/`.
 pub(crate) fn build(tools: &Toolbox) -> Result<(), String> {
     let mut trunk = tools.trunk(&["build", "--release", "--public-url", "./"])?;
-    trunk.env("ZABLAB_BINDGEN_ARGS", "--remove-name-section");
+    if std::env::var_os("ZABLAB_NAMES").is_none() {
+        trunk.env("ZABLAB_BINDGEN_ARGS", "--remove-name-section");
+    }
+    split::prepare(&mut trunk)?;
     shell::run(&mut trunk)?;
     split::split(&places::dist(), tools)?;
     move_start_script(&places::dist())?;

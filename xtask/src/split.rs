@@ -3,24 +3,30 @@
 //! ```text
 //!   trunk's page ─┬─► marked, in Chromium: it plays the first lesson ──► which functions ran
 //!                 └─► cut ──► …_bg.wasm     fetched before the page starts
-//!                        └──► …_rest.wasm   the other functions, the other scenarios: fetched once the page is usable,
+//!                        └──► …_rest.wasm   the other functions, and their data: fetched when the reader leaves the lesson,
 //!                                           or when one of them is missed (`static/rest.js`)
 //! ```
 //! Where Chromium cannot do that, the wasm stays in one piece, and the page does the same. What cuts is `xtask/wasm-bindgen`.
 
+use std::env;
 use std::fs;
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::io;
-use std::path::Path;
+use std::path::{Path, PathBuf};
+use std::process::Command;
 
 use crate::tools::Toolbox;
 use crate::{browser, places, shell};
 
-/// How the lesson is played: the window, and what the address says.
-const PLAYED: [(&str, &str); 3] = [
-    ("1440,900", ""),
-    ("390,844", "?lang=zh&theme=dark"),
-    ("800,500", "?lang=en&theme=light"),
+/// How the lesson is played: the browser's options, and what the address says.
+const PLAYED: [(&str, &str); 4] = [
+    ("--window-size=1440,1000", "?reply=a"),
+    ("--window-size=390,844", "?reply=b&lang=zh&theme=dark"),
+    ("--window-size=800,500", "?reply=c&lang=en&theme=light"),
+    (
+        "--window-size=1280,800 --force-prefers-reduced-motion",
+        "?reply=skip&s=leader-dies",
+    ),
 ];
 /// More than the lesson takes. It is the page's own time, which Chromium makes fly.
 const BUDGET_MS: u32 = 180_000;
@@ -44,17 +50,44 @@ const JOINTS: [(&str, &str); 3] = [
     ),
 ];
 
+/// How a wasm is compiled that is to be cut. The linker says which numbers are addresses. And a function that has only one
+/// caller stays a function unless it is short, or all that the lesson never does would be part of what it calls: LLVM has
+/// no option for that, so every other cost and limit is a hundred times the usual one.
+const RUSTFLAGS: &str = "-Clink-arg=--emit-relocs -Cllvm-args=-inline-instr-cost=500 \
+    -Cllvm-args=-inline-call-penalty=2500 -Cllvm-args=-inline-threshold=500 -Cllvm-args=-inlinehint-threshold=10000";
+
+/// The wasm as the linker wrote it.
+fn linked() -> PathBuf {
+    places::root().join("target/linked.wasm")
+}
+
+/// Tells trunk to build a wasm that can be cut.
+pub(crate) fn prepare(trunk: &mut Command) -> Result<(), String> {
+    // Cargo adds the second to `.cargo/config.toml`, and reads neither when it has the first.
+    let name = match env::var_os("RUSTFLAGS") {
+        Some(_) => "RUSTFLAGS",
+        None => "CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS",
+    };
+    let theirs = env::var(name).unwrap_or_default();
+    trunk
+        .env(name, format!("{theirs} {RUSTFLAGS}"))
+        .env("ZABLAB_LINKED", linked());
+    let folder = linked().with_file_name("");
+    fs::create_dir_all(&folder).map_err(|error| told(&folder, &error))
+}
+
 /// Cuts the wasm in `dist/`, if there is a browser to play the lesson in.
 pub(crate) fn split(dist: &Path, tools: &Toolbox) -> Result<(), String> {
-    let Some(chromium) = browser::program() else {
-        println!("-- no Chromium: {IN_ONE_PIECE}");
-        return Ok(());
-    };
     let index = dist.join("index.html");
     let html = read(&index)?;
     let old = script_of(&html).ok_or("dist/index.html links no script: has trunk changed?")?;
     let file = |stem: &str, end: &str| dist.join(format!("{stem}{end}"));
     let (whole, script) = (file(old, "_bg.wasm"), file(old, ".js"));
+    shell::run(tools.wasm_split().arg("tune").arg(&whole))?;
+    let Some(chromium) = browser::program() else {
+        println!("-- no Chromium: {IN_ONE_PIECE}");
+        return Ok(());
+    };
 
     let marks = dist.join("marks");
     match first_lesson(dist, old, &chromium, tools) {
@@ -67,13 +100,11 @@ pub(crate) fn split(dist: &Path, tools: &Toolbox) -> Result<(), String> {
     }
     let parts = ["first", "rest"].map(|part| dist.join(part));
     let mut cut = tools.wasm_split();
-    // The scenarios are more than half of the page's data, and the first lesson reads only its own.
-    let texts = places::root().join("static/scenarios");
     shell::run(
         cut.arg("cut")
             .args([&whole, &marks])
             .args(&parts)
-            .arg(texts),
+            .arg(linked()),
     )?;
 
     // The two belong together, so they share a name that no other pair has.
@@ -164,7 +195,7 @@ fn play(chromium: &Path, page: &Path, window: &str, asked: &str) -> Option<Strin
     chromium
         .args(["--headless=new", "--no-sandbox", "--disable-gpu"])
         .args(["--allow-file-access-from-files", "--dump-dom"])
-        .arg(format!("--window-size={window}"))
+        .args(window.split(' '))
         .arg(format!("--virtual-time-budget={BUDGET_MS}"))
         .arg(format!("file://{}{asked}", page.display()));
     let seen = shell::output(&mut chromium)?;

@@ -3,6 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use serde_json::json;
 use zablab_tests::browser::{Site, View, in_browser};
 use zablab_tests::stills::{FILE, SIZES, stills};
 
@@ -108,41 +109,65 @@ fn there_is_something_to_read_before_the_page_runs_and_when_it_fails() {
     });
 }
 
+/// How often the rest of the wasm was fetched.
+const FETCHED: &str =
+    "performance.getEntriesByType('resource').filter(it => it.name.endsWith('_rest.wasm')).length";
+const FULL_VIEW: &str = "document.documentElement.dataset.view === 'full'";
+
 #[test]
-fn the_first_lesson_begins_without_the_rest_of_the_code() {
-    in_browser(async |_, browser| {
-        let on_its_own = |file: &Path| {
-            if is(file, "zablab-web-", ".js") {
-                let script = fs::read_to_string(file).expect("the page's script");
-                let asks = "usable.disconnect(); bring();";
-                assert!(
-                    script.contains(asks),
-                    "the rest is fetched by `static/rest.js`"
-                );
-                fs::write(file, script.replace(asks, "")).expect("it can be written");
-            }
-        };
-        let (late, first) = halted("late", on_its_own);
-        let (gone, second) = halted("gone", |file| {
-            on_its_own(file);
+fn the_rest_of_the_code_comes_with_the_end_of_the_first_lesson() {
+    in_browser(async |site, browser| {
+        for (lang, width, height) in [("en", 1440, 900), ("zh-CN", 390, 844)] {
+            let view = View::sized(width, height).lang(lang);
+            let page = browser.open(&site.page(), "", "", &view).await;
+            let note_the_end = "new MutationObserver(() => document.querySelector('[data-kind=end]') && performance.mark('end'))
+                .observe(document.body, { subtree: true, attributes: true })";
+            page.value(note_the_end).await;
+            let (_, wrong) = play(&page).await;
+            assert!(wrong.is_empty(), "{wrong:#?}");
+            page.wait_until(&format!("{FETCHED} === 1")).await;
+            let came = "(file => [file.initiatorType, file.startTime > performance.getEntriesByName('end')[0].startTime - 500])
+                (performance.getEntries().find(it => it.name.endsWith('_rest.wasm')))";
+            assert_eq!(page.value(came).await, json!(["fetch", true]), "{lang}");
+        }
+    });
+}
+
+#[test]
+fn on_a_slow_line_a_press_waits_for_the_rest_and_the_page_goes_on() {
+    in_browser(async |site, browser| {
+        let page = browser.blank(&View::default()).await;
+        let line = json!({ "offline": false, "latency": 0, "downloadThroughput": 500_000, "uploadThroughput": -1 });
+        page.devtools("Network.enable", &json!({})).await;
+        page.devtools("Network.emulateNetworkConditions", &line)
+            .await;
+        page.go(&site.page()).await;
+        page.wait_ready().await;
+        page.press("story", "full").await;
+        assert_eq!(page.text(".toast").await, "Loading…");
+        page.wait_until(FULL_VIEW).await;
+        assert_eq!(page.count(".toast").await, 0);
+        assert_eq!(page.value(FETCHED).await, 1);
+        page.assert_console_clean().await;
+    });
+}
+
+#[test]
+fn what_the_first_lesson_does_not_call_comes_when_it_is_missed_or_the_page_says_so() {
+    in_browser(async |site, browser| {
+        let (gone, folder) = halted("gone", |file| {
             if is(file, "", "_rest.wasm") {
                 fs::remove_file(file).expect("a file is removed");
             }
         });
-        let fetched = "performance.getEntriesByType('resource').filter(it => it.name.endsWith('_rest.wasm')).length";
-        for (lang, width, height) in [("en", 1440, 900), ("zh-CN", 390, 844)] {
-            let view = View::sized(width, height).lang(lang);
-            let page = browser.open(&late.page(), "", "", &view).await;
-            assert_eq!(page.value(fetched).await, 0, "{lang}");
-        }
-        // What it did not call comes in the middle of a call.
-        let page = browser.open(&late.page(), "", "", &View::default()).await;
-        let (_, wrong) = play(&page).await;
-        assert!(wrong.is_empty(), "{wrong:#?}");
-        page.press("story", "full").await;
-        page.wait_until("document.documentElement.dataset.view === 'full'")
-            .await;
-        assert_eq!(page.value(fetched).await, 1);
+        let page = browser.open(&site.page(), "", "", &View::default()).await;
+        assert_eq!(page.value(FETCHED).await, 0);
+        page.value("location.hash = 'at=beat:nowhere'").await;
+        page.wait_until(
+            "document.querySelector('.toast')?.textContent.includes('nowhere') === true",
+        )
+        .await;
+        assert_eq!(page.value(FETCHED).await, 1);
         page.assert_console_clean().await;
 
         let view = View::sized(800, 500);
@@ -155,8 +180,6 @@ fn the_first_lesson_begins_without_the_rest_of_the_code() {
             "The rest of the page did not load.\nTry again"
         );
         page.console().await;
-        for folder in [first, second] {
-            fs::remove_dir_all(folder).expect("the folder can go");
-        }
+        fs::remove_dir_all(folder).expect("the folder can go");
     });
 }

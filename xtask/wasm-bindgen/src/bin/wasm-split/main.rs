@@ -1,18 +1,22 @@
 //! Splits the page's wasm in two: what the first lesson calls, and the rest.
 //!
 //! ```text
-//!   wasm-split mark WHOLE MARKED                each function sets a byte of its own when it runs
-//!   wasm-split cut WHOLE MARKS FIRST REST TEXTS  MARKS: a digit for each function, 1 for those that ran
+//!   wasm-split tune WHOLE                         small copies become quick, and what the linker left goes
+//!   wasm-split mark WHOLE MARKED                  each function sets a byte of its own when it runs
+//!   wasm-split cut WHOLE MARKS FIRST REST LINKED  MARKS: a digit for each function, 1 for those that ran
 //!
-//!   FIRST   memory, data, table, the functions that ran; the others are stubs
-//!   REST    the others; what they use of FIRST is imported from it
-//!   TEXTS   a folder of folders: each of their files that is in the data goes where the function is that gives it out
+//!   FIRST   memory, table, the functions that ran and the data that they reach; the other functions are stubs
+//!   REST    the other functions and data; what they use of FIRST is imported from it
+//!   LINKED  the wasm before wasm-bindgen, with its relocations
 //!
 //!   stub(args)  ──► need(slot) ──► table[slot](args)
 //!                    └─► page.need(slot), as long as REST is not there
 //! ```
 //! REST fills its slots of the table when it is instantiated: from then on a stub is one call more, and calls
 //! through the table or out of REST are as they were. A function that the marks do not know of is not lost, only late.
+
+mod copies;
+mod data;
 
 use std::collections::{HashMap, HashSet};
 use std::error::Error;
@@ -29,17 +33,19 @@ const PAGE_OF_MEMORY: u64 = 65_536;
 const PAGE: &str = "./zablab-web_bg.js";
 /// What FIRST is called in REST.
 const FIRST: &str = "first";
+/// Instructions and bytes of data of a detour that FIRST takes along although nobody went there.
+const DETOUR: u64 = 400;
+/// The same through the table, where nobody knows who calls.
+const DETOUR_BY_TABLE: u64 = 100;
 
 fn main() -> ExitCode {
     let args: Vec<String> = std::env::args().skip(1).collect();
     let args: Vec<&str> = args.iter().map(String::as_str).collect();
     let done = match args[..] {
         ["mark", whole, marked] => mark(whole, marked),
-        ["cut", whole, marks, first, rest, texts] => cut(whole, marks, [first, rest], texts),
-        _ => Err(
-            "use: wasm-split mark WHOLE MARKED, or wasm-split cut WHOLE MARKS FIRST REST TEXTS"
-                .into(),
-        ),
+        ["tune", whole] => tune(whole),
+        ["cut", whole, marks, first, rest, linked] => cut(whole, marks, [first, rest], linked),
+        _ => Err("use: tune WHOLE, mark WHOLE MARKED, or cut WHOLE MARKS FIRST REST LINKED".into()),
     };
     match done {
         Ok(()) => ExitCode::SUCCESS,
@@ -52,10 +58,17 @@ fn main() -> ExitCode {
 
 fn read(file: &str) -> Result<Module> {
     let mut config = ModuleConfig::new();
-    config
-        .generate_name_section(false)
-        .generate_producers_section(false);
+    config.generate_producers_section(false);
     Ok(config.parse_file(file)?)
+}
+
+fn tune(whole: &str) -> Result<()> {
+    let mut module = read(whole)?;
+    for id in module.customs.iter().map(|it| it.0).collect::<Vec<_>>() {
+        module.customs.delete(id);
+    }
+    copies::unroll(&mut module)?;
+    Ok(module.emit_wasm_file(whole)?)
 }
 
 /// Prints where the marks lie in memory, and how many there are.
@@ -106,15 +119,10 @@ fn mark(whole: &str, marked: &str) -> Result<()> {
     Ok(module.emit_wasm_file(marked)?)
 }
 
-fn cut(whole: &str, marks: &str, [first, rest]: [&str; 2], texts: &str) -> Result<()> {
+fn cut(whole: &str, marks: &str, [first, rest]: [&str; 2], linked: &str) -> Result<()> {
     let marks = fs::read_to_string(marks)?;
-    let mut files = Vec::new();
-    for folder in fs::read_dir(texts)? {
-        for file in fs::read_dir(folder?.path())? {
-            files.push(fs::read(file?.path())?);
-        }
-    }
-    let plan = Plan::new(&read(whole)?, marks.trim(), &files)?;
+    let symbols = data::Symbols::read(&fs::read(linked)?)?;
+    let plan = Plan::new(&read(whole)?, marks.trim(), symbols)?;
     first_part(read(whole)?, &plan)?.emit_wasm_file(first)?;
     rest_of(read(whole)?, &plan)?.emit_wasm_file(rest)?;
     Ok(())
@@ -126,12 +134,12 @@ struct Plan {
     stubs: Vec<usize>,
     /// Those of FIRST that something in REST calls.
     wanted: Vec<usize>,
-    /// The texts that go to REST: where each begins in memory, and where it ends.
-    texts: Vec<(i32, i32)>,
+    /// For each byte of memory: it comes with REST.
+    late: Vec<bool>,
 }
 
 impl Plan {
-    fn new(module: &Module, marks: &str, texts: &[Vec<u8>]) -> Result<Self> {
+    fn new(module: &Module, marks: &str, symbols: data::Symbols) -> Result<Self> {
         let ids = ids(module);
         let numbers: HashMap<FunctionId, usize> =
             ids.iter().enumerate().map(|(n, id)| (*id, n)).collect();
@@ -140,7 +148,8 @@ impl Plan {
             return Err(format!("{} functions and {} marks", local.len(), marks.len()).into());
         }
         let ran = |(id, mark): (&FunctionId, u8)| (mark == b'1').then_some(*id);
-        let first: HashSet<FunctionId> = local.iter().zip(marks.bytes()).filter_map(ran).collect();
+        let ran = local.iter().zip(marks.bytes()).filter_map(ran).collect();
+        let first = with_short_detours(module, &ran, &symbols);
         let rest: HashSet<FunctionId> = local
             .iter()
             .copied()
@@ -155,21 +164,40 @@ impl Plan {
             found.sort_unstable();
             found
         };
-        // Whoever reads a text has its place from a function that names it.
-        let named: HashSet<i32> = first.iter().flat_map(|id| constants(module, *id)).collect();
-        let mut texts: Vec<(i32, i32)> = texts
-            .iter()
-            .filter_map(|text| place_of(module, text))
-            .filter(|(start, _)| !named.contains(start))
-            .collect();
-        texts.sort_unstable();
-        texts.dedup();
         Ok(Self {
-            texts,
+            late: symbols.unreached(module, first.iter().copied()),
             stubs: sorted(called.into_iter().filter(|id| rest.contains(id)).collect()),
             wanted: sorted(wanted.filter(|id| first.contains(id)).collect()),
         })
     }
+}
+
+/// Those that ran, and each one that they could have called if it is short with all that it calls: on another day a list
+/// grows at another moment, or two hashes collide, and nobody should wait for REST because of that.
+fn with_short_detours(
+    module: &Module,
+    ran: &HashSet<FunctionId>,
+    symbols: &data::Symbols,
+) -> HashSet<FunctionId> {
+    let mut first = ran.clone();
+    let called: HashSet<_> = ran.iter().flat_map(|id| callees(module, *id)).collect();
+    let in_table = outside(module).into_iter().map(|id| (id, DETOUR_BY_TABLE));
+    for (start, most) in called.into_iter().map(|id| (id, DETOUR)).chain(in_table) {
+        let (mut detour, mut open, mut size) = (HashSet::new(), vec![start], 0);
+        while let Some(id) = open.pop().filter(|_| size <= most) {
+            if let FunctionKind::Local(function) = &module.funcs.get(id).kind
+                && !ran.contains(&id)
+                && detour.insert(id)
+            {
+                size += function.size() + symbols.named_bytes(function);
+                open.extend(callees(module, id));
+            }
+        }
+        if size <= most {
+            first.extend(detour);
+        }
+    }
+    first
 }
 
 /// All functions, in the order of the file.
@@ -214,72 +242,6 @@ fn callees(module: &Module, id: FunctionId) -> Vec<FunctionId> {
     named.0
 }
 
-/// The numbers that a function names.
-fn constants(module: &Module, id: FunctionId) -> Vec<i32> {
-    struct Named(Vec<i32>);
-    impl Visitor<'_> for Named {
-        fn visit_const(&mut self, it: &ir::Const) {
-            if let Value::I32(number) = it.value {
-                self.0.push(number);
-            }
-        }
-    }
-    let mut named = Named(Vec::new());
-    if let FunctionKind::Local(function) = &module.funcs.get(id).kind {
-        dfs_in_order(&mut named, function, function.entry_block());
-    }
-    named.0
-}
-
-/// Where data begins in memory, when it is put there at the start.
-fn start_of(data: &Data) -> Option<i32> {
-    match data.kind {
-        DataKind::Active {
-            offset: ConstExpr::Value(Value::I32(start)),
-            ..
-        } => Some(start),
-        _ => None,
-    }
-}
-
-/// Where a text lies in memory, from its first byte to behind its last.
-fn place_of(module: &Module, text: &[u8]) -> Option<(i32, i32)> {
-    module.data.iter().find_map(|data| {
-        let mut windows = data.value.windows(text.len().max(1));
-        let at = i32::try_from(windows.position(|window| window == text)?).ok()?;
-        let start = start_of(data)? + at;
-        Some((start, start + i32::try_from(text.len()).ok()?))
-    })
-}
-
-/// The pieces of data that lie in one of the texts, or those that lie in none.
-fn keep_data(module: &mut Module, texts: &[(i32, i32)], of_texts: bool) {
-    let all: Vec<DataId> = module.data.iter().map(Data::id).collect();
-    for id in all {
-        let data = module.data.get(id);
-        let (Some(start), DataKind::Active { memory, .. }) = (start_of(data), &data.kind) else {
-            continue;
-        };
-        let (memory, value) = (*memory, data.value.clone());
-        let end = start + value.len() as i32;
-        let inside = texts.iter().filter(|text| start <= text.0 && text.1 <= end);
-        let mut pieces: Vec<(i32, i32)> = inside.copied().collect();
-        if !of_texts {
-            let starts = std::iter::once(start).chain(pieces.iter().map(|text| text.1));
-            let ends = pieces.iter().map(|text| text.0).chain([end]);
-            pieces = starts.zip(ends).collect();
-        }
-        module.memories.get_mut(memory).data_segments.remove(&id);
-        module.data.delete(id);
-        for (from, to) in pieces.into_iter().filter(|(from, to)| from < to) {
-            let offset = ConstExpr::Value(Value::I32(from));
-            let part = value[(from - start) as usize..(to - start) as usize].to_vec();
-            let piece = module.data.add(DataKind::Active { memory, offset }, part);
-            module.memories.get_mut(memory).data_segments.insert(piece);
-        }
-    }
-}
-
 fn table(module: &Module) -> Result<TableId> {
     Ok(module
         .tables
@@ -288,7 +250,7 @@ fn table(module: &Module) -> Result<TableId> {
 }
 
 fn first_part(mut module: Module, plan: &Plan) -> Result<Module> {
-    keep_data(&mut module, &plan.texts, false);
+    data::keep(&mut module, |at| plan.late.get(at) != Some(&true));
     let (ids, table) = (ids(&module), table(&module)?);
     let entries = module.tables.get_mut(table);
     let slots = i32::try_from(entries.initial)?;
@@ -353,7 +315,7 @@ fn rest_of(mut module: Module, plan: &Plan) -> Result<Module> {
     for export in module.exports.iter().map(Export::id).collect::<Vec<_>>() {
         module.exports.delete(export);
     }
-    keep_data(&mut module, &plan.texts, true);
+    data::keep(&mut module, |at| plan.late.get(at) == Some(&true));
     for element in module.elements.iter().map(Element::id).collect::<Vec<_>>() {
         module.elements.delete(element);
     }

@@ -1,0 +1,191 @@
+//! Which constant data a set of functions can reach: sentences, tables, the texts of scenarios.
+//!
+//! ```text
+//!   function ── names an address ──► symbol ── holds an address ──► symbol …
+//! ```
+//! Nothing is guessed: the linker's relocations say which numbers are addresses, and of which symbol. A
+//! number that only happens to equal one keeps too much, never too little. Data that can change is not looked at.
+
+use std::collections::HashMap;
+use std::ops::Range;
+
+use walrus::ir::{self, Value, Visitor, dfs_in_order};
+use walrus::{ConstExpr, DataKind, FunctionId, LocalFunction, Module};
+use wasmparser::{KnownCustom, Linking, Operator, Parser, Payload, SymbolInfo};
+
+use crate::Result;
+
+/// A shorter hole in the data costs less than the head of another segment.
+const HOLE: usize = 32;
+
+/// For each address in the program, the symbols that it may stand for: where each lies in memory.
+pub struct Symbols {
+    at: HashMap<u32, Vec<Range<usize>>>,
+    /// Memory at the start.
+    memory: Vec<u8>,
+    /// The part of it that never changes.
+    constant: Range<usize>,
+}
+
+impl Symbols {
+    /// Reads them from the wasm as the linker wrote it; wasm-bindgen moves no data.
+    pub fn read(linked: &[u8]) -> Result<Self> {
+        let (mut memory, mut segments, mut constant) = (Vec::new(), Vec::new(), None);
+        let (mut symbols, mut at) = (Vec::new(), HashMap::<u32, Vec<_>>::new());
+        for payload in Parser::new(0).parse_all(linked) {
+            let custom = match payload? {
+                Payload::CustomSection(custom) => custom.as_known(),
+                Payload::DataSection(all) => {
+                    for data in all {
+                        segments.push(load(&data?, &mut memory)?);
+                    }
+                    continue;
+                }
+                _ => continue,
+            };
+            match custom {
+                KnownCustom::Linking(parts) => {
+                    for part in parts {
+                        match part? {
+                            Linking::SymbolTable(all) => {
+                                for symbol in all {
+                                    symbols.push(place(symbol?, &segments));
+                                }
+                            }
+                            Linking::SegmentInfo(all) => {
+                                let mut named = all.into_iter().flatten().zip(&segments);
+                                let found = named.find(|(it, _)| it.name == ".rodata");
+                                constant = found.map(|(_, place)| place.clone());
+                            }
+                            _ => {}
+                        }
+                    }
+                }
+                KnownCustom::Reloc(all) => {
+                    for entry in all.entries() {
+                        let entry = entry?;
+                        if let Some(Some(symbol)) = symbols.get(entry.index as usize) {
+                            let address = (symbol.start as i64 + entry.addend) as u32;
+                            at.entry(address).or_default().push(symbol.clone());
+                        }
+                    }
+                }
+                _ => {}
+            }
+        }
+        let constant = constant.ok_or("the wasm was linked without --emit-relocs")?;
+        Ok(Self {
+            at,
+            memory,
+            constant,
+        })
+    }
+
+    /// Bytes of the symbols that a function names itself.
+    pub fn named_bytes(&self, function: &LocalFunction) -> u64 {
+        let mut named = Numbers(Vec::new());
+        dfs_in_order(&mut named, function, function.entry_block());
+        let symbols = named
+            .0
+            .iter()
+            .filter_map(|it| self.at.get(it)?.iter().map(Range::len).max());
+        symbols.sum::<usize>() as u64
+    }
+
+    /// For each byte of memory: it is constant, and none of these functions can come to it.
+    pub fn unreached(
+        mut self,
+        module: &Module,
+        functions: impl Iterator<Item = FunctionId>,
+    ) -> Vec<bool> {
+        let mut unreached = vec![false; self.memory.len()];
+        unreached[self.constant.clone()].fill(true);
+        let mut named = Numbers(words(&self.memory[self.constant.end..]).collect());
+        for id in functions {
+            let function = module.funcs.get(id).kind.unwrap_local();
+            dfs_in_order(&mut named, function, function.entry_block());
+        }
+        while let Some(address) = named.0.pop() {
+            let mut symbols = self.at.remove(&address).unwrap_or_default();
+            symbols.dedup();
+            for symbol in symbols {
+                named.0.extend(words(&self.memory[symbol.clone()]));
+                unreached[symbol].fill(false);
+            }
+        }
+        unreached
+    }
+}
+
+/// Puts a segment into memory, and says where.
+fn load(data: &wasmparser::Data<'_>, memory: &mut Vec<u8>) -> Result<Range<usize>> {
+    if let wasmparser::DataKind::Active { offset_expr, .. } = &data.kind
+        && let Operator::I32Const { value } = offset_expr.get_operators_reader().read()?
+        && value as usize >= memory.len()
+    {
+        memory.resize(value as usize, 0);
+        memory.extend(data.data);
+        return Ok(value as usize..memory.len());
+    }
+    Err("the data does not lie at fixed, ascending addresses".into())
+}
+
+/// Where a symbol lies, if it is data that the file holds.
+fn place(symbol: SymbolInfo<'_>, segments: &[Range<usize>]) -> Option<Range<usize>> {
+    let SymbolInfo::Data { symbol, .. } = symbol else {
+        return None;
+    };
+    let symbol = symbol?;
+    let segment = segments.get(symbol.index as usize)?;
+    let start = segment.start + symbol.offset as usize;
+    Some(start..start + symbol.size as usize).filter(|it| it.end <= segment.end)
+}
+
+/// All that may be an address in these bytes.
+fn words(bytes: &[u8]) -> impl Iterator<Item = u32> {
+    bytes.array_windows().map(|word| u32::from_le_bytes(*word))
+}
+
+/// All that may be an address in some code.
+struct Numbers(Vec<u32>);
+
+impl Visitor<'_> for Numbers {
+    fn visit_const(&mut self, it: &ir::Const) {
+        if let Value::I32(number) = it.value {
+            self.0.push(number as u32);
+        }
+    }
+
+    fn visit_load(&mut self, it: &ir::Load) {
+        self.0.push(it.arg.offset as u32);
+    }
+
+    fn visit_load_simd(&mut self, it: &ir::LoadSimd) {
+        self.0.push(it.arg.offset as u32);
+    }
+}
+
+/// Keeps the data at the addresses that are `wanted`, and what lies in short holes between them.
+pub fn keep(module: &mut Module, wanted: impl Fn(usize) -> bool) {
+    for id in module.data.iter().map(|it| it.id()).collect::<Vec<_>>() {
+        let data = module.data.get_mut(id);
+        let DataKind::Active {
+            memory,
+            offset: ConstExpr::Value(Value::I32(start)),
+        } = data.kind
+        else {
+            continue;
+        };
+        let bytes = std::mem::take(&mut data.value);
+        module.memories.get_mut(memory).data_segments.remove(&id);
+        module.data.delete(id);
+        let kept = (0..bytes.len()).filter(|at| wanted(start as usize + at));
+        for piece in kept.collect::<Vec<_>>().chunk_by(|a, b| b - a < HOLE) {
+            let (from, to) = (piece[0], piece[piece.len() - 1]);
+            let offset = ConstExpr::Value(Value::I32(start + from as i32));
+            let kind = DataKind::Active { memory, offset };
+            let piece = module.data.add(kind, bytes[from..=to].to_vec());
+            module.memories.get_mut(memory).data_segments.insert(piece);
+        }
+    }
+}
