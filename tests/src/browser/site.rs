@@ -21,6 +21,9 @@ use super::skip;
 pub const POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; \
     style-src 'self'; img-src 'self' data:; connect-src 'self'; frame-src 'self'; frame-ancestors *";
 
+/// For pages that are measured, those of others too: anything goes, but nothing comes from elsewhere.
+const OWN_FILES: &str = "default-src 'self' 'unsafe-inline' 'unsafe-eval' data: blob:";
+
 const MOUNT: &str = "/some/where/";
 
 /// A folder on a free port of this machine; its thread ends with the process.
@@ -66,13 +69,9 @@ impl Site {
     /// When this machine gives no port.
     #[must_use]
     pub fn packed(folder: &Path) -> Self {
-        let files = fs::read_dir(folder).into_iter().flatten().flatten();
-        let packed = files.filter_map(|file| {
-            let mut gzip = GzEncoder::new(Vec::new(), Compression::default());
-            gzip.write_all(&fs::read(file.path()).ok()?).ok()?;
-            Some((file.path(), gzip.finish().ok()?))
-        });
-        Self::offer(folder, POLICY, packed.collect())
+        let mut packed = Packed::new();
+        pack(folder, &mut packed);
+        Self::offer(folder, OWN_FILES, packed)
     }
 
     /// Offers `folder` as a learning platform does: without a policy.
@@ -112,6 +111,19 @@ impl Site {
 
 /// Files that are packed already.
 type Packed = BTreeMap<PathBuf, Vec<u8>>;
+
+/// Packs a file, or all that is not hidden below a folder.
+fn pack(path: &Path, packed: &mut Packed) -> Option<()> {
+    for entry in fs::read_dir(path).into_iter().flatten().flatten() {
+        if !entry.file_name().to_string_lossy().starts_with('.') {
+            pack(&entry.path(), packed);
+        }
+    }
+    let mut gzip = GzEncoder::new(Vec::new(), Compression::default());
+    gzip.write_all(&fs::read(path).ok()?).ok()?;
+    packed.insert(path.to_path_buf(), gzip.finish().ok()?);
+    Some(())
+}
 
 /// One request, one answer, then the connection closes; a browser that hangs up early is no error.
 fn answer(mut stream: TcpStream, folder: &Path, packed: &Packed, policy: &str) -> Option<()> {

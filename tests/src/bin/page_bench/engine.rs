@@ -8,11 +8,12 @@ use zablab_core::lab::{Action, Lab};
 use zablab_tests::browser::Page;
 
 use super::counters::Counters;
-use super::figure::Figure;
+use super::figure::{Figure, medians};
 use super::{Bench, LONG};
 
-/// Runs in the page; the quickest counts.
-const RUNS: usize = 4;
+/// Runs in the page and here, in turns. The first ones warm up; the median of the others counts.
+const RUNS: usize = 7;
+const WARM_UP: usize = 2;
 /// Something else between two runs.
 const SHORT: &str = "zablab 1\nensemble servers=3 seed=1\nrun 1s\n";
 /// Steps of a slice, as the page does them.
@@ -51,14 +52,19 @@ pub(crate) async fn against_native(bench: &Bench) -> Vec<Figure> {
         run_in(&page, LONG).await;
         let after = Counters::read(&page).await;
         let spent = |name: &str| after.of(name) - before.of(name);
-        runs.push((spent("TaskDuration"), spent("ScriptDuration")));
+        let (steps, here) = native();
+        runs.push([
+            spent("TaskDuration"),
+            spent("ScriptDuration"),
+            here,
+            steps as f64,
+        ]);
         run_in(&page, SHORT).await;
     }
     // Until the browser has compiled it a second time, code runs slowly: that is a figure of its own.
-    let first = 1_000.0 * runs[0].0;
-    let in_page = runs.iter().map(|run| run.1).fold(f64::MAX, f64::min);
-    let (steps, here) = native();
-    let rate = |seconds: f64| steps as f64 / seconds / 1_000.0;
+    let first = 1_000.0 * runs[0][0];
+    let [_, in_page, here, steps] = medians(&runs[WARM_UP..]);
+    let rate = |seconds: f64| steps / seconds / 1_000.0;
     vec![
         Figure::new("first run of a long script, with its drawing", first, "ms"),
         Figure::new("wasm: events in a second, in thousands", rate(in_page), "k"),
@@ -81,13 +87,9 @@ fn spent() -> f64 {
 
 /// Steps of the long run, and the seconds that it takes here.
 fn native() -> (u64, f64) {
-    let runs = (0..3).map(|_| {
-        let mut lab = Lab::open(None);
-        let start = spent();
-        lab.dispatch(Action::Load(LONG.to_owned()));
-        while lab.work(SLICE) {}
-        (lab.transport().total, spent() - start)
-    });
-    runs.min_by(|a, b| a.1.total_cmp(&b.1))
-        .expect("there are three runs")
+    let mut lab = Lab::open(None);
+    let start = spent();
+    lab.dispatch(Action::Load(LONG.to_owned()));
+    while lab.work(SLICE) {}
+    (lab.transport().total, spent() - start)
 }

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 
 /// Something that was measured. Less is better.
 pub(crate) struct Figure {
-    name: &'static str,
+    pub(crate) name: &'static str,
     value: f64,
     unit: &'static str,
     budget: Option<f64>,
@@ -48,11 +48,16 @@ impl Figure {
         format!("{line}\n{}", "-".repeat(line.trim_end().len()))
     }
 
+    /// Its value with the unit.
+    pub(crate) fn amount(&self) -> String {
+        format!("{:.2} {:<2}", self.value, self.unit)
+    }
+
     pub(crate) fn line(&self) -> String {
         let most = |value: Option<f64>| value.map(|value| format!("<= {value}"));
         Self::row(
             self.name,
-            &format!("{:.2} {}", self.value, self.unit),
+            &self.amount(),
             &most(self.budget).unwrap_or_default(),
             &most(self.goal).unwrap_or_default(),
             self.verdict(),
@@ -80,6 +85,11 @@ pub(crate) fn median(values: &[f64]) -> f64 {
     let mut values = values.to_vec();
     values.sort_by(f64::total_cmp);
     values.get(values.len() / 2).copied().unwrap_or_default()
+}
+
+/// The middle one of each figure over some runs.
+pub(crate) fn medians<const N: usize>(runs: &[[f64; N]]) -> [f64; N] {
+    std::array::from_fn(|at| median(&runs.iter().map(|run| run[at]).collect::<Vec<_>>()))
 }
 
 /// The largest one.

@@ -2,9 +2,10 @@
 //!
 //! ```text
 //! main      what is asked for, what is printed     counters  Chromium's counters, before and after
-//! playing   frames while it plays, paused, load    acts      an edit, a look at the past, a file
+//! playing   frames while it plays, and paused      acts      an edit, a look at the past, a file
 //! weight    what a reader downloads                engine    the same run here and in the page
-//! parts     what the wasm is made of
+//! parts     what the wasm is made of                visit     a first visit
+//! peers     this page beside others
 //! ```
 //! Times are those of the page's main thread, as its processor counts them: what else this machine does
 //! is not in them. Only the load is timed by the clock on the wall. Nothing here is a test: a slow
@@ -15,7 +16,9 @@ mod counters;
 mod engine;
 mod figure;
 mod parts;
+mod peers;
 mod playing;
+mod visit;
 mod weight;
 
 use std::path::PathBuf;
@@ -25,14 +28,19 @@ use serde_json::{Value, json};
 use zablab_tests::browser::{Browser, Page, Site, View, block_on};
 
 use figure::Figure;
+use peers::Peer;
+use visit::Visited;
 
 const USAGE: &str = "\
 cargo xtask bench-page [--seconds N] [--slow N] [--url URL] [--json] [--build]
+cargo xtask bench-page --peer FOLDER PAGE CSS [--peer …]
 cargo xtask bench-page --parts FILE
 
   --seconds N  how long a playing and a paused page are watched (5)
   --slow N     a processor N times slower
   --json       figures as JSON
+  --peer FOLDER PAGE CSS
+               this page beside the file PAGE in FOLDER, which is usable once the selector CSS matches
   --parts FILE bytes by module of a wasm file with names: target/wasm32-unknown-unknown/page/zablab-web.wasm
 ";
 
@@ -45,6 +53,7 @@ struct Wish {
     slow: u32,
     url: Option<String>,
     json: bool,
+    peers: Vec<Peer>,
     /// A wasm file, and nothing is measured.
     parts: Option<PathBuf>,
 }
@@ -57,6 +66,14 @@ struct Bench {
 }
 
 impl Bench {
+    /// The bare address.
+    fn visited(&self) -> Visited {
+        Visited {
+            address: self.base.clone(),
+            usable: "[data-ready=true]".to_owned(),
+        }
+    }
+
     /// The page at a moment of a scenario, its counters running.
     async fn open(&self, query: &str) -> Page {
         let view = View::default();
@@ -112,6 +129,7 @@ fn parse(mut args: impl Iterator<Item = String>) -> Result<Option<Wish>, String>
         slow: 1,
         url: None,
         json: false,
+        peers: Vec::new(),
         parts: None,
     };
     while let Some(name) = args.next() {
@@ -122,6 +140,7 @@ fn parse(mut args: impl Iterator<Item = String>) -> Result<Option<Wish>, String>
             "--seconds" => wish.seconds = number(&value()?)?,
             "--slow" => wish.slow = number(&value()?)?,
             "--url" => wish.url = Some(value()?),
+            "--peer" => wish.peers.push(Peer::serve(value()?, &value()?, value()?)?),
             "--parts" => wish.parts = Some(value()?.into()),
             other => return Err(format!("there is no option `{other}`")),
         }
@@ -147,6 +166,9 @@ async fn measure(wish: Wish) {
         base,
         wish,
     };
+    if !bench.wish.peers.is_empty() {
+        return peers::compare(&bench).await;
+    }
     let mut figures = Vec::new();
     let mut tell = |more: Vec<Figure>| {
         if !json {
@@ -158,7 +180,7 @@ async fn measure(wish: Wish) {
         println!("{}", Figure::heading());
     }
     tell(weight::figures());
-    tell(playing::load(&bench).await);
+    tell(bench.visited().figures(&bench).await);
     tell(playing::frames(&bench).await);
     tell(playing::paused(&bench).await);
     tell(engine::against_native(&bench).await);

@@ -1,37 +1,28 @@
-//! Loading the page, playing, and doing nothing.
+//! Playing, and doing nothing.
 
 use std::time::Duration;
 
 use serde_json::json;
-use zablab_tests::browser::{Browser, View};
+use zablab_tests::browser::Page;
 
-use super::Bench;
 use super::counters::in_a_second;
-use super::figure::{Figure, median};
+use super::engine::run_in;
+use super::figure::{Figure, medians};
+use super::{Bench, LONG};
 
 /// Frames of a usual display in a second.
 const DISPLAY_HZ: f64 = 60.0;
-/// Loads that are timed.
-const LOADS: usize = 5;
-/// 1.6 Mbit/s, in bytes a second.
-const SLOW_LINE: u32 = 200_000;
-
-/// Notes when the page says that it is ready.
-const NOTE_READY: &str = "(() => {
-    const watch = new MutationObserver(() => {
-        if (document.documentElement.dataset.ready !== 'true') return;
-        performance.mark('zablab-ready');
-        watch.disconnect();
-    });
-    watch.observe(document, { subtree: true, childList: true, attributes: true, attributeFilter: ['data-ready'] });
-})()";
+/// Runs of which the median counts.
+const RUNS: usize = 3;
 
 /// Counts frames and remembers the longest gap between two of them.
 const COUNT_FRAMES: &str = "(() => {
     const bench = window.zablabFrames = { frames: 0, longest: 0 };
-    let last = performance.now();
+    const start = performance.now();
+    let last = start;
     const frame = now => {
         bench.frames += 1;
+        bench.between = (now - start) / bench.frames;
         bench.longest = Math.max(bench.longest, now - last);
         last = now;
         requestAnimationFrame(frame);
@@ -53,72 +44,47 @@ const COUNT_CALLS: &str = "(() => {
     return true;
 })()";
 
-/// A visitor whose browser has never seen the page: what he waits for, on this machine and on a slow line.
-pub(crate) async fn load(bench: &Bench) -> Vec<Figure> {
-    let [text, ready] = first_visits(bench, None).await;
-    let [slow_text, slow_ready] = first_visits(bench, Some(SLOW_LINE)).await;
-    vec![
-        Figure::new("first visit: picture and text", text, "ms").within(300.0, 100.0),
-        Figure::new("first visit: usable", ready, "ms").within(500.0, 300.0),
-        Figure::new("  at 1.6 Mbit/s: picture and text", slow_text, "ms").within(1_000.0, 300.0),
-        Figure::new("  at 1.6 Mbit/s: usable", slow_ready, "ms"),
-    ]
-}
-
-/// Milliseconds to the first text and to a usable page, each time in a new process: the browser keeps compiled code.
-async fn first_visits(bench: &Bench, bytes_a_second: Option<u32>) -> [f64; 2] {
-    let (mut text, mut ready) = (Vec::new(), Vec::new());
-    for _ in 0..LOADS {
-        let browser = Browser::start().await;
-        let view = View::default();
-        let page = browser.blank(&view).await;
-        bench.slow_down(&page).await;
-        if let Some(bytes) = bytes_a_second {
-            let line = json!({ "offline": false, "latency": 0, "downloadThroughput": bytes, "uploadThroughput": bytes });
-            page.devtools("Network.enable", &json!({})).await;
-            page.devtools("Network.emulateNetworkConditions", &line)
-                .await;
-        }
-        let note = json!({ "source": NOTE_READY });
-        page.devtools("Page.addScriptToEvaluateOnNewDocument", &note)
-            .await;
-        page.go(&view.address(&bench.base, "", "")).await;
-        page.wait_ready().await;
-        for (name, times) in [
-            ("first-contentful-paint", &mut text),
-            ("zablab-ready", &mut ready),
-        ] {
-            let at = format!("performance.getEntriesByName('{name}')[0].startTime");
-            times.push(page.value(&at).await.as_f64().unwrap_or(f64::MAX));
-        }
-    }
-    [median(&text), median(&ready)]
-}
-
-/// What a frame of the display costs while five servers elect and work.
+/// What a frame of the display costs while servers elect and work, and how many there are on a slow processor.
 pub(crate) async fn frames(bench: &Bench) -> Vec<Figure> {
-    let page = bench.open_long().await;
+    let page = bench.open("ui=full").await;
+    run_in(&page, &LONG.replace("servers=5", "servers=9")).await;
+    let [nine, _] = played(bench, &page).await;
+    run_in(&page, LONG).await;
+    let [five, script] = played(bench, &page).await;
+
+    page.devtools("Emulation.setCPUThrottlingRate", &json!({ "rate": 4 }))
+        .await;
     page.press("transport", "first").await;
     page.press("transport", "play").await;
-    let counters = ["TaskDuration", "ScriptDuration"];
-    let [task, script] = in_a_second(&page, bench.wish.seconds, counters)
-        .await
-        .map(|ms| ms / DISPLAY_HZ);
     page.value(COUNT_FRAMES).await;
-    let [counted, _] = in_a_second(&page, bench.wish.seconds, counters).await;
+    tokio::time::sleep(Duration::from_secs(bench.wish.seconds)).await;
     let seen = page.value("window.zablabFrames").await;
-    let frames = seen["frames"].as_f64().unwrap_or_default() / bench.wish.seconds as f64;
-    let longest = seen["longest"].as_f64().unwrap_or_default();
+    let [between, longest] = ["between", "longest"].map(|it| seen[it].as_f64().unwrap_or(f64::MAX));
     vec![
-        Figure::new("playing, 5 servers: main thread for each frame", task, "ms").within(2.0, 1.0),
+        Figure::new("playing, 5 servers: main thread for each frame", five, "ms").within(2.0, 1.0),
         Figure::new("  of that our code", script, "ms"),
-        Figure::new(
-            "  with a loop that wakes the page in every frame",
-            counted / frames.max(1.0),
-            "ms",
-        ),
-        Figure::new("  longest gap between two frames", longest, "ms"),
+        Figure::new("  four times slower: from frame to frame", between, "ms").within(33.0, 17.0),
+        Figure::new("  four times slower: the longest gap", longest, "ms"),
+        Figure::new("playing, 9 servers: main thread for each frame", nine, "ms").within(2.0, 1.0),
     ]
+}
+
+/// The same as [`for_each_frame`] while the run plays from its start.
+pub(crate) async fn played(bench: &Bench, page: &Page) -> [f64; 2] {
+    let mut runs = Vec::new();
+    for _ in 0..RUNS {
+        page.press("transport", "first").await;
+        page.press("transport", "play").await;
+        runs.push(for_each_frame(bench, page).await);
+        page.press("transport", "play").await;
+    }
+    medians(&runs)
+}
+
+/// Milliseconds of the main thread for each frame of the display, and those of them that scripts take.
+pub(crate) async fn for_each_frame(bench: &Bench, page: &Page) -> [f64; 2] {
+    let spent = in_a_second(page, bench.wish.seconds, ["TaskDuration", "ScriptDuration"]);
+    spent.await.map(|ms| ms / DISPLAY_HZ)
 }
 
 /// What a page costs that shows messages on their way and does not play.

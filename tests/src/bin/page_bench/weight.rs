@@ -29,12 +29,18 @@ pub(crate) fn figures() -> Vec<Figure> {
         let sizes: Option<Vec<f64>> = files.iter().map(|file| compressed(file)).collect();
         Some(sizes?.iter().sum::<f64>() / 1_000.0)
     };
-    let (Some(first), Some(rest)) = (weigh(&first), weigh(&rest)) else {
+    let is_code = |file: &PathBuf| {
+        file.file_name()
+            .is_some_and(|name| name.to_string_lossy().starts_with("zablab-web"))
+    };
+    let (code, picture): (Vec<_>, Vec<_>) = first.into_iter().partition(is_code);
+    let [Some(picture), Some(code), Some(rest)] = [picture, code, rest].map(|it| weigh(&it)) else {
         eprintln!("(neither brotli nor node is here: the page is not weighed)");
         return Vec::new();
     };
     vec![
-        Figure::new("first lesson, brotli", first, "KB").within(600.0, 350.0),
+        Figure::new("first picture and text, brotli", picture, "KB").within(60.0, 60.0),
+        Figure::new("first lesson, brotli", picture + code, "KB").within(600.0, 350.0),
         Figure::new("  the rest, behind it", rest, "KB"),
     ]
 }
