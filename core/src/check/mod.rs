@@ -99,7 +99,7 @@ pub use assumption::{BrokenAssumption, Damage, DamageKind};
 pub use breach_detail::{BreachDetail, Difference};
 pub use disaster_cost::DisasterCost;
 pub use monitor::Monitor;
-pub use verdict::{Lamp, Property, Verdict, Verdicts, Violation};
+pub use verdict::{LAMPS, Lamp, Property, Verdict, Verdicts, Violation};
 
 /// The former name of [`BreachDetail`].
 pub type What = BreachDetail;

@@ -21,7 +21,9 @@ impl ServerSet {
 
     /// Its members in id order.
     pub(super) fn iter(self) -> impl Iterator<Item = ServerId> {
-        (0..32).map(ServerId).filter(move |s| self.contains(*s))
+        // Most sets are empty, and each step asks three of them.
+        let end = (u32::BITS - self.0.leading_zeros()) as u8;
+        (0..end).map(ServerId).filter(move |s| self.contains(*s))
     }
 
     fn bit(server: ServerId) -> u32 {

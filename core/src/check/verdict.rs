@@ -238,6 +238,11 @@ impl Verdicts {
         }
     }
 
+    /// True once the property holds or is broken.
+    pub fn is_judged(&self, property: Property) -> bool {
+        self.applies(property) || self.is_broken(property)
+    }
+
     fn applies(&self, property: Property) -> bool {
         self.applicable & (1 << property as u32) != 0
     }

@@ -52,7 +52,7 @@ struct Head {
 #[derive(Clone, Debug, Default)]
 struct View {
     here: Option<Moment>,
-    close: Vec<(u64, World)>,
+    close: Vec<(u64, Arc<World>)>,
 }
 
 /// A run at one moment of its past, or at its head.
@@ -237,7 +237,10 @@ impl Timeline {
             index: self.index_before(start),
             checkpoints: self.checkpoints.before(steps),
             growth: Growth::default(),
-            view: View::default(),
+            view: View {
+                here: None,
+                close: self.view.close.up_to(steps).to_vec(),
+            },
         };
         while fork.len() < steps {
             let step = self.rerun(&mut fork.head.world);
@@ -252,47 +255,29 @@ impl Timeline {
 
     /// Steps of the past, by replay. An empty range gives nothing.
     pub fn steps(&self, range: std::ops::Range<u64>) -> Vec<Step> {
-        let end = range.end.min(self.len());
-        let Some(start) = self.checkpoints.nearest(range.start) else {
-            return Vec::new();
-        };
-        let mut world = start.world.clone();
         let mut steps = Vec::new();
-        while world.steps() < end {
-            let Some(step) = self.rerun(&mut world) else {
-                break;
-            };
-            if step.id.0 >= range.start {
-                steps.push(step);
-            }
+        if !range.is_empty() {
+            self.replay_from(range.start, &mut |step| {
+                steps.push(step.clone());
+                step.id.0 + 1 < range.end
+            });
         }
         steps
     }
 
     /// Steps from `from` on by replay, one by one, as long as `more` wants another.
     pub fn replay_from(&self, from: u64, more: &mut dyn FnMut(&Step) -> bool) {
-        let Some(start) = self.checkpoints.nearest(from) else {
-            return;
-        };
-        let close = self.view.nearest(from);
-        let close = close.filter(|world| world.steps() > start.steps);
-        let mut world = close.unwrap_or(&start.world).clone();
-        while world.steps() < self.len() {
-            let Some(step) = self.rerun(&mut world) else {
-                return;
-            };
-            if step.id.0 >= from && !more(&step) {
-                return;
-            }
-        }
+        let mut walk = self.walk(from);
+        while walk
+            .next(self)
+            .is_some_and(|step| step.id.0 < from || more(&step))
+        {}
     }
 
     /// The world after its first `steps` steps, by replay; the place that is looked at stays.
     pub fn world_at(&self, steps: u64) -> World {
         let steps = steps.min(self.len());
-        let start = self.checkpoints.nearest(steps);
-        let start = start.expect("a timeline keeps its start");
-        let mut world = start.world.clone();
+        let mut world = self.kept_before(steps).clone();
         while world.steps() < steps && self.rerun(&mut world).is_some() {}
         world
     }
@@ -359,24 +344,21 @@ impl Timeline {
             return Moment::new(self.head.world.clone(), self.last.clone());
         }
         let here = self.view.here.take().filter(|h| h.world.steps() <= steps);
-        let before = steps.saturating_sub(1);
-        let checkpoint = self.checkpoints.nearest(before);
-        let checkpoint = &checkpoint.expect("a timeline keeps its start").world;
-        let close = self.view.nearest(before).unwrap_or(checkpoint);
-        let kept = if close.steps() > checkpoint.steps() {
-            close
-        } else {
-            checkpoint
-        };
+        let kept = self.kept_before(steps.saturating_sub(1));
         match here {
             Some(here) if here.world.steps() >= kept.steps() => here,
             _ => Moment::new(kept.clone(), None),
         }
     }
 
-    /// The world at the last checkpoint at or before `step`.
-    pub(super) fn checkpoint_before(&self, step: u64) -> Option<&World> {
-        self.checkpoints.nearest(step).map(|c| &c.world)
+    /// The last world that is kept at or before `step`: a checkpoint, or a moment close to where somebody looks.
+    pub(super) fn kept_before(&self, step: u64) -> &World {
+        let start = self.checkpoints.nearest(step);
+        let start = &start.expect("a timeline keeps its start").world;
+        let close = self.view.nearest(step);
+        close
+            .filter(|it| it.steps() > start.steps())
+            .unwrap_or(start)
     }
 
     /// Runs one step of the past again.
@@ -407,12 +389,12 @@ impl View {
         self.close
             .retain(|(s, _)| s.abs_diff(steps) <= 2 * INTERVAL);
         if let Err(place) = self.close.binary_search_by_key(&steps, |(s, _)| *s) {
-            self.close.insert(place, (steps, world.clone()));
+            self.close.insert(place, (steps, Arc::new(world.clone())));
         }
     }
 
     fn nearest(&self, steps: u64) -> Option<&World> {
-        self.close.up_to(steps).last().map(|(_, world)| world)
+        self.close.up_to(steps).last().map(|(_, world)| &**world)
     }
 }
 

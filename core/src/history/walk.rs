@@ -23,11 +23,10 @@ impl Walk {
         self.world.steps()
     }
 
-    /// Leaps to the last checkpoint at or before `step`, if that lies ahead.
+    /// Leaps to the last kept world at or before `step`, if that lies ahead.
     pub fn leap(&mut self, timeline: &Timeline, step: u64) {
-        if let Some(world) = timeline.checkpoint_before(step)
-            && world.steps() > self.at()
-        {
+        let world = timeline.kept_before(step);
+        if world.steps() > self.at() {
             self.world = world.clone();
         }
     }
@@ -42,10 +41,9 @@ impl Walk {
 }
 
 impl Timeline {
-    /// A walk that begins at the last checkpoint at or before `step`.
+    /// A walk that begins at the last kept world at or before `step`.
     pub fn walk(&self, step: u64) -> Walk {
-        let world = self.checkpoint_before(step);
-        let world = world.expect("a timeline keeps its start").clone();
+        let world = self.kept_before(step).clone();
         Walk { world }
     }
 }

@@ -10,7 +10,7 @@ use super::milestones::Milestones;
 use super::recoveries::Recoveries;
 use super::trace::Traces;
 use crate::base::{Instant, ServerId, StepLog};
-use crate::check::{Monitor, Verdict};
+use crate::check::{LAMPS, Monitor};
 use crate::history::Timeline;
 use crate::history::classify::{self, Weight};
 use crate::model::Zxid;
@@ -78,12 +78,18 @@ impl BranchIndex {
     pub(super) fn note(&mut self, step: &Step, timeline: &Timeline) {
         let shown = step.id.0 + 1;
         self.steps = shown;
-        self.traces.push(step, timeline.world());
+        let weight = classify::weight(step);
+        self.traces.push(step, weight, timeline.world());
+        self.memory
+            .note(step, timeline.world(), weight == Weight::Milestone);
+        self.take_lamps(timeline.monitor(), shown);
+        // Most steps of a long run are heartbeats.
+        if weight == Weight::Background {
+            return;
+        }
         self.milestones.note(step, timeline);
         self.recoveries.note(step, timeline.world());
         self.coverage.note(step);
-        let is_milestone = classify::weight(step) == Weight::Milestone;
-        self.memory.note(step, timeline.world(), is_milestone);
         let died = step.outcomes.iter().find_map(|o| match o {
             Outcome::Died { server, .. } => Some(*server),
             _ => None,
@@ -105,7 +111,6 @@ impl BranchIndex {
             self.inherited = Some((shown, origin));
         }
         self.take_commits(timeline.monitor());
-        self.take_lamps(timeline.monitor(), shown);
     }
 
     /// The run is at the end of its script: some checks are made only there.
@@ -157,11 +162,8 @@ impl BranchIndex {
     }
 
     fn take_lamps(&mut self, monitor: &Monitor, shown: u64) {
-        if self.lamps.iter().all(Option::is_some) {
-            return;
-        }
-        for (since, lamp) in self.lamps.iter_mut().zip(monitor.lamps()) {
-            if since.is_none() && lamp.verdict != Verdict::NotApplicable {
+        for (since, (_, property)) in self.lamps.iter_mut().zip(&LAMPS) {
+            if since.is_none() && monitor.verdicts().is_judged(*property) {
                 *since = Some(shown);
             }
         }

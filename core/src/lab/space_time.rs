@@ -46,9 +46,18 @@ pub(super) struct SpaceTimes {
 /// The tiles of one branch.
 #[derive(Clone, Debug, Default)]
 struct Tiles {
-    /// With the number of cells that were there when each was made.
-    made: BTreeMap<u64, (u64, Arc<Tile>)>,
+    made: BTreeMap<u64, Made>,
     weaving: Option<Weaving>,
+}
+
+/// A tile, and what it was made of.
+#[derive(Clone, Debug)]
+struct Made {
+    tile: Arc<Tile>,
+    /// Cells of the whole run then.
+    cells: u64,
+    /// See [`digest_behind`].
+    digest: Option<u32>,
 }
 
 /// A tile that is being made.
@@ -74,11 +83,11 @@ impl Lab {
             return SpaceTime::default();
         };
         let index = branch.timeline.briefs();
-        let tiles = self.space_times.of(number, self.edition);
+        let tiles = self.space_times.tiles(number, &branch, self.edition);
         let all = index.cells();
         let first = cells.start.min(all.saturating_sub(1)) / TILE;
         let end = cells.end.min(all).div_ceil(TILE).min(first + WINDOW);
-        let complete = tiles.make(first..end, &branch.timeline);
+        let complete = tiles.make(first..end, &branch);
         let mut shown = Vec::new();
         for tile in first..end {
             match tiles.known(tile, all) {
@@ -225,27 +234,40 @@ fn reach(open: &[Arrow], index: &StepIndex) -> Vec<Arrow> {
 }
 
 impl SpaceTimes {
-    /// What was made of a branch; an edit makes everything anew.
-    fn of(&mut self, branch: usize, edition: u64) -> &mut Tiles {
-        if self.edition != edition {
-            self.edition = edition;
-            self.branches.clear();
+    /// What was made of a branch. After an edit that is the tiles of the past which it shares with any before it.
+    fn tiles(&mut self, number: usize, branch: &BranchState, edition: u64) -> &mut Tiles {
+        if std::mem::replace(&mut self.edition, edition) != edition {
+            let old = std::mem::take(&mut self.branches).into_values();
+            let same = |(tile, it): &(u64, Made)| {
+                it.digest.is_some() && it.digest == digest_behind(*tile, branch)
+            };
+            let kept = old.flat_map(|tiles| tiles.made).filter(same);
+            self.branches.entry(number).or_default().made.extend(kept);
         }
-        self.branches.entry(branch).or_default()
+        self.branches.entry(number).or_default()
     }
+}
+
+/// The digest of the run at the first step behind a tile; nothing while the tile can grow.
+fn digest_behind(tile: u64, branch: &BranchState) -> Option<u32> {
+    branch
+        .index
+        .traces
+        .digest(first_step(tile + 1, &branch.timeline) + 1)
 }
 
 impl Tiles {
     /// A tile, if it was made and the run has not grown in it since.
     fn known(&self, tile: u64, cells: u64) -> Option<Arc<Tile>> {
         let end = (tile + 1) * TILE;
-        let (then, made) = self.made.get(&tile)?;
-        let same = (*then).min(end) == cells.min(end);
-        same.then(|| Arc::clone(made))
+        let made = self.made.get(&tile)?;
+        let same = made.cells.min(end) == cells.min(end);
+        same.then(|| Arc::clone(&made.tile))
     }
 
     /// Makes what is missing, up to a limit. True when nothing is missing.
-    fn make(&mut self, window: Range<u64>, timeline: &Timeline) -> bool {
+    fn make(&mut self, window: Range<u64>, branch: &BranchState) -> bool {
+        let timeline = &branch.timeline;
         let cells = timeline.briefs().cells();
         let mut left = SLICE;
         for tile in window.clone() {
@@ -259,8 +281,12 @@ impl Tiles {
             };
             let (weaving, done) = weaving.weave(timeline, &mut left);
             if let Some(weaver) = weaving.weaver.as_ref().filter(|_| done) {
-                self.made
-                    .insert(tile, (cells, Arc::new(weaver.tile(cells))));
+                let made = Made {
+                    tile: Arc::new(weaver.tile(cells)),
+                    cells,
+                    digest: digest_behind(tile, branch),
+                };
+                self.made.insert(tile, made);
             }
             self.weaving = Some(weaving);
             if !done {

@@ -6,6 +6,7 @@
 
 use super::unit::{Unit, step_size};
 use crate::base::Mix;
+use crate::history::classify::Weight;
 use crate::protocol::zab::packet::Packet;
 use crate::protocol::zab::state::{Phase, Status};
 use crate::scenario::print;
@@ -61,7 +62,7 @@ pub(super) struct Traces {
 
 impl Traces {
     /// Notes a step; `world` is the world after it.
-    pub(super) fn push(&mut self, step: &Step, world: &World) {
+    pub(super) fn push(&mut self, step: &Step, weight: Weight, world: &World) {
         let before = self.steps.last().map_or(0, |last| u64::from(last.digest));
         let mut digest = Mix::new().add(before).add(world.digest());
         if let Cause::Command(command) = &step.cause {
@@ -70,7 +71,7 @@ impl Traces {
         }
         self.steps.push(Trace {
             digest: (digest.value() >> 32) as u32,
-            size: step_size(step),
+            size: step_size(weight),
             word: word(step),
             news: is_news(step),
         });
@@ -125,8 +126,12 @@ impl Traces {
 
     /// Were two runs the same in their first `steps` steps?
     pub(super) fn agrees_with(&self, other: &Self, steps: u64) -> bool {
-        let digest = |traces: &Self| Some(traces.steps.get(steps.checked_sub(1)? as usize)?.digest);
-        steps == 0 || digest(self).is_some() && digest(self) == digest(other)
+        steps == 0 || self.digest(steps).is_some() && self.digest(steps) == other.digest(steps)
+    }
+
+    /// The digest of the first `steps` steps, if there are so many.
+    pub(super) fn digest(&self, steps: u64) -> Option<u32> {
+        Some(self.steps.get(steps.checked_sub(1)? as usize)?.digest)
     }
 
     /// The first step in which two runs differ, if they do: both were the same in every step before.

@@ -10,8 +10,7 @@
 //! Every stop of a unit is a stop of the finer ones. What a step is worth says [`classify`], once, when it
 //! happens; finding a stop later reads notes and replays nothing.
 
-use crate::history::classify::{self, Weight};
-use crate::world::Step;
+use crate::history::classify::Weight;
 
 /// How far one step goes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -58,8 +57,8 @@ impl Unit {
 }
 
 /// The coarsest unit, but beats, that stops behind a step.
-pub(super) fn step_size(step: &Step) -> Unit {
-    match classify::weight(step) {
+pub(super) const fn step_size(weight: Weight) -> Unit {
+    match weight {
         Weight::Background => Unit::Micro,
         Weight::Detail | Weight::Event => Unit::Message,
         Weight::Phase => Unit::Phase,

@@ -39,7 +39,7 @@ impl World {
         let now = self.now;
         let clock_ms = self.config.clock_ms;
         let host = self.host_mut(id);
-        let Some(mut process) = host.process.take() else {
+        let Some(process) = &mut host.process else {
             return false;
         };
         let wall_ms = clock_ms + now.0 as i64 / 1_000 + host.clock_offset_ms;
@@ -54,7 +54,6 @@ impl World {
         if let Some(report) = process.recovery() {
             host.recovery = Some(Arc::clone(report));
         }
-        host.process = Some(process);
         for effect in out.drain() {
             if let Some(trap) = self.traps.before_effect(id, &effect) {
                 self.spring(trap, outcomes);

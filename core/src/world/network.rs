@@ -88,7 +88,7 @@ pub struct Network {
     /// Pairs that could not open an election channel, because one way was cut.
     without_votes: BTreeSet<(ServerId, ServerId)>,
     slow: BTreeMap<(End, End), Duration>,
-    arrivals: BTreeMap<(u8, u8, bool), Instant>,
+    arrivals: Vec<((u8, u8, bool), Instant)>,
     /// Quorum connections by (learner, leader).
     pub conns: BTreeMap<(ServerId, ServerId), Conn>,
     last_conn: u64,
@@ -175,14 +175,19 @@ impl Network {
         at: Instant,
     ) -> Instant {
         let key = (from.0, to.0, channel == Channel::Quorum);
-        let last = self.arrivals.entry(key).or_default();
+        let found = self.arrivals.binary_search_by_key(&key, |(key, _)| *key);
+        let (Ok(place) | Err(place)) = found;
+        if found.is_err() {
+            self.arrivals.insert(place, (key, at));
+        }
+        let (_, last) = &mut self.arrivals[place];
         *last = at.max(*last);
         *last
     }
 
     /// What `from` sent on its connections is lost: nothing that follows has to wait for it.
     pub fn forget_arrivals(&mut self, from: ServerId) {
-        self.arrivals.retain(|key, _| key.0 != from.0 || !key.2);
+        self.arrivals.retain(|(key, _)| key.0 != from.0 || !key.2);
     }
 
     /// The end of `me` is open from now on. False when that connection is no longer known, or dead.

@@ -333,3 +333,20 @@ fn a_window_of_a_long_run_is_small_and_costs_slices() {
         assert!(own == cell || own == cell + 1 && index.get(step).is_some_and(|b| b.folded));
     }
 }
+
+#[test]
+fn an_edit_keeps_the_tiles_before_it_and_no_others() {
+    let tiles = |lab: &mut Lab| lab.space_time(lab.branch, 0..u64::MAX, None).tiles;
+    for at in 90..130 {
+        let (mut lab, mut fresh) = (Lab::open(None), Lab::open(None));
+        let before = tiles(&mut lab);
+        for lab in [&mut lab, &mut fresh] {
+            lab.dispatch(Action::Seek(at));
+            lab.isolate(ServerId(1));
+            lab.dispatch(Action::Step(40));
+        }
+        let after = tiles(&mut lab);
+        assert!(std::sync::Arc::ptr_eq(&before[0], &after[0]));
+        assert_eq!(after, tiles(&mut fresh), "{at}");
+    }
+}
