@@ -53,7 +53,10 @@ impl Monitor {
         if let (Some(record), Actor::Server(server)) = (&deferred.applied, step.actor)
             && let Some(database) = world.database(server)
         {
-            tree::applied(&mut self.findings, server, record, database);
+            let differs = tree::applied(&mut self.findings, server, record, database);
+            if differs && self.ghost.model(server).serving {
+                self.compare_serving(server, database);
+            }
             for session in &deferred.sessions {
                 if !database.sessions.contains_key(session) {
                     tree::session_closed(&mut self.findings, server, *session, database);
@@ -105,11 +108,10 @@ impl Monitor {
         let Some(database) = world.database(server) else {
             return;
         };
-        let model = self.ghost.model_mut(server);
-        if std::mem::take(&mut model.unproven) {
+        let differs = tree::digest_when_serving(&self.ghost, &mut self.findings, server, database);
+        if std::mem::take(&mut self.ghost.model_mut(server).unproven) || differs {
             self.compare_serving(server, database);
         }
-        tree::digest_when_serving(&self.ghost, &mut self.findings, server, database);
     }
 
     pub(super) fn read_epochs<S: Observable>(&mut self, server: ServerId, world: &S, start: bool) {

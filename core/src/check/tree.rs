@@ -3,7 +3,7 @@
 //!
 //! S14 compares in full, children and access control lists included: at each load, at the end of
 //! each snapshot (by recovering from the disk as it is then) and at the end of the run. In between,
-//! S15 compares one number per applied transaction.
+//! S15 compares one number per applied transaction; where that differs, the trees are compared at once.
 //!
 //! A fuzzy snapshot may hold effects of transactions that a power loss took from the log. Such a
 //! tree is ahead of its zxid until the leader sends them again; it is compared when the server
@@ -79,37 +79,32 @@ pub(super) fn serving(
     }
 }
 
-/// S15 when a server begins to serve: the digest is that of the last transaction that has one.
+/// S15 when a server begins to serve: the digest is that of the last transaction that has one. True when it differs.
 pub(super) fn digest_when_serving(
     ghost: &Ghost,
     findings: &mut Findings,
     server: ServerId,
     database: &Database,
-) {
+) -> bool {
     let place = ghost.model(server).place;
     let first = ghost.sessions_ended.min(place);
-    let before = (first..place).rev().map(|p| &ghost.committed[p]);
-    let last = before
-        .map(|r| (r.zxid(), r.txn.digest))
-        .find(|(_, d)| d.is_some());
-    if let Some((zxid, Some(expected))) = last {
-        compare_digest(findings, server, zxid, expected, database);
-    }
+    let mut before = (first..place).rev().map(|p| &ghost.committed[p]);
+    let last = before.find_map(|r| Some((r.zxid(), r.txn.digest?)));
+    last.is_some_and(|(zxid, expected)| compare_digest(findings, server, zxid, expected, database))
 }
 
-/// S15 and S16 after a step in which a server applied `last` as the last transaction.
+/// S15 and S16 after a step in which a server applied `last` as the last transaction. True when the digest differs.
 pub(super) fn applied(
     findings: &mut Findings,
     server: ServerId,
     last: &Record,
     database: &Database,
-) {
-    if database.last_zxid != last.zxid() {
-        return;
-    }
-    if let Some(expected) = last.txn.digest {
-        compare_digest(findings, server, last.zxid(), expected, database);
-    }
+) -> bool {
+    let expected = last
+        .txn
+        .digest
+        .filter(|_| database.last_zxid == last.zxid());
+    expected.is_some_and(|it| compare_digest(findings, server, last.zxid(), it, database))
 }
 
 /// S16 after a step in which a server applied the close of a session.
@@ -161,7 +156,7 @@ fn compare_digest(
     zxid: Zxid,
     expected: i64,
     database: &Database,
-) {
+) -> bool {
     let actual = database.tree.digest();
     if actual != expected {
         let what = BreachDetail::DigestDiffers {
@@ -172,4 +167,5 @@ fn compare_digest(
         };
         findings.report(Property::S15, Some(server), &[], what);
     }
+    actual != expected
 }

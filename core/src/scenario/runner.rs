@@ -278,11 +278,15 @@ impl Runner {
     }
 
     /// Properties that are broken although no line says that they must be: neither its name, nor its
-    /// lamp, nor, for S9, that a write is lost.
+    /// lamp, nor, for S9, that a write is lost, nor, for data that differs, that its digest does.
     pub fn unforeseen(&self) -> Vec<Property> {
         let verdicts = self.timeline.monitor().verdicts();
         let broken = verdicts.violations().map(|v| v.property);
-        broken.filter(|p| !self.is_foreseen(*p)).collect()
+        let follows =
+            |p| matches!(p, Property::S5 | Property::S14) && self.is_foreseen(Property::S15);
+        broken
+            .filter(|p| !self.is_foreseen(*p) && !follows(*p))
+            .collect()
     }
 
     fn is_foreseen(&self, property: Property) -> bool {

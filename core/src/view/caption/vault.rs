@@ -178,8 +178,8 @@ pub(in crate::view::caption) fn event(event: &VaultEvent) -> Text {
         } => {
             let all = all.max(done);
             text!(
-                "{server} sends {bytes} B of {file} to {backup}, {done} of {all} B so far.",
-                "{server} 把 {file} 的 {bytes} B 发往 {backup}，已完成 {done} / {all} B。";
+                "{server} sends {bytes} B of {file} to {backup}, {done} of about {all} B so far.",
+                "{server} 把 {file} 的 {bytes} B 发往 {backup}，已完成 {done} B，预计共 {all} B。";
                 bytes, file, server, backup, done, all
             )
         }
