@@ -206,6 +206,7 @@ phrases! {
     /// `after #235`: time may have passed since.
     after_step(step: u64): "after #{step}", "#{step} 之后";
     /// `Back to step 235, where it broke`.
+    back_then(step: u64, time: &str): "Back at #{step}, {time} s: ", "当时（#{step}，{time} s）：";
     back_to_break(step: u64): "Back to step {step}, where it broke", "回到出问题的第 {step} 步";
     /// `+2 more`.
     more(n: u32): "+{n} more", "另有 {n} 句";

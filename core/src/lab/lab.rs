@@ -29,7 +29,7 @@ use super::undo::UndoHistory;
 use super::unit::Unit;
 use super::work::Job;
 use crate::base::StepLog;
-use crate::model::Zxid;
+use crate::model::{TxnBody, Zxid};
 use crate::scenario::Images;
 use crate::view::followed::{self, Follow, Followed};
 use crate::view::frame::Lamp;
@@ -371,7 +371,11 @@ impl Lab {
         let (at, index) = (self.at, &branch.index);
         let monitor = branch.timeline.monitor();
         let answered = monitor.ledger().rev().take(TOLD);
-        let answered = answered.filter(|(_, _, told)| told.is_some_and(|step| step.0 < at));
+        let answered = answered.filter(|(record, committed, told)| match record.txn.body {
+            // Its OK is the session itself.
+            TxnBody::CreateSession { .. } => committed.0 < at,
+            _ => told.is_some_and(|step| step.0 < at),
+        });
         let record = |zxid: Zxid| {
             let known = monitor
                 .transaction(zxid)

@@ -140,6 +140,8 @@ fn books<'a>(branch: &'a BranchState, world: &'a World) -> Books<'a> {
     Books {
         world,
         monitor: branch.timeline.monitor(),
+        recall: branch.index.recall(world.steps()),
+        leads_to: Box::new(|zxid, end| branch.timeline.monitor().leads_to(zxid, end)),
         is_committed: Box::new(|zxid| branch.index.is_committed(zxid, world.steps())),
     }
 }

@@ -248,11 +248,10 @@ fn newest(input: &FrameInput<'_>, sources: &[Source<'_>], until: Zxid) -> (Vec<Z
 fn is_lost(input: &FrameInput<'_>, sources: &[Source<'_>], zxid: Zxid) -> bool {
     let holds = |source: &Source<'_>| {
         let tail = &source.tail;
-        // What lies before the records that are looked at is not lost only for that.
+        // What lies outside the records that are looked at is not lost only for that.
         let older = tail.first.is_some() && tail.records.first().is_some_and(|r| zxid < r.zxid);
-        older
-            || tail.snapshot() >= Some(zxid)
-            || source.zxids().any(|held| held == zxid) && !source.cut.contains(&zxid)
+        let newer = tail.next.is_some_and(|next| zxid >= next);
+        older || newer || source.has(zxid, (input.record)(zxid).as_deref())
     };
     (input.overruled)(zxid).is_some() || !sources.iter().any(holds)
 }

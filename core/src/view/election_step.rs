@@ -129,10 +129,10 @@ pub(super) fn why_snap(reason: SyncReason, last: Zx) -> Text {
         SyncReason::OtherEpoch { entry } => {
             text!("took another course before {entry}", "日志在 {entry} 之前走了另一条路"; entry = Zx::from(entry))
         }
-        SyncReason::Nothing => text!("has nothing to continue from", "没有可接续的日志"),
+        SyncReason::Nothing => text!("had nothing to continue from", "原本没有可接续的日志"),
         SyncReason::UnknownEpoch { .. } => text!("begins an unknown epoch", "处于未知纪元"),
         SyncReason::TooOld { min, .. } => {
-            text!("ends before {min}", "日志不到 {min}"; min = Zx::from(min))
+            text!("came without {min}", "连入时缺 {min}"; min = Zx::from(min))
         }
         _ => text!("needs everything up to {last}", "需要 {last} 及之前的全部数据"; last),
     }

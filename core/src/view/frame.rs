@@ -243,6 +243,8 @@ pub struct Cell {
     pub record: InLog,
     /// This server has applied it, and its data shows something else.
     pub other: bool,
+    /// What this server has under that number is another write.
+    pub rival: bool,
 }
 
 /// What there is of a transaction in the log of one server.
@@ -481,6 +483,19 @@ pub struct Slot {
     pub durable: bool,
     /// It does not run.
     pub down: bool,
+}
+
+impl Slot {
+    /// What the cell of a server counts for.
+    pub fn new(server: ServerId, cell: Cell, down: bool) -> Self {
+        let Cell { state, durable, .. } = if cell.rival { Cell::default() } else { cell };
+        Self {
+            server,
+            state,
+            durable,
+            down,
+        }
+    }
 }
 
 /// What just happened.

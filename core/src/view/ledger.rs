@@ -2,7 +2,7 @@
 //!
 //! ```text
 //!   histories of the clients ──► who was told what, by whom, when; who never will be
-//!   disks and processes      ──► which servers hold it, durably or not, and which have applied it
+//!   disks and processes      ──► which servers hold it, durably or not, and which have applied it: the cells of the bench
 //!   the checks               ──► is it committed, and did a later leader go on without it?
 //! ```
 //! A promise is kept as long as a majority of disks would bring the write back. It is broken when no
@@ -24,13 +24,13 @@ use serde::Serialize;
 
 use super::caption;
 use super::frame::{CellState, Slot, Zx};
-use super::log_index::{LogIndex, Tail};
+use super::log_index::LogIndex;
 use super::own_logs;
-use super::rows::{self, in_memory};
+use super::past_decisions::Recall;
+use super::rows::{self, Source};
 use crate::base::{ClientId, Gather, Instant, Order, ServerId, SessionId};
 use crate::check::Monitor;
 use crate::model::{ErrorCode, Record, Request, Zxid};
-use crate::protocol::zab::Peer;
 use crate::world::{Client, Host, Invocation, RequestOutcome, World};
 
 /// Rows of a view at most.
@@ -127,6 +127,10 @@ pub struct Books<'a> {
     pub world: &'a World,
     /// The checks, at that moment or later.
     pub monitor: &'a Monitor,
+    /// What was noted before.
+    pub recall: Recall<'a>,
+    /// See [`Monitor::leads_to`].
+    pub leads_to: Box<dyn Fn(Zxid, Zxid) -> bool + 'a>,
     /// Says whether the ensemble has committed a transaction by then.
     pub is_committed: Box<dyn Fn(Zxid) -> bool + 'a>,
 }
@@ -260,9 +264,9 @@ fn has(host: &Host, zxid: Zxid, record: &Record) -> bool {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Claim {
     Its,
-    /// Its again: every server has loaded a backup with it. Records of the logs are another's.
+    /// Its again: every server has loaded a backup with it.
     Restored,
-    /// Its and another's: two leaders gave the number at a time, and each write is in the data of some server.
+    /// Its and another's: two leaders gave the number at a time, and each write is on some server.
     Shared,
     Anothers,
 }
@@ -271,23 +275,17 @@ enum Claim {
 struct Places<'a> {
     books: &'a Books<'a>,
     /// One per server, in id order.
-    tails: Vec<Tail>,
-    /// What their processes know and have not written yet.
-    memories: Vec<BTreeSet<Zxid>>,
+    servers: Vec<Source<'a>>,
 }
 
 impl<'a> Places<'a> {
     fn of(books: &'a Books<'a>, logs: &mut LogIndex) -> Self {
-        let hosts = books.world.hosts().iter();
-        let memory = |host: &Host| host.process.as_ref().map(in_memory).unwrap_or_default();
-        let memories = hosts.clone().map(memory).collect();
-        let tail = |host: &Host| logs.tail(host.id, &host.disk, usize::MAX, Zxid(i64::MAX));
-        let tails = hosts.map(tail).collect();
-        Self {
-            books,
-            tails,
-            memories,
-        }
+        let servers = books.world.hosts().iter().map(|host| {
+            let tail = logs.tail(host.id, &host.disk, usize::MAX, Zxid(i64::MAX));
+            Source::of(host, tail, (books.recall, &*books.leads_to))
+        });
+        let servers = servers.collect();
+        Self { books, servers }
     }
 
     fn row(&self, write: &Write<'_>) -> LedgerRow {
@@ -300,22 +298,9 @@ impl<'a> Places<'a> {
             |(zxid, claim)| claim != Claim::Shared && (self.books.is_committed)(zxid);
         let committed = write.zxid.is_some() && promised || claim.is_some_and(is_committed);
         let own = claim.filter(|(_, claim)| *claim != Claim::Anothers);
-        let by_server = || {
-            let known = self.tails.iter().zip(&self.memories);
-            let hosts = world.hosts().iter().zip(known);
-            let slots = hosts.map(|(host, known)| self.slot(host, known, own, committed));
-            slots.collect()
-        };
-        let shared = claim.filter(|(_, claim)| *claim == Claim::Shared);
-        let own_slots = match shared {
-            Some((zxid, _)) => Some(self.shared_slots(write, zxid, committed)),
-            None => self.own_slots(write),
-        };
-        let gone = match &own_slots {
-            Some(slots) if shared.is_none() => displaced(slots),
-            _ => self.gone(write),
-        };
-        let slots: Vec<Slot> = own_slots.unwrap_or_else(by_server);
+        let by_server = || self.slots(write, own.map(|(zxid, _)| zxid), committed);
+        let gone = self.gone(write);
+        let slots: Vec<Slot> = self.own_slots(write).unwrap_or_else(by_server);
         let voter = |slot: &&Slot| slot.durable && ensemble.is_voter(slot.server);
         let durable = slots.iter().filter(voter).map(|slot| slot.server);
         let durable: Vec<ServerId> = durable.collect();
@@ -382,29 +367,6 @@ impl<'a> Places<'a> {
         Some(slots.collect())
     }
 
-    /// Another write has the same number elsewhere: each server is asked for the write itself.
-    fn shared_slots(&self, write: &Write<'_>, zxid: Zxid, committed: bool) -> Vec<Slot> {
-        let Books { world, monitor, .. } = self.books;
-        let request = (write.asked.session, write.asked.cxid);
-        let mut claimants = monitor.claimants(zxid, world.steps());
-        let own = claimants.find(|record| record.txn.header.request() == request);
-        let places = world.hosts().iter().zip(&self.tails);
-        let slots = places.map(|(host, tail)| {
-            let shows = own.is_some_and(|own| has(host, zxid, own));
-            Slot {
-                server: host.id,
-                state: match shows {
-                    true if committed => CellState::Applied,
-                    true => CellState::Durable,
-                    false => CellState::Missing,
-                },
-                durable: shows && self.held(tail, zxid, Claim::Its) == Some(true),
-                down: host.process.is_none(),
-            }
-        });
-        slots.collect()
-    }
-
     /// Whose the zxid of a write is now. A disk that was emptied begins anew, and numbers are given twice.
     fn claim(&self, write: &Write<'_>, zxid: Zxid) -> Claim {
         let Books { world, monitor, .. } = self.books;
@@ -420,15 +382,18 @@ impl<'a> Places<'a> {
             up.next().is_some_and(shows) && up.all(shows)
         };
         let back = older.iter().find(is_back);
-        let shown = |record: &&Arc<Record>| world.hosts().iter().any(|it| has(it, zxid, record));
+        let shown = |record: &&Arc<Record>| {
+            let mut servers = self.servers.iter();
+            servers.any(|it| has(it.host, zxid, record) || it.logs_own(record) == Some(true))
+        };
         let shown: Vec<_> = claimants.iter().copied().filter(shown).collect();
         let is_own = |record: &&Arc<Record>| record.txn.header.request() == request;
         if back.is_none() && shown.len() > 1 && shown.iter().any(is_own) {
             return Claim::Shared;
         }
         match back {
-            Some(back) if back.txn.header.request() == request => Claim::Restored,
-            None if newest.txn.header.request() == request => Claim::Its,
+            Some(back) if is_own(back) => Claim::Restored,
+            None if is_own(newest) || shown.iter().any(is_own) => Claim::Its,
             _ => Claim::Anothers,
         }
     }
@@ -452,9 +417,11 @@ impl<'a> Places<'a> {
             let epoch = epoch.0;
             return Some(Gone::Overruled { leader, epoch });
         }
-        let on_disk = |tail| self.held(tail, zxid, Claim::Its).is_some();
-        let in_data = |host| self.shown(host, zxid) == Some(true);
-        let anywhere = self.tails.iter().any(on_disk) || world.hosts().iter().any(in_data);
+        let record = self.record(write, zxid);
+        let anywhere = self
+            .servers
+            .iter()
+            .any(|it| it.has(zxid, record.as_deref()));
         let why = match declared {
             true => Gone::Declared,
             false => Gone::NoDisk,
@@ -462,89 +429,29 @@ impl<'a> Places<'a> {
         (!anywhere).then_some(why)
     }
 
-    fn slot(
-        &self,
-        host: &Host,
-        (tail, memory): (&Tail, &BTreeSet<Zxid>),
-        own: Option<(Zxid, Claim)>,
-        committed: bool,
-    ) -> Slot {
-        let held = own.and_then(|(zxid, claim)| self.held(tail, zxid, claim));
-        let zxid = own.map(|(zxid, _)| zxid);
-        let state = match held {
-            None if !zxid.is_some_and(|zxid| memory.contains(&zxid)) => CellState::Missing,
-            Some(true) => CellState::Durable,
-            None | Some(false) => CellState::Proposed,
-        };
-        let peer = host.process.as_ref();
-        // A server that skipped it is further all the same.
-        let is_here = |applied: Zxid| {
-            let remembers = |zxid| peer.is_some_and(|peer| rows::remembers(peer, zxid));
-            held.is_some() || zxid.is_some_and(|zxid| zxid == applied || remembers(zxid))
-        };
-        let leads = |to: Zxid| zxid.is_some_and(|zxid| self.books.monitor.leads_to(zxid, to));
-        let told =
-            zxid.is_some_and(|zxid| rows::knows(host, zxid, tail.snapshot().is_some_and(leads)));
-        let shown = zxid.and_then(|zxid| self.shown(host, zxid));
+    /// What the bench shows of it; nothing when no number is its own.
+    fn slots(&self, write: &Write<'_>, zxid: Option<Zxid>, committed: bool) -> Vec<Slot> {
         let (monitor, now) = (self.books.monitor, self.books.world.steps());
-        let is_overruled = |zxid| monitor.overruled(zxid, now).is_some();
-        let logged = |zxid| {
-            let found = tail
-                .records
-                .binary_search_by_key(&zxid, |record| record.zxid);
-            found.is_ok()
-        };
-        let state = match peer.map(Peer::status) {
-            // It has carried it out, and its data says something else.
-            Some(status) if committed && told && leads(status.applied) => match shown {
-                Some(false) => CellState::Committed,
-                None if !is_here(status.applied) => state,
-                _ => CellState::Applied,
-            },
-            Some(status) if committed && told && held.is_some() && leads(status.committed) => {
-                CellState::Committed
-            }
-            // A later leader may have begun without it.
-            None if committed
-                && held == Some(true)
-                && zxid.is_some_and(|zxid| host.knew(zxid) && !is_overruled(zxid)) =>
-            {
-                CellState::Committed
-            }
-            // Cut from the log, and in the data all the same.
-            _ if !committed
-                && shown == Some(true)
-                && zxid.is_some_and(|zxid| is_overruled(zxid) && !logged(zxid)) =>
-            {
-                CellState::Stray
-            }
-            _ => state,
-        };
-        Slot {
-            server: host.id,
-            state,
-            durable: held == Some(true),
-            down: host.process.is_none(),
-        }
+        let fate = zxid.map_or_else(Default::default, |zxid| rows::Fate {
+            committed,
+            anothers: false,
+            overruled: monitor.overruled(zxid, now),
+            record: self.record(write, zxid),
+        });
+        let slots = self.servers.iter().map(|server| {
+            let cell = zxid.map(|zxid| server.cell(zxid, &fate));
+            let cell = cell.filter(|cell| cell.state != CellState::Truncated);
+            let Host { id, process, .. } = server.host;
+            Slot::new(*id, cell.unwrap_or_default(), process.is_none())
+        });
+        slots.collect()
     }
 
-    /// See [`rows::shows`].
-    fn shown(&self, host: &Host, zxid: Zxid) -> Option<bool> {
-        let known = self.books.monitor.transaction(zxid)?;
-        rows::shows(host.process.as_ref()?, zxid, known.record)
-    }
-
-    /// Recovery from that disk would bring the transaction back; true when a power loss before would
-    /// change nothing.
-    fn held(&self, tail: &Tail, zxid: Zxid, claim: Claim) -> Option<bool> {
-        let logged = tail.records.binary_search_by_key(&zxid, |r| r.zxid).ok();
-        let logged = logged.filter(|_| claim == Claim::Its);
-        let covers = |snapshot: Option<Zxid>| {
-            snapshot.is_some_and(|end| self.books.monitor.leads_to(zxid, end))
-        };
-        let durable = logged.is_some_and(|at| tail.records[at].durable);
-        let held = logged.is_some() || covers(tail.snapshot());
-        held.then(|| durable || covers(tail.durable_snapshot()))
+    /// Its own among the transactions with that number.
+    fn record(&self, write: &Write<'_>, zxid: Zxid) -> Option<Arc<Record>> {
+        let request = (write.asked.session, write.asked.cxid);
+        let mut all = self.books.monitor.claimants(zxid, self.books.world.steps());
+        all.find(|it| it.txn.header.request() == request).cloned()
     }
 }
 

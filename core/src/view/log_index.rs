@@ -20,7 +20,7 @@ use std::collections::BTreeMap;
 
 use serde::Serialize;
 
-use crate::base::{Order, ServerId};
+use crate::base::{Order, ServerId, SessionId};
 use crate::model::Zxid;
 use crate::storage::log_writer::{HEADER_LEN, RECORD_FRAME};
 use crate::storage::scan::{log_files, zxid_in_name};
@@ -71,6 +71,8 @@ pub struct Tail {
 pub struct Shelved {
     /// Its zxid.
     pub zxid: Zxid,
+    /// Session and number of its request: a zxid may have been given twice.
+    pub request: (SessionId, i32),
     /// It survives a power loss.
     pub durable: bool,
 }
@@ -104,11 +106,18 @@ struct Index {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Entry {
     zxid: Zxid,
+    request: (SessionId, i32),
     end: u64,
     damage: Option<Damage>,
 }
 
 impl Tail {
+    /// The record of a zxid.
+    pub fn find(&self, zxid: Zxid) -> Option<&Shelved> {
+        let found = self.records.binary_search_by_key(&zxid, |it| it.zxid);
+        found.ok().map(|at| &self.records[at])
+    }
+
     /// The newest snapshot that can be read, forced or not.
     pub fn snapshot(&self) -> Option<Zxid> {
         let sound = self.snapshots.iter().rfind(|found| found.sound);
@@ -157,6 +166,7 @@ impl LogIndex {
             let sound = newest.iter().filter(|e| e.damage.is_none());
             let sound = sound.map(|e| Shelved {
                 zxid: e.zxid,
+                request: e.request,
                 durable: e.end <= durable,
             });
             tail.records.splice(0..0, sound);
@@ -256,6 +266,7 @@ impl Index {
                 Ok(Ok(found)) => {
                     self.entries.push(Entry {
                         zxid: found.record.zxid(),
+                        request: found.record.txn.header.request(),
                         end: found.end,
                         damage: None,
                     });
@@ -273,6 +284,7 @@ impl Index {
             let zxid = self.number(name, at);
             self.entries.push(Entry {
                 zxid,
+                request: Default::default(),
                 end,
                 damage: Some(damage),
             });
@@ -323,7 +335,6 @@ fn is_durable(disk: &Disk, name: &FileName) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::SessionId;
     use crate::model::{Epoch, Txn, TxnBody, TxnHeader};
     use crate::storage::{LogWriter, SyncTarget, record};
 

@@ -52,6 +52,7 @@ pub(super) fn places(world: &World, asked: Asked, path: &str) -> Vec<OwnPlace> {
                     None => InLog::No,
                 },
                 other: false,
+                rival: false,
             },
             displaced: mine.is_some() && is_displaced(world, host, &log, asked, path),
         }

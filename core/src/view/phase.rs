@@ -349,7 +349,7 @@ fn sync_view(planned: &Plan) -> SyncView {
         ),
         SyncMode::Trunc => (
             format!("TRUNC → {last}"),
-            text!("has {has}, which {leader} has not committed", "有 {has}，{leader} 没有提交它"; has, leader),
+            text!("came with {has}, which {leader} has not committed", "连入时有 {has}，{leader} 没有提交它"; has, leader),
         ),
         SyncMode::Snap => (
             format!("SNAP {last}"),

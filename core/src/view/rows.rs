@@ -98,24 +98,39 @@ impl<'a> Source<'a> {
             (CellState::Missing | CellState::Truncated, Some(true)) => CellState::Stray,
             (state, _) => state,
         };
-        let held = state.is_held();
+        let other = applied && committed && shown == Some(false);
+        let is_own = fate.record.as_ref().and_then(|it| self.logs_own(it));
+        let rival = is_own.map_or(other, |own| !own && shown != Some(true));
         Cell {
             state,
-            durable: self.is_durable(zxid),
-            told: held && committed && self.told.contains(&zxid),
+            // A backup that was loaded into memory leaves another write in the log.
+            durable: match is_own == Some(false) && !rival {
+                true => self.covers(self.tail.durable_snapshot(), zxid),
+                false => self.is_durable(zxid),
+            },
+            told: state.is_held() && committed && self.told.contains(&zxid),
             record: self.record(zxid),
-            other: applied && committed && shown == Some(false)
-                || self.has_another(zxid, fate.record.as_deref()),
+            other: other || rival,
+            rival,
         }
     }
 
-    /// Without a leader, servers give one number to different writes.
-    fn has_another(&self, zxid: Zxid, record: Option<&Record>) -> bool {
-        let peer = self.host.process.as_ref();
-        let peer = peer.filter(|peer| !peer.config().protocol.has_leader());
-        let own = peer.and_then(|peer| peer.committed_log().rfind(|it| it.zxid() == zxid));
-        let asked = |record: &Record| record.txn.header.request();
-        own.is_some_and(|own| record.is_some_and(|record| asked(own) != asked(record)))
+    /// Is the record with its number in this log that very write? Nothing without such a record.
+    pub(super) fn logs_own(&self, record: &Record) -> Option<bool> {
+        Some(self.tail.find(record.zxid())?.request == record.txn.header.request())
+    }
+
+    /// Is it anywhere on this server: in a log, a snapshot, a queue, or the data?
+    pub(super) fn has(&self, zxid: Zxid, record: Option<&Record>) -> bool {
+        self.tail.find(zxid).is_some()
+            || self.covers(self.tail.snapshot(), zxid)
+            || self.memory.contains(&zxid)
+            || self
+                .host
+                .process
+                .as_ref()
+                .is_some_and(|it| remembers(it, zxid))
+            || self.shown(zxid, record) == Some(true)
     }
 
     pub(super) fn status(&self) -> Option<Status> {
@@ -176,14 +191,9 @@ impl<'a> Source<'a> {
     }
 
     fn record(&self, zxid: Zxid) -> InLog {
-        let records = &self.tail.records;
         match (self.damage(zxid), self.tail.snapshot()) {
             // Half a record is left behind in its file when the whole one comes again.
-            (None | Some(Damage::Torn), _)
-                if records.binary_search_by_key(&zxid, |r| r.zxid).is_ok() =>
-            {
-                InLog::Whole
-            }
+            (None | Some(Damage::Torn), _) if self.tail.find(zxid).is_some() => InLog::Whole,
             (Some(damage), _) => InLog::Damaged(damage),
             (None, snapshot) if self.covers(snapshot, zxid) => InLog::Purged,
             (None, _) => InLog::No,
@@ -197,19 +207,17 @@ impl<'a> Source<'a> {
 
     /// A power loss would leave it here.
     fn is_durable(&self, zxid: Zxid) -> bool {
-        let records = &self.tail.records;
-        let logged = records.binary_search_by_key(&zxid, |r| r.zxid);
-        logged.is_ok_and(|at| records[at].durable)
+        self.tail.find(zxid).is_some_and(|it| it.durable)
             || self.covers(self.tail.durable_snapshot(), zxid)
     }
 
     fn state(&self, zxid: Zxid, committed: bool) -> CellState {
-        let log = match self.tail.records.binary_search_by_key(&zxid, |r| r.zxid) {
-            Ok(at) if self.tail.records[at].durable => CellState::Durable,
-            Ok(_) => CellState::Proposed,
-            Err(_) if self.memory.contains(&zxid) => CellState::Proposed,
-            Err(_) if self.cut.contains(&zxid) => CellState::Truncated,
-            Err(_) => CellState::Missing,
+        let log = match self.tail.find(zxid) {
+            Some(record) if record.durable => CellState::Durable,
+            Some(_) => CellState::Proposed,
+            None if self.memory.contains(&zxid) => CellState::Proposed,
+            None if self.cut.contains(&zxid) => CellState::Truncated,
+            None => CellState::Missing,
         };
         if !committed {
             return log;
@@ -220,11 +228,10 @@ impl<'a> Source<'a> {
         match &host.process {
             Some(peer) => {
                 let status = peer.status();
-                // A tree that was loaded into memory ends with it.
-                let here = here || remembers(peer, zxid) || zxid == status.applied;
+                let here = here || remembers(peer, zxid);
                 match here && knows(host, zxid, in_snapshot) {
                     true if zxid <= status.applied => CellState::Applied,
-                    true if zxid <= status.committed => CellState::Committed,
+                    true if zxid <= status.committed || in_snapshot => CellState::Committed,
                     _ => log,
                 }
             }
@@ -378,7 +385,7 @@ fn vote(peer: &Peer) -> Option<VoteView> {
 }
 
 /// Transactions that a process knows and has not appended.
-pub(super) fn in_memory(peer: &Peer) -> BTreeSet<Zxid> {
+fn in_memory(peer: &Peer) -> BTreeSet<Zxid> {
     let queued = peer.pipeline().queued().map(|q| q.record.zxid());
     let mut zxids: BTreeSet<Zxid> = queued.gather();
     match peer.part() {
@@ -392,16 +399,17 @@ pub(super) fn in_memory(peer: &Peer) -> BTreeSet<Zxid> {
     zxids
 }
 
-/// Is it among the last committed transactions in memory?
-pub(super) fn remembers(peer: &Peer, zxid: Zxid) -> bool {
+/// Is it among the last committed transactions in memory, or the end of a tree that was loaded there?
+fn remembers(peer: &Peer, zxid: Zxid) -> bool {
     let newest = peer.committed_log().rev();
     newest
         .take_while(|r| r.zxid() >= zxid)
         .any(|r| r.zxid() == zxid)
+        || peer.status().applied == zxid
 }
 
 /// Does a server know that a write is committed? What it only read from its log may not be.
-pub(super) fn knows(host: &Host, zxid: Zxid, in_snapshot: bool) -> bool {
+fn knows(host: &Host, zxid: Zxid, in_snapshot: bool) -> bool {
     let serves = |peer: &Peer| peer.status().phase == Phase::Broadcast;
     in_snapshot || host.process.as_ref().is_some_and(serves) || host.knew(zxid)
 }

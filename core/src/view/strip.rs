@@ -19,6 +19,8 @@ pub struct Strip {
     pub later: Option<Fold>,
     /// Indexes among `columns` of those whose fate is open.
     pub open: Vec<usize>,
+    /// Indexes among `columns` of those that were committed and are lost.
+    pub lost: Vec<usize>,
     /// Index among `columns` of the one under the lens.
     pub lens: Option<usize>,
     /// Brackets over the columns, left to right.
@@ -63,14 +65,12 @@ impl Strip {
         };
         let skip = all.saturating_sub(room);
         let shown = columns.shown[skip..].to_vec();
+        let left = |all: &[usize]| all.iter().filter_map(|at| at.checked_sub(skip)).collect();
         Self {
             fold: joined(columns.fold, &columns.shown[..skip]),
             later: columns.later,
-            open: columns
-                .open
-                .iter()
-                .filter_map(|at| at.checked_sub(skip))
-                .collect(),
+            open: left(&columns.open),
+            lost: left(&columns.lost),
             lens: columns.lens.and_then(|lens| lens.checked_sub(skip)),
             epochs: brackets(&shown, &columns.leaders),
             next_epoch: columns.next_epoch,
@@ -89,6 +89,7 @@ impl Strip {
             columns: vec![followed.map_or_else(Zx::default, |at| columns.shown[at])],
             later: None,
             open: Vec::new(),
+            lost: Vec::new(),
             lens: Some(0),
             epochs: Vec::new(),
             next_epoch: None,
@@ -217,6 +218,7 @@ fn weaker(a: Cell, b: Cell) -> Cell {
             (a, b) => a.min(b),
         },
         other: false,
+        rival: false,
     }
 }
 
@@ -311,6 +313,7 @@ mod tests {
             told: true,
             record: InLog::Whole,
             other: false,
+            rival: false,
         };
         let row = |states: [CellState; 3]| {
             let mut row = ServerRow::follower(ServerId(1));

@@ -25,13 +25,7 @@ pub(super) fn verdict(
     };
     let slot = |row: &ServerRow| {
         let cell = row.cells.get(column).copied().unwrap_or_default();
-        Slot {
-            server: row.id,
-            state: cell.state,
-            // Under a number that was given twice, its disk has another write.
-            durable: cell.durable && !cell.other,
-            down: !row.power.has_memory(),
-        }
+        Slot::new(row.id, cell, !row.power.has_memory())
     };
     let voters = rows.iter().filter(|row| !row.observer);
     let slots: Vec<Slot> = voters.map(slot).collect();

@@ -18,7 +18,7 @@ const PATIENCE: Duration = Duration::from_secs(30);
 const AXE: &str = "
     const done = arguments[arguments.length - 1];
     const tags = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
-    axe.run(document, { runOnly: tags }).then(
+    axe.run(document, { runOnly: tags, resultTypes: ['violations'] }).then(
         result => done(result.violations.map(v =>
             `${v.id} (${v.impact}): ${v.help}: ${v.nodes.map(n => n.target.join(' ')).join(', ')}`)),
         error => done([`axe itself failed: ${error}`]));
@@ -262,11 +262,11 @@ impl Page {
             skip("accessibility check", "ZABLAB_AXE names no axe.min.js");
             return None;
         };
-        let source = std::fs::read_to_string(&file).expect("ZABLAB_AXE can be read");
-        self.client
-            .execute(&source, Vec::new())
-            .await
-            .expect("axe loads");
+        if self.value("typeof axe").await == "undefined" {
+            let source = std::fs::read_to_string(&file).expect("ZABLAB_AXE can be read");
+            let loaded = self.client.execute(&source, Vec::new()).await;
+            loaded.expect("axe loads");
+        }
         let found = self
             .client
             .execute_async(AXE, Vec::new())

@@ -3,7 +3,7 @@
 use zablab_core::lab::scenarios::SCENARIOS;
 use zablab_tests::browser::{Page, View, in_browser};
 
-use super::{assert_sound, chapters, of, play_until, story::PAUSED};
+use super::{assert_sound, chapters, of, play_until, run_script, story::PAUSED};
 
 /// Elements whose text is wider than their place, or that lie below the bar of transport.
 const CUT: &str = "(() => {
@@ -89,6 +89,57 @@ const HIDDEN: &str = r#"(() => {
     return [...cut.map(e => 'cut: ' + name(e)), ...covered.map(e => 'covered: ' + name(e))].slice(0, 4).join('; ');
 })()"#;
 
+const OVERPRINTED: &str = include_str!("overprinted.js");
+
+/// What cannot be read or pressed at the named moments of the script that the page shows.
+async fn flaws(page: &Page, script: &str, place: &str) -> Vec<String> {
+    let mut wrong = Vec::new();
+    for beat in chapters(script) {
+        // Two frames later the page has followed the address.
+        page.value(&format!(
+            "(location.hash = 'at=beat:{beat}', new Promise(done =>
+                requestAnimationFrame(() => requestAnimationFrame(() => done(0)))))"
+        ))
+        .await;
+        page.wait_until(PAUSED).await;
+        let found = page.value(&format!("{HIDDEN} + {OVERPRINTED}")).await;
+        if found != "" {
+            wrong.push(format!("{place}, {beat}: {found}"));
+        }
+    }
+    wrong
+}
+
+#[test]
+fn five_and_nine_servers_can_be_read_and_pressed_in_every_window() {
+    in_browser(async |site, browser| {
+        let mut wrong = Vec::new();
+        for servers in [5, 9] {
+            let script =
+                include_str!("crowded.zab").replace("servers=9", &format!("servers={servers}"));
+            for (width, height) in [(1440, 900), (1280, 720), (800, 500), (390, 844)] {
+                for (lang, theme) in [("en", "light"), ("zh-CN", "dark")] {
+                    let view = View::sized(width, height).lang(lang).theme(theme);
+                    let page = browser.open(&site.page(), "ui=full", "", &view).await;
+                    run_script(&page, &script).await;
+                    page.wait_until(&format!(
+                        "document.querySelectorAll('[data-kind=server]').length === {servers}"
+                    ))
+                    .await;
+                    let place = format!("{servers} servers {width}x{height} {lang}");
+                    wrong.extend(flaws(&page, &script, &place).await);
+                    page.keys("v").await;
+                    page.wait_until("document.documentElement.dataset.view === 'story' && !('growing' in document.documentElement.dataset)").await;
+                    wrong.extend(flaws(&page, &script, &format!("{place} story")).await);
+                    page.value("(addEventListener('pagehide', () => sessionStorage.clear()), 0)")
+                        .await;
+                }
+            }
+        }
+        assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
+    });
+}
+
 /// Every chapter of every scenario in one size, the next scenario in the next size, language and colours.
 #[test]
 fn at_no_named_moment_a_text_is_cut_or_a_control_is_covered() {
@@ -114,19 +165,8 @@ fn at_no_named_moment_a_text_is_cut_or_a_control_is_covered() {
                 let view = View::sized(width, height).lang(lang).theme(theme);
                 let query = format!("s={id}&ui={ui}");
                 let page = browser.open(&site.page(), &query, "", &view).await;
-                for beat in chapters(scenario.script()) {
-                    // Two frames later the page has followed the address.
-                    page.value(&format!(
-                        "(location.hash = 'at=beat:{beat}', new Promise(done =>
-                            requestAnimationFrame(() => requestAnimationFrame(() => done(0)))))"
-                    ))
-                    .await;
-                    page.wait_until(PAUSED).await;
-                    let found = page.value(HIDDEN).await;
-                    if found != "" {
-                        wrong.push(format!("{id} {beat} {ui} {width}x{height} {lang}: {found}"));
-                    }
-                }
+                let place = format!("{id} {ui} {width}x{height} {lang}");
+                wrong.extend(flaws(&page, scenario.script(), &place).await);
             }
         }
         assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));

@@ -17,6 +17,7 @@ words! {
     Lost: "lost", "已丢失";
     Gone: "gone", "已作废";
     Log: "Log columns", "日志列";
+    LostWrite: "lost", "丢失";
     Coverage: "Backup coverage", "备份覆盖";
 }
 
@@ -42,6 +43,10 @@ plurals! {
 pub(super) fn cell(lang: Lang, cell: Cell) -> String {
     let state = words::cell(lang, cell);
     let record = match cell.record {
+        _ if cell.rival => lang.pick(
+            "another write with the same number",
+            "是编号相同的另一个写入",
+        ),
         InLog::Damaged(Damage::Torn) => lang.pick(
             "its record is torn: the end is missing",
             "记录残缺：末尾缺失",

@@ -98,7 +98,8 @@ pub(super) fn backups(desk: &Desk, frame: &Frame, strip: &Strip, metrics: Metric
         .filter(|(at, backup)| backup.whole && !told(*at))
         .count();
     let height = 2 + TIER * shown.len() as u32;
-    let gap = Gap::of(frame, strip, metrics, desk.lang);
+    let taken = shown.last().map_or(0, |tier| ends(tier, strip, metrics).1);
+    let gap = Gap::new(frame, strip, metrics, desk.lang, taken);
     let room = room(desk, metrics);
     html! {
         <div class="bvault">
@@ -269,12 +270,14 @@ const fn room(desk: &Desk, m: Metrics) -> u32 {
 struct Gap {
     x1: u32,
     x2: u32,
+    /// From here on no bracket lies in it; that of a backup which is not whole does.
+    free: u32,
     text: String,
     width: u32,
 }
 
 impl Gap {
-    fn of(frame: &Frame, strip: &Strip, m: Metrics, lang: Lang) -> Option<Self> {
+    fn new(frame: &Frame, strip: &Strip, m: Metrics, lang: Lang, taken: u32) -> Option<Self> {
         let gap = frame.gap?;
         let x1 = end(strip, m, gap.after).unwrap_or(start(m)) + 3;
         let x2 = end(strip, m, gap.to).unwrap_or(x1).max(x1 + 8);
@@ -283,6 +286,7 @@ impl Gap {
         Some(Self {
             x1,
             x2,
+            free: taken.clamp(x1, x2),
             text,
             width,
         })
@@ -290,7 +294,7 @@ impl Gap {
 
     /// Its words stand in it.
     const fn holds_words(&self) -> bool {
-        self.x2 - self.x1 >= self.width
+        self.x2 - self.free >= self.width
     }
 
     fn draw(self, room: u32, tiers: u32) -> Html {
@@ -300,7 +304,7 @@ impl Gap {
         // before it.
         let behind = x2 + 6 + self.width <= room;
         let (x, line, side) = match (self.holds_words(), tiers) {
-            (true, _) => (u32::midpoint(x1, x2), y + 8, None),
+            (true, _) => (u32::midpoint(self.free, x2), y + 8, None),
             (false, _) if behind => (x2 + 6, y + 8, Some("after")),
             (false, 1) => (x1.saturating_sub(6), y + 8, Some("out")),
             (false, _) => (x2, y + 8 - TIER, Some("out")),

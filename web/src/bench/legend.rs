@@ -20,6 +20,7 @@ pub(super) fn legend(lang: Lang, frame: &Frame, strip: &Strip) -> Html {
         told,
         record,
         other: false,
+        rival: false,
     };
     let always = [
         (CellState::Proposed, false, Word::Proposed),

@@ -62,6 +62,11 @@ impl Props {
         self.frame.ensemble.majority
     }
 
+    /// Is that column crossed out? Not while the reader is asked what becomes of it.
+    fn is_lost(&self, at: usize, desk: &Desk) -> bool {
+        !desk.asks && self.strip.lost.contains(&at)
+    }
+
     /// Where the lens begins, and how wide it is.
     fn lens(&self) -> Option<(u32, u32)> {
         let (m, at) = (self.metrics, self.strip.lens?);
@@ -137,15 +142,21 @@ fn column_head(desk: &Desk, props: &Props, at: usize, zx: Zx, tabindex: &'static
     let votes = quorum::of(rows, cells);
     let holders = votes.iter().filter(|slot| slot.durable);
     let holders: Vec<ServerId> = holders.map(|slot| slot.server).collect();
-    let name = say::column(desk.lang, zx, &holders, props.majority(), open);
+    let lost = props
+        .is_lost(at, desk)
+        .then(|| say::Word::LostWrite.get(desk.lang));
+    let name = match lost {
+        Some(lost) => format!("{zx}: {lost}"),
+        None => say::column(desk.lang, zx, &holders, props.majority(), open),
+    };
     let hot = (strip.lens == Some(at)).then_some("hot");
     let (looked, onclick) = desk.closely(Target::Transaction(zx));
     html! {
-        <button type="button" class={classes!("ch", hot)} {tabindex} title={format!("{} · {name}", zx.hex())} aria-label={name}
+        <button type="button" class={classes!("ch", hot, lost.map(|_| "struck"))} {tabindex} title={format!("{} · {name}", zx.hex())} aria-label={name}
             data-kind="transaction" data-id={zx.to_string()} data-state={if open { "open" } else { "closed" }} {onclick}
             aria-pressed={looked.to_string()}>
             { zx.counter }
-            if open { { quorum::compact(&votes, props.majority(), props.metrics.cell) } }
+            if let Some(lost) = lost { <small>{ lost }</small> } else if open { { quorum::compact(&votes, props.majority(), props.metrics.cell) } }
         </button>
     }
 }
@@ -255,23 +266,20 @@ impl Line<'_> {
 
     fn entry(&self, at: usize, zx: Zx, cell: Cell, tabindex: &'static str) -> Html {
         let (m, id) = (self.props.metrics, self.row.id);
-        // Without a leader the same number stands for different writes.
-        let prime = if cell.other && self.row.alone {
-            "′"
-        } else {
-            ""
-        };
+        let prime = if cell.rival { "′" } else { "" };
         let number = format!("{}{prime}", zx.counter);
         let name = format!("{id} {zx}{prime}: {}", say::cell(self.desk.lang, cell));
         let lit = self.props.spot.cell(id, zx);
         let (looked, onclick) = self.desk.closely(Target::Entry(id, zx));
-        let hot = self.props.strip.lens == Some(at) && cell.state != CellState::Missing;
+        let empty = cell.state == CellState::Missing;
+        let hot = self.props.strip.lens == Some(at) && !empty;
         html! {
             <button type="button" class={classes!("cell", hot.then_some("hot"), lit)} {tabindex}
                 title={name.clone()} aria-label={name} aria-pressed={looked.to_string()} {onclick}
                 data-kind="entry" data-id={format!("{id}/{zx}")} data-state={cell::look(cell)}>
                 <svg class="ov" width={m.pitch.to_string()} height="1" aria-hidden="true">
                     { cell::draw(m.shape(), cell, &number) }
+                    if empty && self.props.is_lost(at, self.desk) { <use href="#ev-lost" x={(m.pitch / 2).to_string()} /> }
                 </svg>
             </button>
         }

@@ -70,7 +70,8 @@ fn parcel(desk: &Desk, cargo: &CargoView, y: Thousandths, bracket: (u32, u32)) -
         };
     }
     let server = format!("calc({across}% + {x}px),calc({y}% + {lower}px)");
-    let bracket = format!("{}px,calc(100% + {}px)", bracket.0, bracket.1);
+    // Beside the end of the bracket, not on it.
+    let bracket = format!("{}px,calc(100% + {}px)", bracket.0 + half + 4, bracket.1);
     let way = match cargo.course {
         Course::ToVault => [&server, &bracket],
         Course::FromVault | Course::ToMemory => [&bracket, &server],

@@ -10,15 +10,7 @@ use zablab_core::view::frame::{Cell, CellState, ServerRow, Slot};
 pub(super) fn of(rows: &[ServerRow], cell: impl Fn(&ServerRow) -> Cell) -> Vec<Slot> {
     let voters = rows.iter().filter(|row| !row.observer);
     voters
-        .map(|row| {
-            let cell = cell(row);
-            Slot {
-                server: row.id,
-                state: cell.state,
-                durable: cell.durable,
-                down: !row.power.has_memory(),
-            }
-        })
+        .map(|row| Slot::new(row.id, cell(row), !row.power.has_memory()))
         .collect()
 }
 

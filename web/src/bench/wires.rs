@@ -219,6 +219,12 @@ impl Drawing<'_> {
         }
     }
 
+    /// Is there room for words at that height? Not where a mark passes.
+    fn has_room(&self, height: u32) -> bool {
+        let passes = |(top, bottom)| top < height + ROW / 2 && height < bottom + ROW / 2;
+        self.props.metrics.labels && !self.lanes.brackets.iter().map(Bracket::span).any(passes)
+    }
+
     /// A wall between two rows of different groups.
     fn wall(&self, at: usize) -> Html {
         if !apart(self.frame, at) {
@@ -233,7 +239,7 @@ impl Drawing<'_> {
                 <title>{ say::wall(self.desk.lang, &groups) }</title>
                 <line class="wallb" x1="0" x2="100%" y1={y.clone()} y2={y.clone()} />
                 <line class="walll" x1="0" x2="100%" y1={y.clone()} y2={y.clone()} />
-                if self.props.metrics.labels { <text class="wl wallt" x="99%" y={y}>{ groups }</text> }
+                if self.has_room(at as u32 * ROW) { <text class="wl wallt" x="99%" y={y}>{ groups }</text> }
             </g>
         }
     }
@@ -251,10 +257,7 @@ impl Drawing<'_> {
             </svg>
             <span>{ text.clone() }</span>
         </>};
-        let me = EndView::Server(row.id);
-        let on_the_way = self.messages.iter().any(|m| m.from == me || m.to == me);
-        // A mark that passes has no room beside words.
-        let bare = !self.props.metrics.labels || on_the_way;
+        let bare = !self.has_room(at as u32 * ROW + ROW / 2);
         let class = classes!("cutl", bare.then_some("bare"));
         html! {
             <div class="stub">

@@ -47,7 +47,7 @@ pub(crate) fn BreachCard(props: &Props) -> Html {
             <p class="bwhy">{ words::named(desk.lang, Word::ShouldHold, breach.title.get(desk.lang)) }</p>
             <p class="bwhat">
                 // Later it may be otherwise.
-                if breach.at != props.step { <span class="num">{ format!("#{}", breach.at) }{ " " }{ words::instant(breach.at_us) }{ " s " }</span> }
+                if breach.at != props.step { <span class="num">{ words::back_then(desk.lang, breach.at, &words::instant(breach.at_us)) }</span> }
                 { breach.what.get(desk.lang) }
             </p>
             if let Some(why) = &breach.why { <p class="bwhy">{ why.get(desk.lang) }</p> }

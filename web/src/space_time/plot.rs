@@ -291,11 +291,11 @@ impl Props {
         }
     }
 
-    /// Where the words of an event end.
+    /// Where the words of an event end, with room for half a mark.
     fn ends(&self, column: &Column) -> i64 {
         let label = column.label.as_ref();
         let width = label.map_or(0, |label| words::label_width(label.get(self.lang)));
-        self.axis.along(column.at) + width as i64 + 20
+        self.axis.along(column.at) + width as i64 + 28
     }
 
     /// The mark of the next event on the same line would stand on the words of this one.

@@ -15,7 +15,7 @@ crate::words::words! {
     ThisWrite: "this write", "这个写入";
     NewestWrite: "newest write", "最新写入";
     Colon: ": ", "：";
-    TurnsAway: "refuses you, because you have seen newer data", "会拒绝你，因为你见过更新的数据";
+    TurnsAway: "refuses you: you saw newer data", "会拒绝你，因为你见过更新的数据";
     Copies: "a copy on each server", "每台服务器各存一份";
     NoConnection: "no connection", "网络不通";
     Chapters: "Chapters", "章节";

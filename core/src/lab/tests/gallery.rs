@@ -65,6 +65,15 @@ fn cited(text: &str) -> Vec<String> {
 
 /// Shows a scenario at each of its beats.
 pub(super) fn at_each_beat(id: &str, mut look: impl FnMut(&str, &Lab)) {
+    let mut lab = unveiled(id);
+    for name in lab.beats() {
+        lab.dispatch(Action::SeekBeat(name.clone()));
+        look(&name, &lab);
+    }
+}
+
+/// A scenario with all its questions skipped.
+pub(super) fn unveiled(id: &str) -> Lab {
     let mut lab = Lab::open(Some(id));
     while lab
         .telling()
@@ -76,10 +85,7 @@ pub(super) fn at_each_beat(id: &str, mut look: impl FnMut(&str, &Lab)) {
         lab.dispatch(Action::Seek(u64::MAX));
         lab.dispatch(Action::Give(Given::Skipped));
     }
-    for name in lab.beats() {
-        lab.dispatch(Action::SeekBeat(name.clone()));
-        look(&name, &lab);
-    }
+    lab
 }
 
 fn told(id: &str) -> Vec<(String, Option<Story>, Arc<Frame>)> {

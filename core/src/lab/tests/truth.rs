@@ -12,12 +12,14 @@ use std::collections::BTreeMap;
 
 use super::gallery::at_each_beat;
 use crate::lab::scenarios::SCENARIOS;
+use crate::lab::{Action, Lab};
 use crate::model::{TxnBody, Zxid};
 use crate::protocol::zab::state::{Phase, Status};
 use crate::storage::scan::log_files;
 use crate::storage::{LogFile, ReadFiles, recover};
 use crate::tree::DataTree;
 use crate::view::frame::{Cell, CellState, Frame, InLog, ServerRow};
+use crate::view::ledger::Fate;
 use crate::world::{End, Host, World};
 
 /// What the newest write of each znode made of it.
@@ -210,4 +212,67 @@ fn the_picture_says_what_data_disks_and_roles_say() {
         });
     }
     assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
+}
+
+/// Where the bench, the story and the list of writes say different things of one write.
+fn disagreements(lab: &mut Lab) -> Vec<String> {
+    let (frame, ledger) = (lab.frame(), lab.ledger());
+    let monitor = lab.branch_state().timeline.monitor();
+    let mut wrong = Vec::new();
+    for (at, zx) in frame.columns.shown.iter().enumerate() {
+        // Of two writes with one number, a column is that of the first.
+        let first = monitor.transaction(Zxid::from(*zx));
+        let first = first.map(|it| it.record.txn.header.request());
+        let row = ledger.rows.iter().find(|row| {
+            let client = &lab.branch_state().timeline.world().clients()[usize::from(row.client.0)];
+            let asked = &client.history[row.entry as usize];
+            row.zxid == Some(*zx) && first == Some((asked.session, asked.cxid))
+        });
+        let Some(row) = row.filter(|_| !frame.servers[0].alone) else {
+            continue;
+        };
+        let lost = matches!(row.fate, Fate::Lost(_));
+        let gone = lost || matches!(row.fate, Fate::Dropped(_));
+        let line = frame.verdict.as_ref().filter(|it| it.zxid == *zx);
+        let disks = line.map(|it| it.slots.iter().filter(|slot| slot.durable).count());
+        let story = frame.followed.iter().chain(frame.named.iter().flatten());
+        let mut story = story.filter(|it| it.zxid == row.zxid && it.client == row.client);
+        let cells = || frame.servers.iter().map(|it| it.cells[at]);
+        let replaced =
+            cells().any(|it| it.rival) && cells().all(|it| it.rival || !it.state.is_held());
+        let agree = [
+            (
+                "column",
+                row.told.is_none() || (frame.columns.lost.contains(&at) || replaced) == lost,
+            ),
+            (
+                "line",
+                line.is_none_or(|it| it.fact.en.starts_with("committed, but") == lost),
+            ),
+            (
+                "disks",
+                disks.is_none_or(|disks| disks == usize::from(row.durable)),
+            ),
+            ("story", story.all(|it| it.is_gone == gone)),
+        ];
+        let parts = agree.iter().filter(|(_, agrees)| !agrees);
+        wrong.extend(parts.map(|(part, _)| format!("{zx} is {:?}: {part}", row.fate)));
+    }
+    wrong
+}
+
+#[test]
+fn bench_story_and_list_of_writes_agree_at_every_step() {
+    let mut wrong = BTreeMap::new();
+    for scenario in SCENARIOS {
+        let mut lab = super::gallery::unveiled(scenario.id);
+        for step in 0..=lab.transport().total {
+            lab.dispatch(Action::Seek(step));
+            for what in disagreements(&mut lab) {
+                let steps = wrong.entry(format!("{}: {what}", scenario.id));
+                steps.or_insert(step..step).end = step + 1;
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
 }
