@@ -85,6 +85,7 @@ words! {
     DiskIntact: "log is readable", "日志可读";
     DiskTorn: "half a record", "一条记录残缺";
     DiskCorrupt: "a damaged record", "一条记录损坏";
+    LogReplaced: "replaced by a snapshot", "已被快照取代";
     DiskFull: "disk full", "磁盘已满";
     DiskLying: "disk lies about fsync", "磁盘谎报 fsync";
     Discovery: "discovery", "发现阶段";
@@ -184,7 +185,7 @@ phrases! {
     /// `follows S1`.
     follows(leader: ServerId): "follows {leader}", "跟随 {leader}";
     /// `joins S1`: it has found its leader, and they do not agree on an epoch yet.
-    joins(leader: ServerId): "joins {leader}", "加入 {leader}";
+    contacts(leader: ServerId): "contacts {leader}", "联系 {leader}";
     /// `observes S1`.
     observes(leader: ServerId): "observes {leader}", "观察 {leader}";
     /// `epoch e2`.

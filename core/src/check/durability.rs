@@ -98,10 +98,15 @@ pub(super) fn on_enough_disks(ghost: &Ghost, findings: &mut Findings, zxid: Zxid
     let nowhere = || ghost.holders(zxid).is_empty();
     if ghost.ensemble.is_quorum(without.iter().copied()) || nowhere() {
         let since = history_of(ghost, zxid);
-        let what = BreachDetail::OnTooFewDisks {
-            zxid,
-            holders: ghost.holders(zxid),
-            confirmed: is_confirmed(ghost, zxid),
+        let given_twice = ghost.entry(zxid).is_some_and(|it| !it.rivals.is_empty());
+        let what = match without.first() {
+            // Those without it have another write there, and which of the two is committed depends on who is asked.
+            Some(&server) if given_twice => BreachDetail::TwoTransactions { zxid, server },
+            _ => BreachDetail::OnTooFewDisks {
+                zxid,
+                holders: ghost.holders(zxid),
+                confirmed: is_confirmed(ghost, zxid),
+            },
         };
         let blamed = findings.assumptions.likeliest(&without);
         findings.report(Property::S9, blamed, &since, what);

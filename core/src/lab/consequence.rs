@@ -77,10 +77,7 @@ impl Lab {
     fn lost_an_answered_write(&self, frame: &Frame) -> Option<Consequence> {
         // What a restore has given up is no surprise.
         let monitor = self.branch_state().timeline.monitor();
-        let surprises = |zxid: &&Zx| {
-            let zxid = Zxid::from(**zxid);
-            self.branch_state().index.is_write(zxid) && !monitor.is_declared(zxid, self.at)
-        };
+        let surprises = |zxid: &&Zx| !monitor.is_declared(Zxid::from(**zxid), self.at);
         let lost = frame.columns.lost.iter();
         let mut lost = lost.filter_map(|at| frame.columns.shown.get(*at));
         let zxid = lost.find(surprises)?;

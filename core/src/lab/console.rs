@@ -14,8 +14,8 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::edits::free_name;
 use super::terminal::{ConsoleLine, LineKind, Terminal};
+use super::write_button::free_name;
 use super::{Action, Lab};
 use crate::base::{ClientId, Duration, ServerId};
 use crate::console::{Completion, Run, complete};

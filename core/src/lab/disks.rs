@@ -58,8 +58,12 @@ impl fmt::Debug for Shelves {
 struct Judged {
     files: Files,
     options: RecoverOptions,
-    work: Option<Recovering>,
-    done: Option<Recovery>,
+    state: State,
+}
+
+enum State {
+    Working(Box<Recovering>),
+    Done(Box<Recovery>),
 }
 
 impl Lab {
@@ -95,30 +99,37 @@ impl Lab {
     pub fn outlook(&mut self, server: ServerId) -> Option<OutlookView> {
         let world = &self.branches[self.branch].timeline.here()?.world;
         let host = host(world, server)?;
-        let mut view = OutlookView {
-            asking: self.is_asking(),
-            ..OutlookView::default()
-        };
-        if view.asking {
-            return Some(view);
+        if self.is_asking() {
+            return Some(OutlookView {
+                asking: true,
+                ..OutlookView::default()
+            });
         }
         let (seen, durable) = (files(&host.disk), files(&host.disk.durable_view()));
         let size: u64 = seen.values().map(Content::data_end).sum();
-        view.later = self.playing && size > BYTES_PLAYED;
-        if view.later {
-            return Some(view);
+        if self.playing && size > BYTES_PLAYED {
+            return Some(OutlookView {
+                later: true,
+                ..OutlookView::default()
+            });
         }
         let pending = !are_same(&seen, &durable);
         let options = world.config().recover_options();
         let judged = &mut self.shelves.judged;
-        view.reading = judge(judged, (server, true), seen, options);
-        if pending && view.reading.is_none() {
-            view.reading = judge(judged, (server, false), durable, options);
+        let mut reading = judge(judged, (server, true), seen, options);
+        if pending && reading.is_none() {
+            reading = judge(judged, (server, false), durable, options);
         }
-        if view.reading.is_none() {
-            view.lines = lines(judged, host, world, pending);
+        if reading.is_some() {
+            return Some(OutlookView {
+                reading,
+                ..OutlookView::default()
+            });
         }
-        Some(view)
+        Some(OutlookView {
+            lines: lines(judged, host, world, pending),
+            ..OutlookView::default()
+        })
     }
 }
 
@@ -132,8 +143,10 @@ fn wanted(disk: &Disk, ask: &FileAsk, view: DiskView) -> Option<FileName> {
     let chosen = ask.choice.file.as_deref().and_then(named);
     let holding = || match ask.choice.pick {
         Pick::Transaction(zx) => {
-            let mut logs = scan::log_files(disk).into_iter();
-            Some(logs.rfind(|(first, _)| *first <= Zxid::from(zx))?.1)
+            let zxid = Zxid((zx.epoch << 32) | i64::from(zx.counter));
+            let logs = scan::log_files(disk).into_iter().rev();
+            let mut older = logs.skip_while(|(first, _)| *first > zxid);
+            older.next().map(|(_, name)| name)
         }
         Pick::Newest | Pick::Number(_) => None,
     };
@@ -169,20 +182,28 @@ fn judge(
 ) -> Option<(u64, u64)> {
     let known = |j: &Judged| j.options == options && are_same(&j.files, &files);
     if !judged.get(&key).is_some_and(known) {
-        let begun = Judged {
-            work: Some(Recovering::new(&files, &options)),
-            done: None,
-            files,
-            options,
-        };
-        judged.insert(key, begun);
+        let work = Recovering::new(&files, &options);
+        let state = State::Working(Box::new(work));
+        judged.insert(
+            key,
+            Judged {
+                files,
+                options,
+                state,
+            },
+        );
     }
     let one = judged.get_mut(&key)?;
-    if let Some(work) = one.work.take_if(|work| work.advance(BYTES_RECOVERED)) {
-        one.done = Some(work.finish());
+    if let State::Working(work) = &mut one.state {
+        if !work.advance(BYTES_RECOVERED) {
+            let progress = work.progress();
+            return Some((progress.done, progress.done + progress.left));
+        }
+        let nothing = Recovering::new(&Files::new(), &options);
+        let done = std::mem::replace(&mut **work, nothing).finish();
+        one.state = State::Done(Box::new(done));
     }
-    let progress = one.work.as_ref()?.progress();
-    Some((progress.done, progress.done + progress.left))
+    None
 }
 
 fn lines(
@@ -191,9 +212,13 @@ fn lines(
     world: &World,
     pending: bool,
 ) -> Vec<Outlook> {
-    let done = |seen: bool| {
-        let one = judged.get(&(host.id, seen))?;
-        Some((one.done.as_ref()?, &one.files))
+    let done = |seen: bool| match judged.get(&(host.id, seen)) {
+        Some(Judged {
+            state: State::Done(done),
+            files,
+            ..
+        }) => Some((&**done, files)),
+        _ => None,
     };
     let Some((all, files)) = done(true) else {
         return Vec::new();

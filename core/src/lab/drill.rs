@@ -261,8 +261,9 @@ impl Lab {
         self.version += 1;
         let mut left = steps;
         while left > 0 && drill.view.runs() {
+            // Beginning a trial counts as a step.
+            left -= u64::from(drill.now.is_none());
             let mut trial = drill.now.take().unwrap_or_else(|| {
-                left -= 1;
                 let variation = drill.variations[drill.view.done.len()];
                 Trial {
                     variation,

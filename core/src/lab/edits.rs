@@ -5,12 +5,9 @@ use std::sync::Arc;
 use super::Lab;
 use super::branch::BranchState;
 use super::transport::NoticeKind;
-use crate::base::{Duration, ServerId};
-use crate::model::Request;
-use crate::model::acl::Acl;
-use crate::model::request::CreateMode;
+use crate::base::ServerId;
 use crate::view::{Text, caption};
-use crate::world::{Client, ClientState, Command, Endpoint, Step, World};
+use crate::world::{Command, Endpoint, Step, World};
 
 /// Branches that are kept.
 pub(super) const BRANCHES_MAX: usize = 32;
@@ -111,14 +108,6 @@ impl Lab {
         );
     }
 
-    /// A client connected to `server` creates a node; a client is made when there is none.
-    pub(super) fn write(&mut self, server: ServerId) {
-        let at = self.at;
-        let world = &self.branch_state_mut().timeline.seek(at).world;
-        let commands = writing(world, server);
-        self.perform(commands);
-    }
-
     /// Cuts a server off from every other end.
     pub(super) fn isolate(&mut self, server: ServerId) {
         let at = self.at;
@@ -140,44 +129,6 @@ pub(super) fn isolation(world: &World, server: ServerId) -> Command {
     Command::Partition(vec![others, vec![me]])
 }
 
-/// What makes a client of `server` create a node; a client is made when there is none.
-pub(super) fn writing(world: &World, server: ServerId) -> Vec<Command> {
-    let ready = |c: &&Client| {
-        c.server == Some(server)
-            && c.state == ClientState::Connected
-            && !c.paused
-            && c.takes_requests()
-    };
-    let mut commands = Vec::new();
-    let name = match world.clients().iter().find(ready) {
-        Some(client) => client.name.clone(),
-        None => {
-            commands.push(new_client(world, server, Duration::from_s(10)));
-            free_name(world)
-        }
-    };
-    commands.push(Command::Invoke {
-        client: name,
-        request: Arc::new(Request::create(
-            "/w".to_owned(),
-            None,
-            Acl::open(),
-            CreateMode::PersistentSequential,
-        )),
-    });
-    commands
-}
-
-/// A client that connects to `server` first.
-pub(super) fn new_client(world: &World, server: ServerId, timeout: Duration) -> Command {
-    Command::Client {
-        name: free_name(world),
-        server,
-        servers: Vec::new(),
-        timeout,
-    }
-}
-
 fn too_many_branches() -> Text {
     text!("At most {it} branches are kept.", "最多保留 {it} 个分支。"; it = BRANCHES_MAX)
 }
@@ -187,14 +138,4 @@ fn title(step: &Step, branch: &BranchState) -> Text {
     said.first()
         .map(caption::Caption::short)
         .unwrap_or_default()
-}
-
-/// A client name that no client and no verb has: a, b, c, then w1, w2.
-pub(super) fn free_name(world: &World) -> String {
-    let letters = ('a'..='z').map(String::from);
-    let numbers = (1..).map(|n| format!("w{n}"));
-    letters
-        .chain(numbers)
-        .find(|name| world.client_named(name).is_none())
-        .expect("there are more names than clients")
 }

@@ -11,7 +11,7 @@
 use std::sync::Arc;
 
 use super::events::event;
-use super::{Action, Lab, Shown, console, edits};
+use super::{Action, Lab, Shown, console, edits, write_button};
 use crate::base::{Order, ServerId};
 use crate::check::Monitor;
 use crate::history::{MessageTrace, Timeline};
@@ -277,8 +277,10 @@ impl Lab {
         let commands = match operation {
             Operation::Do(command) => vec![command.clone()],
             Operation::Isolate(server) => vec![edits::isolation(world, *server)],
-            Operation::Connect(server) => vec![edits::new_client(world, *server, console::TIMEOUT)],
-            Operation::Write(server) => edits::writing(world, *server),
+            Operation::Connect(server) => {
+                vec![write_button::new_client(world, *server, console::TIMEOUT)]
+            }
+            Operation::Write(server) => write_button::writing(world, *server),
             Operation::WhatIf(change) => return self.try_change(change, cache),
         };
         tried(world, &commands)

@@ -134,12 +134,21 @@ impl Playback {
 
     /// Lets presentation time pass, up to the next step at most. When that step is to be shown now: show it, say so
     /// with [`Playback::shown`], and call again with what is left of the time, which is handed back.
-    pub fn pass(&mut self, time_us: u64, recording: &Recording) -> Option<u64> {
+    pub fn pass(&mut self, time_us: u64, recording: &Recording) -> Pass {
         // Whoever draws marks has moved them up to here.
         self.look_ahead(recording, self.now_us + time_us);
-        let wait_us = self.wait_us()?;
-        self.now_us += wait_us.min(time_us);
-        time_us.checked_sub(wait_us)
+        let Some(next_us) = self.plan.front().copied() else {
+            return Pass::Nothing;
+        };
+        let wait_us = next_us.saturating_sub(self.now_us);
+        if wait_us > time_us {
+            self.now_us += time_us;
+            return Pass::Waiting;
+        }
+        self.now_us = self.now_us.max(next_us);
+        Pass::Show {
+            left_us: time_us - wait_us,
+        }
     }
 
     /// The next step is shown. Until then it stays planned, and what arrives in it waits at its end: a question can
@@ -284,6 +293,20 @@ impl Playback {
         };
         after_last.max(after_cause.unwrap_or(0)).max(self.rests_us)
     }
+}
+
+/// What came of some time.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Pass {
+    /// The next step is not due yet.
+    Waiting,
+    /// The next step is to be shown; so much time is left.
+    Show {
+        /// The rest.
+        left_us: u64,
+    },
+    /// Nothing will ever happen again by itself.
+    Nothing,
 }
 
 /// The next step of a world that follows a recording, and goes on by itself behind its end.

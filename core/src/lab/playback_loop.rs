@@ -3,7 +3,7 @@
 
 use super::Lab;
 use super::action::Action;
-use super::playback::Playback;
+use super::playback::{Pass, Playback};
 use super::transport::NoticeKind;
 use super::unit::Unit;
 
@@ -26,8 +26,8 @@ impl Lab {
                 return self.playing;
             };
             match playback.pass(time_us, branch.timeline.recording()) {
-                None if playback.wait_us().is_some() => break,
-                Some(left_us) if self.grow_to(shown + 1) => {
+                Pass::Waiting => break,
+                Pass::Show { left_us } if self.grow_to(shown + 1) => {
                     self.playback.iter_mut().for_each(Playback::shown);
                     shown += 1;
                     time_us = left_us;
@@ -42,8 +42,7 @@ impl Lab {
                         break;
                     }
                 }
-                // Nothing will ever happen again by itself, or the run may not grow.
-                _ => {
+                Pass::Show { .. } | Pass::Nothing => {
                     self.playing = false;
                     self.version += 1;
                     break;

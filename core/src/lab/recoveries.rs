@@ -5,6 +5,7 @@
 //! nobody served end an outage when they serve, be it that nothing was lost.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
 
 use crate::base::{Instant, ServerId, StepLog};
 use crate::protocol::zab::Peer;
@@ -23,17 +24,25 @@ pub(super) struct Recoveries {
     done: Vec<(u64, RecoveryView)>,
     open: BTreeMap<ServerId, Open>,
     /// What an operator put on a disk since the server died.
-    by_hand: BTreeMap<ServerId, Open>,
+    by_hand: BTreeMap<ServerId, ByHand>,
     /// When servers served again that had files put there while nobody served, each behind its step.
     outages: Vec<(u64, Instant)>,
     /// Servers that died and did not start since: whoever starts first in a run does not come back.
     dead: BTreeSet<ServerId>,
 }
 
-/// A server that is on its way back and does not serve yet.
-#[derive(Clone, Debug, Default)]
+/// What an operator put on a disk.
+#[derive(Clone, Debug)]
+struct ByHand {
+    means: Means,
+    bytes: u64,
+    /// Nobody served then.
+    outage: bool,
+}
+
+/// A server that has started and does not serve yet.
+#[derive(Clone, Debug)]
 struct Open {
-    /// When it started.
     since: Instant,
     /// What an operator put there.
     by_hand: Option<Means>,
@@ -54,7 +63,10 @@ impl Recoveries {
             }
             let open = Open {
                 since: step.at,
-                ..by_hand.unwrap_or_default()
+                outage: by_hand.as_ref().is_some_and(|put| put.outage),
+                bytes: by_hand.as_ref().map_or(0, |put| put.bytes),
+                by_hand: by_hand.map(|put| put.means),
+                sync: None,
             };
             self.open.insert(server, open);
         }
@@ -65,7 +77,24 @@ impl Recoveries {
 
     fn outcome(&mut self, step: &Step, outcome: &Outcome, world: &World) {
         match (outcome, step.actor) {
-            (Outcome::Vault(event), _) => self.put(event, world),
+            (
+                Outcome::Vault(VaultEvent::CopiedBack {
+                    backup,
+                    server,
+                    bytes,
+                }),
+                _,
+            ) => self.put(*server, Means::Copy(backup.to_string()), *bytes, world),
+            (
+                Outcome::Vault(VaultEvent::Staged {
+                    backup,
+                    server,
+                    bytes,
+                }),
+                _,
+            ) => {
+                self.put(*server, Means::Restore(backup.to_string()), *bytes, world);
+            }
             (Outcome::Died { server, .. }, _) => {
                 self.open.remove(server);
                 self.dead.insert(*server);
@@ -86,18 +115,16 @@ impl Recoveries {
         }
     }
 
-    fn put(&mut self, event: &VaultEvent, world: &World) {
-        let backup = event.backup().to_string();
-        let (server, bytes, means) = match *event {
-            VaultEvent::CopiedBack { server, bytes, .. } => (server, bytes, Means::Copy(backup)),
-            VaultEvent::Staged { server, bytes, .. } => (server, bytes, Means::Restore(backup)),
-            _ => return,
-        };
-        let put = Open {
-            by_hand: Some(means),
+    fn put(&mut self, server: ServerId, means: Means, bytes: u64, world: &World) {
+        let mut processes = world
+            .hosts()
+            .iter()
+            .filter_map(|host| host.process.as_ref());
+        let outage = !processes.any(Peer::serves);
+        let put = ByHand {
+            means,
             bytes,
-            outage: super::drill::served(world).is_none(),
-            ..Open::default()
+            outage,
         };
         self.by_hand.insert(server, put);
     }
@@ -152,7 +179,7 @@ impl Recoveries {
     }
 
     /// The newest recoveries of the first `steps` steps, oldest first.
-    pub(super) fn by(&self, steps: u64) -> Vec<RecoveryView> {
+    pub(super) fn by(&self, steps: u64) -> Arc<[RecoveryView]> {
         let known = self.done.up_to(steps);
         let told = &known[known.len().saturating_sub(TOLD)..];
         told.iter().map(|(_, recovery)| recovery.clone()).collect()

@@ -69,6 +69,11 @@ impl Scenario {
             .unwrap_or_else(|| Text::same(self.id))
     }
 
+    /// What it is about, in one line.
+    pub fn about(&self) -> Text {
+        self.head().text("about").unwrap_or_default()
+    }
+
     /// All its beats, by their names in the script.
     pub fn beats(&self) -> BTreeMap<String, Beat> {
         let entries = self.entries();

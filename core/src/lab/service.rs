@@ -90,11 +90,11 @@ impl Lab {
         let monitor = branch.timeline.monitor();
         let toll = monitor.disaster_cost_at(at, &lost, index.recoveries.after_outage(at));
         VaultView {
-            recoveries: index.recoveries.by(at),
+            recoveries: index.recoveries.by(at).to_vec(),
             gap,
             lost_in_gap: lost.iter().filter(in_gap).count(),
             toll: toll.as_ref().map(DisasterCostView::from),
-            ..VaultView::of(&moment.world)
+            ..VaultView::without_history(&moment.world)
         }
     }
 

@@ -158,7 +158,7 @@ impl Lab {
             if Some(here) == asked || Some(here) == passed_on {
                 life.ask(&step, walk.world());
             } else if is_loud && here >= proposed {
-                life.take(&step, zxid, walk.world());
+                life.add_step(&step, zxid, walk.world());
             }
         }
         copies(&mut life, branch, zxid, proposed);
@@ -354,7 +354,7 @@ impl Weaving {
                 break;
             };
             if let Some(weaver) = self.weaver.as_mut().filter(|_| at == loud) {
-                weaver.take(&step, self.walk.world(), index);
+                weaver.add_step(&step, self.walk.world(), index);
             }
         }
         (self, true)

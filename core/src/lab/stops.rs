@@ -51,8 +51,11 @@ impl BranchState {
 
     /// Places at which a lamp turned red.
     pub(super) fn broken(&self) -> impl Iterator<Item = u64> {
-        let lamps = self.timeline.monitor().lamps().into_iter();
-        lamps.filter_map(|l| Some(l.verdict.violation()?.at.0 + 1))
+        let lamps = self.timeline.monitor().lamps();
+        let broken = lamps
+            .into_iter()
+            .filter_map(|l| Some(l.verdict.violation()?.at.0 + 1));
+        broken.collect::<Vec<_>>().into_iter()
     }
 
     /// Behind the last step of the instant of the step after `at`.
@@ -83,14 +86,17 @@ impl Lab {
             return self.jump(self.branch_state().previous_stop(unit, at));
         }
         if unit != Unit::Beat || self.branch_state().next_stop(unit, at).is_some() {
-            return self.search(Some(unit));
+            return self.search(Search::Stop { unit, since: at });
         }
         // No beat will come behind the last one: the end is where the script led, and then it goes on by event.
         let hit = self.next_hit(at);
         if hit.is_some() || !self.is_at_head() {
             return self.jump(hit.unwrap_or(u64::MAX));
         }
-        self.search(Some(Unit::Notable));
+        self.search(Search::Stop {
+            unit: Unit::Notable,
+            since: at,
+        });
         self.say(
             NoticeKind::Done,
             text!(
@@ -104,7 +110,7 @@ impl Lab {
     pub(super) fn step_hit(&mut self, direction: Direction) {
         self.playing = false;
         match direction {
-            Direction::Forward => self.search(None),
+            Direction::Forward => self.search(Search::Hit { since: self.at }),
             Direction::Back => {
                 if let Some(hit) = self.previous_hit(self.at) {
                     self.jump(hit);
@@ -114,19 +120,22 @@ impl Lab {
     }
 
     /// Where a search would end, as far as the run is recorded.
-    pub(super) fn found(&mut self, Search { unit, since }: Search) -> Option<u64> {
-        let stop = unit.and_then(|unit| self.branch_state().next_stop(unit, since));
-        stop.into_iter().chain(self.next_hit(since)).min()
+    pub(super) fn found(&mut self, search: Search) -> Option<u64> {
+        match search {
+            Search::Stop { unit, since } => {
+                let stop = self.branch_state().next_stop(unit, since);
+                stop.into_iter().chain(self.next_hit(since)).min()
+            }
+            Search::Hit { since } => self.next_hit(since),
+        }
     }
 
-    fn search(&mut self, unit: Option<Unit>) {
-        let since = self.at;
-        let search = Search { unit, since };
+    fn search(&mut self, search: Search) {
         if self.is_at_head() && self.branch_state().rest.is_some() {
             return self.say_answer_first();
         }
         let before = Arc::clone(&self.branches[self.branch]);
-        let near = unit.is_some_and(|unit| unit < Unit::Notable);
+        let near = matches!(search, Search::Stop { unit, .. } if unit < Unit::Notable);
         let at_once = if near { AT_ONCE } else { 0 };
         for _ in 0..=at_once {
             if let Some(place) = self.found(search) {
@@ -160,7 +169,12 @@ impl Lab {
         if instant.end <= instant.start + 1 {
             return Vec::new();
         }
-        super::events::events(&branch.timeline, instant)
+        let steps = branch.timeline.steps(instant);
+        let world = branch.timeline.world();
+        steps
+            .iter()
+            .map(|step| super::events::event(step, world))
+            .collect()
     }
 
     /// How many events happened at the instant of the one that is shown, beside it.

@@ -85,11 +85,11 @@ pub(super) enum Then {
 
 /// What the head goes on for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Search {
-    /// A stop of this unit ends it; what a breakpoint names always does.
-    pub(super) unit: Option<Unit>,
-    /// Behind this place.
-    pub(super) since: u64,
+pub(super) enum Search {
+    /// A stop of a unit behind a place, or what a breakpoint names.
+    Stop { unit: Unit, since: u64 },
+    /// What a breakpoint names.
+    Hit { since: u64 },
 }
 
 /// A script that runs in slices.
@@ -287,9 +287,11 @@ impl Lab {
             }
             return;
         }
-        let state = saved.state;
+        let SavedRun {
+            state, breakpoints, ..
+        } = *saved;
         let (at, len) = (state.at, state.branches[state.branch].timeline.len());
-        self.breakpoints.replace(saved.breakpoints);
+        self.breakpoints.replace(breakpoints);
         self.set_undo_state(state);
         if at > len {
             // The head had gone on by itself.

@@ -80,7 +80,10 @@ impl Frame {
         let servers = rows(&input, &sources, &zxids);
         let mut columns = columns(&input, &sources, &zxids);
         let column = |zxid: &Zxid| zxids.binary_search(zxid).ok();
-        columns.lost = gone.iter().filter_map(column).collect();
+        // That a session began or ended is nothing to lose.
+        let is_write =
+            |zxid: &&Zxid| (input.record)(**zxid).is_none_or(|it| !it.txn.body.is_of_session());
+        columns.lost = gone.iter().filter(is_write).filter_map(column).collect();
         let named = input.followed.and_then(|followed| column(&followed.zxid?));
         // The highlight and the line below are about one write.
         if let Some(at) = named.filter(|_| columns.lens.is_some()) {

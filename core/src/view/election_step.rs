@@ -11,7 +11,7 @@ use crate::protocol::zab::sync_plan::SyncReason;
 const BACK: usize = 256;
 
 /// The newest step of a server that says why its vote is what it is.
-pub(super) fn of(server: ServerId, recall: Recall<'_>) -> Option<Text> {
+pub(super) fn newest_of_server(server: ServerId, recall: Recall<'_>) -> Option<Text> {
     let mut newest = recall.election_steps().take(BACK);
     Some(said(newest.find(|step| step.server == server)?, recall))
 }

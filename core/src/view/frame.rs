@@ -323,6 +323,8 @@ pub struct Fold {
 /// The newest log file of a server.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct DiskRow {
+    /// Its log holds writes that no recovery reads any more: a snapshot without them is newer.
+    pub replaced: bool,
     /// Its name, once there is one.
     pub file: Option<String>,
     /// Bytes of whole records and header that survive a power loss.

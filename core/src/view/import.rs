@@ -111,7 +111,7 @@ impl VerdictView {
             mismatches: found.iter().filter(|f| is_mismatch(f)).count(),
             epochs: [EpochFile::Accepted, EpochFile::Current].map(|file| number(image, file)),
             epochs_refused: odd_epochs.as_ref().map(findings::epochs),
-            next: next_step::of(recovery, odd_epochs.as_ref()),
+            next: next_step::after_recovery(recovery, odd_epochs.as_ref()),
             report: found.iter().map(line).collect(),
         }
     }

@@ -163,12 +163,11 @@ impl LedgerView {
     }
 
     /// The writes that a client was told of and that are lost, in order: all of them, without a row for
-    /// each. The end of a session is no loss.
+    /// each.
     pub fn lost(books: &Books<'_>, logs: &mut LogIndex) -> Vec<Zxid> {
         let places = Places::of(books, logs);
-        let is_session = |write: &Write| matches!(*write.asked.request, Request::CloseSession);
         let writes = writes(books.world).into_iter();
-        let promised = writes.filter(|write| write.told.is_some() && !is_session(write));
+        let promised = writes.filter(|write| write.told.is_some());
         let gone = promised.filter(|write| places.gone(write).is_some());
         let zxids: BTreeSet<Zxid> = gone.filter_map(|write| write.zxid).gather();
         zxids.into_iter().collect()
@@ -199,7 +198,8 @@ fn writes(world: &World) -> Vec<Write<'_>> {
                 RequestOutcome::Unknown { at } => (*at, None, None),
                 _ => continue,
             };
-            if asked.request.is_write() {
+            // The end of a session is nothing to lose.
+            if asked.request.is_write() && !matches!(*asked.request, Request::CloseSession) {
                 found.push(Write {
                     client,
                     entry: u32::try_from(entry).unwrap_or(u32::MAX),

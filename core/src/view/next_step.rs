@@ -12,7 +12,7 @@ use crate::storage::{Corrupt, Finding, Recovery, Refusal, Why};
 
 /// What helps when a server does not start: because of its files, or as a member because of its epochs. Or when
 /// it starts, and writes are missing from its data.
-pub fn of(recovery: &Recovery, epochs: Option<&EpochRefusal>) -> Option<Text> {
+pub fn after_recovery(recovery: &Recovery, epochs: Option<&EpochRefusal>) -> Option<Text> {
     let too_long = recovery.report.iter().find_map(|finding| match finding {
         Finding::SnapshotCorrupt(corrupt) => longer(corrupt),
         _ => None,

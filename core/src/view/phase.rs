@@ -127,7 +127,7 @@ pub(super) fn ballot(world: &World, peer: &Peer, recall: Recall<'_>) -> Option<B
     Some(Ballot {
         agree: small(agree.count()),
         decided: election.finalizing,
-        why: election_step::of(peer.id(), recall).unwrap_or_default(),
+        why: election_step::newest_of_server(peer.id(), recall).unwrap_or_default(),
         heard,
     })
 }
@@ -281,11 +281,15 @@ impl Scene<'_> {
         };
         let slots = self.sync_slots(id, leading, |row| *row == id || serving(row));
         let (learner, epoch) = (row.id, leading.epoch.unwrap_or_default());
-        let fact = text!(
-            "{learner} joins e{epoch}, led by {id}",
-            "{learner} 加入 e{epoch}，领导者是 {id}";
-            learner, epoch, id
-        );
+        let fact = match row.phase {
+            // It may still refuse the epoch.
+            Some(Phase::Discovery) => {
+                text!("{learner} contacts {id}, which leads e{epoch}", "{learner} 联系 e{epoch} 的领导者 {id}"; learner, epoch, id)
+            }
+            _ => {
+                text!("{learner} joins e{epoch}, led by {id}", "{learner} 加入 e{epoch}，领导者是 {id}"; learner, epoch, id)
+            }
+        };
         let plan = row.sync.as_ref().map(|sync| sync.told.clone());
         let reason = plan.unwrap_or_default();
         Some(self.view(Phase::Synchronization, slots, fact, reason))

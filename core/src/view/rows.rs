@@ -90,8 +90,9 @@ impl<'a> Source<'a> {
         let committed = fate.committed && stands && !not_this;
         let state = self.state(zxid, committed);
         let applied = self.status().is_some_and(|status| status.applied >= zxid);
+        let is_own = fate.record.as_ref().and_then(|it| self.logs_own(it));
         let state = match (state, shown) {
-            (CellState::Applied, Some(false)) => CellState::Committed,
+            (CellState::Applied, Some(false)) if is_own != Some(false) => CellState::Committed,
             (CellState::Missing | CellState::Truncated, Some(true)) if applied => {
                 CellState::Applied
             }
@@ -99,7 +100,6 @@ impl<'a> Source<'a> {
             (state, _) => state,
         };
         let other = applied && committed && shown == Some(false);
-        let is_own = fate.record.as_ref().and_then(|it| self.logs_own(it));
         let rival = is_own.map_or(other, |own| !own && shown != Some(true));
         Cell {
             state,
@@ -313,6 +313,9 @@ impl<'a> Source<'a> {
             .as_ref()
             .is_some_and(|p| !p.pipeline().is_idle());
         DiskRow {
+            replaced: tail.newest.is_some_and(|last| {
+                tail.snapshot() > Some(last) && !self.covers(tail.snapshot(), last)
+            }),
             file: tail.file.as_ref().map(ToString::to_string),
             durable: tail.durable,
             pending,

@@ -234,7 +234,7 @@ impl Means {
 
 impl VaultView {
     /// The vault of a world, without what only its history knows: cost, recoveries and gap.
-    pub fn of(world: &World) -> Self {
+    pub(crate) fn without_history(world: &World) -> Self {
         let vault = world.vault();
         let mut all: Vec<_> = vault.iter().collect();
         all.order_by_key(|(name, backup)| (backup.begun_at, (*name).clone()));

@@ -83,6 +83,9 @@ fn fact(
         (false, _) if fate.overruled.is_some() => {
             text!("on {held} of {all} disks: no effect", "{held}/{all} 台已落盘，未生效"; held, all)
         }
+        (false, _) if fate.anothers => {
+            text!("not committed; {held} of {all} disks", "未提交；{held}/{all} 台已落盘"; held, all)
+        }
         (true, _) => {
             text!("committed; {held} of {all} disks", "已提交；{held}/{all} 台已落盘"; held, all)
         }

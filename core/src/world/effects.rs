@@ -120,7 +120,9 @@ impl World {
                 self.stop_process(id, down, outcomes);
                 return false;
             }
-            Effect::Propose(_) | Effect::Commit(_) | Effect::Apply(_) | Effect::Decide(_) => {}
+            // It may die before the step is over.
+            Effect::Commit(zxid) => self.host_mut(id).learn_commit(*zxid),
+            Effect::Propose(_) | Effect::Apply(_) | Effect::Decide(_) => {}
         }
         outcomes.push(Outcome::Effect(effect));
         true

@@ -58,6 +58,10 @@ impl Host {
         self.knew_committed.is_none_or(|known| zxid <= known)
     }
 
+    pub(super) fn learn_commit(&mut self, zxid: Zxid) {
+        self.knew_committed = self.knew_committed.map(|known| known.max(zxid));
+    }
+
     /// Files from elsewhere take the place of its own.
     pub(super) fn replace_disk(&mut self, files: &BTreeMap<FileName, Content>) {
         self.disk.replace(files);

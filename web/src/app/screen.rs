@@ -19,8 +19,8 @@ use crate::inspect::{ContextMenu, InspectPanel};
 use crate::lab_handle::LabHandle;
 use crate::live_region::LiveRegion;
 use crate::panels::{
-    Actions, BreachCard, ConsolePanel, DiskPanel, Events, FilesPanel, LedgerPanel, Panel,
-    ScriptBox, Tabs, TreePanel, VaultPanel, caption, sentences,
+    Actions, BreachCard, ConsolePanel, DiskPanel, Events, FilesPanel, Panel, ScriptBox, Tabs,
+    TreePanel, VaultPanel, WritesPanel, caption, sentences,
 };
 use crate::place::{self, Ui};
 use crate::progress::progress;
@@ -45,7 +45,7 @@ impl App {
                 <Top on_files={self.wishes.files.clone()} lamps={lab.lamps()} help={self.notes.help} scenario={lab.scenario()} title={lab.title()} address={self.wishes.address.clone()}
                     on_lang={self.wishes.lang.clone()} on_theme={self.wishes.theme.clone()} on_story={self.wishes.tell.reform(|_: MouseEvent| Tell::View(Ui::Story))} />
                 { body }
-                { self.told(lab) }
+                { self.notice(lab) }
                 <Hints />
                 { self.time.deferred.pane("menu", || html! { <ContextMenu lab={self.moment()} /> }) }
                 if self.notes.dragged { { veil(self.place.lang) } }
@@ -57,7 +57,7 @@ impl App {
     }
 
     /// One thing beside the run: how far work is, what came of an action, what the address got wrong.
-    pub(super) fn told(&self, lab: &Lab) -> Html {
+    pub(super) fn notice(&self, lab: &Lab) -> Html {
         let lang = self.place.lang;
         if let Some(work) = lab.working() {
             let on_stop = self.wishes.act.reform(|_| Action::Stop);
@@ -113,7 +113,7 @@ impl App {
         let beside = lab.beside();
         html! {
             <main class="main">
-                <div class={classes!("leftcol", beside.is_some().then_some("paired"))}>
+                <div class={classes!("leftcol", beside.is_some().then_some("paired"), (frame.servers.len() > 5).then_some("crowded"))}>
                     <div class="lab">
                         <h2>{ Word::Ensemble.get(lang) }</h2>
                         { about(lang, ensemble) }
@@ -208,7 +208,7 @@ impl App {
             Panel::Tree => {
                 html! { <TreePanel lab={self.moment()} last={Rc::clone(&self.looks.tree)} rows={frame.servers.clone()} /> }
             }
-            Panel::Ledger => html! { <LedgerPanel lab={self.moment()} /> },
+            Panel::Ledger => html! { <WritesPanel lab={self.moment()} /> },
             Panel::Vault => {
                 html! { <VaultPanel lab={self.moment()} rows={frame.servers.clone()} drill={lab.drill()} /> }
             }

@@ -232,7 +232,7 @@ impl App {
                     on_lang={self.wishes.lang.clone()} on_theme={self.wishes.theme.clone()}
                     on_present={tell.reform(|_: MouseEvent| Tell::View(Ui::Present))} /> }
                 <Story told={told.clone()} frame={Arc::clone(frame)} {beside} {size} {more} {aside} {chosen} playing={lab.is_playing()} tell={tell.clone()} {timeline} {whole} />
-                { self.told(lab) }
+                { self.notice(lab) }
                 <LiveRegion text={told.plain().get(lang).to_owned()} {lang} playing={lab.is_playing()} turning=false />
                 <story::Stops {told} {more} home={embedded.then_some(self.story.moved)} playing={lab.is_playing()} {tell} />
             </div>

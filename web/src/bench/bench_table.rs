@@ -76,7 +76,7 @@ pub(crate) fn Bench(props: &Props) -> Html {
                 }) }
                 <div class="wcell"><Wires frame={Arc::clone(whole)} {metrics} /></div>
                 <div class="lcell"><LogColumns frame={Arc::clone(whole)} strip={Rc::clone(&strip)} {metrics} spot={spot.clone()} /></div>
-                { parcels(&desk, frame, &strip, metrics) }
+                { parcels(&desk, frame) }
             </div>
             { backups(&desk, frame, &strip, metrics) }
             <div class="bfoot">

@@ -172,22 +172,14 @@ fn parent<'a>(frame: &'a Frame, backup: &BackupView) -> Option<(usize, &'a Backu
     all.find(|(_, other)| other.name == *name)
 }
 
-/// Where the bracket of a backup ends: across from where the log columns begin, and down from the last
-/// row of the bench.
-pub(super) fn place(
-    desk: &Desk,
-    frame: &Frame,
-    strip: &Strip,
-    m: Metrics,
-    name: &str,
-) -> (u32, u32) {
-    let mut tiers = shown(desk, frame).into_iter().enumerate();
+/// Where the bracket of a backup stands, down from the last row of the bench.
+pub(super) fn line(desk: &Desk, frame: &Frame, name: &str) -> u32 {
+    let at = shown(desk, frame)
+        .iter()
+        .position(|it| it.backup.name == name);
     // On a phone the name of the row stands above it.
     let top = if desk.layout == Layout::Phone { 30 } else { 12 };
-    match tiers.find(|(_, tier)| tier.backup.name == name) {
-        Some((at, tier)) => (ends(&tier, strip, m).1, top + at as u32 * TIER),
-        None => (start(m), top),
-    }
+    top + at.unwrap_or(0) as u32 * TIER
 }
 
 /// Where its bracket begins and ends, in pixels.

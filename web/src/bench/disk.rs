@@ -51,6 +51,7 @@ pub(crate) fn DiskCell(props: &Props) -> Html {
         DiskRow { full: true, .. } => Some(desk.word(Word::DiskFull).to_owned()),
         DiskRow { lying: true, .. } => Some(desk.word(Word::DiskLying).to_owned()),
         DiskRow { slow: 2.., .. } => Some(words::slow_disk(desk.lang, disk.slow)),
+        DiskRow { replaced: true, .. } => Some(desk.word(Word::LogReplaced).to_owned()),
         _ => None,
     };
     if props.plain {

@@ -139,7 +139,7 @@ fn column_head(desk: &Desk, props: &Props, at: usize, zx: Zx, tabindex: &'static
     let (strip, rows) = (&*props.strip, props.rows());
     let open = strip.open.contains(&at);
     let cells = |row: &ServerRow| strip.cells(row).get(at).copied().unwrap_or_default();
-    let votes = quorum::of(rows, cells);
+    let votes = quorum::slots(rows, cells);
     let holders = votes.iter().filter(|slot| slot.durable);
     let holders: Vec<ServerId> = holders.map(|slot| slot.server).collect();
     let lost = props

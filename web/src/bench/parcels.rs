@@ -11,16 +11,15 @@
 
 use yew::prelude::*;
 use zablab_core::view::frame::{CargoView, Course, Frame};
-use zablab_core::view::strip::Strip;
 
-use super::{Metrics, cover};
+use super::cover;
 use crate::desk::{Desk, Layout};
 use crate::lists::keyed;
 use crate::motion::Thousandths;
 use crate::words::{grouped, seconds};
 
 /// All that is on its way.
-pub(super) fn parcels(desk: &Desk, frame: &Frame, strip: &Strip, metrics: Metrics) -> Html {
+pub(super) fn parcels(desk: &Desk, frame: &Frame) -> Html {
     if frame.cargo.is_empty() {
         return Html::default();
     }
@@ -29,14 +28,14 @@ pub(super) fn parcels(desk: &Desk, frame: &Frame, strip: &Strip, metrics: Metric
         let mut servers = frame.servers.iter();
         let at = servers.position(|row| row.id == cargo.server)? as u64;
         let y = Thousandths((2 * at + 1) * 50_000 / rows);
-        let bracket = cover::place(desk, frame, strip, metrics, &cargo.backup);
+        let bracket = cover::line(desk, frame, &cargo.backup);
         Some((cargo.id, parcel(desk, cargo, y, bracket)))
     });
     html! { <div class="cargo">{ keyed(drawn) }</div> }
 }
 
 /// One, from or to the server of the row whose middle is at `y` percent.
-fn parcel(desk: &Desk, cargo: &CargoView, y: Thousandths, bracket: (u32, u32)) -> Html {
+fn parcel(desk: &Desk, cargo: &CargoView, y: Thousandths, bracket: u32) -> Html {
     let title = cargo.title.get(desk.lang).to_owned();
     let (class, label, state) = match cargo.course {
         Course::ToVault => ("g copy", plus(cargo.bytes), "to-vault"),
@@ -55,7 +54,8 @@ fn parcel(desk: &Desk, cargo: &CargoView, y: Thousandths, bracket: (u32, u32)) -
     // Where a window has no room for disks, that end is where the log ends.
     let (across, x, lower) = match desk.layout {
         _ if cargo.course == Course::ToMemory => (0, -i64::from(half), 0),
-        // The bar stands below its numbers.
+        // The bar stands below its numbers, and in a wide window above the epochs.
+        Layout::Cockpit if desk.width >= 1424 => (100, i64::from(half) + 16, 0),
         Layout::Cockpit => (100, i64::from(half) + 16, 9),
         Layout::Embed if desk.width >= 760 => (100, i64::from(half) + 8, 9),
         Layout::Embed | Layout::Phone => (100, 0, 0),
@@ -70,8 +70,8 @@ fn parcel(desk: &Desk, cargo: &CargoView, y: Thousandths, bracket: (u32, u32)) -
         };
     }
     let server = format!("calc({across}% + {x}px),calc({y}% + {lower}px)");
-    // Beside the end of the bracket, not on it.
-    let bracket = format!("{}px,calc(100% + {}px)", bracket.0 + half + 4, bracket.1);
+    // Before the columns, where it covers no bracket and no words.
+    let bracket = format!("-{}px,calc(100% + {bracket}px)", half + 2);
     let way = match cargo.course {
         Course::ToVault => [&server, &bracket],
         Course::FromVault | Course::ToMemory => [&bracket, &server],

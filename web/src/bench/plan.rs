@@ -16,6 +16,9 @@ use crate::app::Tell;
 use crate::desk::Layout;
 use crate::story::{More, Size, explained};
 
+/// So many servers are a crowd.
+pub(super) const CROWD: usize = 6;
+
 /// The bench of a story: one write, in plain words.
 pub(crate) struct Plan<'a> {
     pub(crate) metrics: Metrics,
@@ -44,7 +47,11 @@ impl<'a> Plan<'a> {
         let servers = frame.servers.len();
         let gaps = (0..servers).filter(|at| apart(frame, *at)).count() as u32;
         let (rows, gap) = size.heights();
-        let row = (rows - gaps * gap) / u32::try_from(servers).unwrap_or(3).max(1);
+        let row = match servers {
+            // More would be too low to be read: the picture grows, as `.crowd` in `story.css`.
+            CROWD.. => rows * 15 / 100,
+            _ => (rows - gaps * gap) / u32::try_from(servers).unwrap_or(3).max(1),
+        };
         let pitch = size.pitch(more, aside);
         // Cells are drawn as in the full view, and then made larger.
         let usual = Metrics::of(Layout::Cockpit, 0, 3);

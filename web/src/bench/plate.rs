@@ -185,7 +185,7 @@ fn running(row: &ServerRow, role: Role, lang: Lang) -> Vec<String> {
             let whom = match row.leader {
                 None => word(words::role(role)),
                 Some(leader) if observes => words::observes(lang, leader),
-                Some(leader) if joins => words::joins(lang, leader),
+                Some(leader) if joins => words::contacts(lang, leader),
                 Some(leader) => words::follows(lang, leader),
             };
             match &row.sync {

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use zablab_core::view::frame::{Cell, CellState, ServerRow, Slot};
 
 /// The slots of one column.
-pub(super) fn of(rows: &[ServerRow], cell: impl Fn(&ServerRow) -> Cell) -> Vec<Slot> {
+pub(super) fn slots(rows: &[ServerRow], cell: impl Fn(&ServerRow) -> Cell) -> Vec<Slot> {
     let voters = rows.iter().filter(|row| !row.observer);
     voters
         .map(|row| Slot::new(row.id, cell(row), !row.power.has_memory()))

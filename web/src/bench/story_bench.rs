@@ -39,7 +39,7 @@ pub(crate) fn story_bench(desk: &Desk, frame: &Arc<Frame>, plan: &Plan<'_>) -> H
     // What servers have of the write is not said in words where that is the question.
     let open = plan.told.question.as_ref().filter(|_| asks(plan.told));
     let quiet = open.is_some_and(|question| question.quiet);
-    let told = told(frame, picture);
+    let told = lit_writes(frame, picture);
     let present = present(desk, frame, plan);
     let gaps = (0..frame.servers.len()).filter(|at| apart(frame, *at));
     let leaders = frame.servers.iter();
@@ -47,7 +47,9 @@ pub(crate) fn story_bench(desk: &Desk, frame: &Arc<Frame>, plan: &Plan<'_>) -> H
     // Two leaders are told apart by their terms.
     let terms = leaders.count() > 1;
     let lit = picture.columns.iter().filter(|column| column.lit);
+    let crowd = (frame.servers.len() >= super::plan::CROWD).then_some("crowd");
     let class = classes!(
+        crowd,
         "bench",
         "tale",
         format!("n{}", frame.servers.len()),
@@ -142,7 +144,7 @@ fn refuses(row: &ServerRow, told: &[&FollowedView], frame: &Frame, picture: &Pic
 }
 
 /// The writes that are told about.
-fn told<'a>(frame: &'a Frame, picture: &Picture) -> Vec<&'a FollowedView> {
+fn lit_writes<'a>(frame: &'a Frame, picture: &Picture) -> Vec<&'a FollowedView> {
     if picture.columns.is_empty() {
         return frame.followed.iter().collect();
     }

@@ -161,7 +161,7 @@ fn cell(
             (id("fold"), Some("folded"), cell::look(plain), drawn)
         }
         Shown::One { write, label, .. } => {
-            let found = write.map(|write| write.cell(row));
+            let found = write.map(|write| write.cell(row)).filter(|it| !it.rival);
             let zx = write.and_then(|write| write.number(row.id));
             // Numbers begin anew in each epoch.
             let first = columns.fold.map(|fold| fold.first);

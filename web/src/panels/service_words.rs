@@ -254,7 +254,7 @@ pub(super) fn summary(lang: Lang, view: &LedgerView) -> (String, String, Option<
 }
 
 /// What the client knows, by whom and when.
-pub(super) fn told(lang: Lang, row: &LedgerRow) -> String {
+pub(super) fn who_was_told(lang: Lang, row: &LedgerRow) -> String {
     let (name, at) = (&row.name, words::instant(row.at_us));
     match row.told {
         Some(server) => {

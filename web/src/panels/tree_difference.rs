@@ -55,8 +55,11 @@ fn group(desk: &Desk, row: &DifferenceRow) -> Html {
             let data = data.as_ref().map(DataView::quoted);
             let here = piece("td", "only", data.unwrap_or_else(null).into());
             let there = piece("td", "away", Word::NotHere.get(desk.lang).into());
-            let mut cells = [here, there];
-            cells.swap(0, *side);
+            let cells = if *side == 0 {
+                [here, there]
+            } else {
+                [there, here]
+            };
             html! {
                 <tbody data-kind="difference-row" data-id={row.path.clone()} data-state={format!("only-{side}")}>
                     <tr><th scope="row" class="path">{ &row.path }</th>{ for cells }</tr>

@@ -13,7 +13,7 @@ crate::words::words! {
     OlderWrites: "older", "以前";
     YourWrite: "your write", "你的写入";
     ThisWrite: "this write", "这个写入";
-    NewestWrite: "newest write", "最新写入";
+    NewestWrite: "last write", "最新写入";
     Colon: ": ", "：";
     TurnsAway: "refuses you: you saw newer data", "会拒绝你，因为你见过更新的数据";
     Copies: "a copy on each server", "每台服务器各存一份";
@@ -77,8 +77,8 @@ crate::words::phrases! {
     read_from(server: ServerId): "answer of {server}", "{server} 的响应";
     /// What is in a backup.
     with(what: &str): "with {what}", "有{what}";
-    /// `First difference, after 18 ms`.
-    first_difference(after: &str): "First difference, after {after}", "第一处不同：{after} 后";
+    /// `This write differs after 18 ms`.
+    first_difference(after: &str): "This write differs after {after}", "{after} 后，这个写入有了差别";
     /// `: messages`.
     part(name: &str): ": {name}", "：{name}";
     /// What follows, and how long it takes.

@@ -79,8 +79,8 @@ fn load(
     notes.extend(found.notes.iter().map(|note| format!("{place}: {note}")));
     let refused = |why| {
         let words = text::in_files(&findings::refusal(why));
-        let next =
-            next_step::of(&recovery, None).map_or(String::new(), |next| text::in_files(&next));
+        let next = next_step::after_recovery(&recovery, None)
+            .map_or(String::new(), |next| text::in_files(&next));
         Failure::Input(format!(
             "{place}: does not start: {words}\nwhat to do: {next}"
         ))

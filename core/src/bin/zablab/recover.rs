@@ -97,7 +97,7 @@ fn next(dir: &DataDir, recovery: &Recovery, epochs: Option<&EpochRefusal>) -> Op
             false => format!("move {} to the other directory", misplaced.name),
         });
     }
-    next_step::of(recovery, epochs).map(|next| text::in_files(&next))
+    next_step::after_recovery(recovery, epochs).map(|next| text::in_files(&next))
 }
 
 /// How a release recovers.

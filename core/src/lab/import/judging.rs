@@ -121,11 +121,12 @@ impl Judging {
             return self.now.is_none();
         }
         self.done += bytes;
-        let finished = self.now.take_if(|now| match now {
-            Now::Digest(work) => work.advance(bytes),
-            Now::Recover(_, work) => work.advance(bytes),
-        });
-        match finished {
+        let finished = match &mut self.now {
+            Some(Now::Digest(work)) => work.advance(bytes),
+            Some(Now::Recover(_, work)) => work.advance(bytes),
+            None => false,
+        };
+        match self.now.take_if(|_| finished) {
             Some(Now::Digest(work)) => {
                 let myid = self.raw.pop_front().and_then(|disk| disk.myid);
                 let image = work.finish();

@@ -547,7 +547,7 @@ fn of_two_writes_with_one_number_the_one_without_a_majority_is_not_committed() {
         .servers
         .iter()
         .map(|row| (row.cells[at].state, row.cells[at].other));
-    let another = (CellState::Committed, true);
+    let another = (CellState::Applied, true);
     assert_eq!(
         states.collect::<Vec<_>>(),
         [another, another, (CellState::Durable, false)]

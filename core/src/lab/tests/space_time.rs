@@ -346,7 +346,7 @@ fn an_edit_keeps_the_tiles_before_it_and_no_others() {
             lab.dispatch(Action::Step(40));
         }
         let after = tiles(&mut lab);
-        assert!(std::sync::Arc::ptr_eq(&before[0], &after[0]));
+        assert!(Arc::ptr_eq(&before[0], &after[0]));
         assert_eq!(after, tiles(&mut fresh), "{at}");
     }
 }

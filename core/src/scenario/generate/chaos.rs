@@ -1,5 +1,6 @@
 //! What goes wrong in a random scenario.
 
+use super::super::ast::Action;
 use super::super::error::ScriptError;
 use super::{Class, Player};
 use crate::base::{Duration, ServerId};
@@ -30,6 +31,7 @@ impl Player {
                 self.perform(Command::Clock { server, by_ms })
             }
             17 => self.operator(),
+            18 if self.dice.chance(1, 2) => self.pause_client(),
             _ => self.perform(Command::Heal(None)),
         }
     }
@@ -105,6 +107,22 @@ impl Player {
         }
         let server = *self.dice.pick(&running);
         self.perform(Command::Pause(server))
+    }
+
+    /// A client stands still for a while, perhaps for longer than its session lasts.
+    fn pause_client(&mut self) -> Result<(), ScriptError> {
+        let clients = self.world().clients().iter().filter(|c| c.takes_requests());
+        let names: Vec<String> = clients.map(|c| c.name.clone()).collect();
+        if names.is_empty() {
+            return self.mend();
+        }
+        let client = self.dice.pick(&names).clone();
+        self.perform(Command::PauseClient {
+            client: client.clone(),
+        })?;
+        let lasts = Duration::from_ms(self.dice.between(5, 6_000));
+        self.play(Action::Run(lasts))?;
+        self.perform(Command::ResumeClient { client })
     }
 
     fn cut(&mut self) -> Result<(), ScriptError> {
@@ -259,6 +277,11 @@ impl Player {
             return self.crash();
         }
         let server = *self.dice.pick(&down);
-        self.perform(Command::Wipe(server))
+        self.perform(Command::Wipe(server))?;
+        if self.dice.chance(1, 3) {
+            let fault = DiskFault::Initialize;
+            self.perform(Command::Disk { server, fault })?;
+        }
+        Ok(())
     }
 }

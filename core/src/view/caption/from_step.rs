@@ -150,6 +150,14 @@ impl<'a> Teller<'a> {
         }
     }
 
+    /// The server that a lost request was for.
+    fn called_in_vain(&self) -> Option<ServerId> {
+        self.step.outcomes.iter().find_map(|outcome| match outcome {
+            Outcome::Lost(message) if let End::Server(id) = message.to => Some(id),
+            _ => None,
+        })
+    }
+
     fn command(&mut self, command: &Arc<Command>) {
         match &**command {
             // The death itself is told by its outcome.
@@ -160,7 +168,7 @@ impl<'a> Teller<'a> {
             } => self.say(Caption::Asked {
                 client: client.clone(),
                 request: request(asked),
-                server: self.called(),
+                server: self.called().or_else(|| self.called_in_vain()),
             }),
             _ => self.say(Caption::Command(Arc::clone(command))),
         }
@@ -252,7 +260,7 @@ impl<'a> Teller<'a> {
                     torn: files.clone().any(|f| f.torn),
                 });
             }
-            Outcome::Told { client, entry, txn } => self.told(*client, *entry, *txn),
+            Outcome::Told { client, entry, txn } => self.add_answer(*client, *entry, *txn),
             Outcome::Unknown { client, entries } => {
                 let requests = self.requests(*client, entries);
                 let client = self.name(*client);
@@ -300,7 +308,7 @@ impl<'a> Teller<'a> {
         }
     }
 
-    fn told(&mut self, client: ClientId, entry: u32, txn: Option<Zxid>) {
+    fn add_answer(&mut self, client: ClientId, entry: u32, txn: Option<Zxid>) {
         let history = self.client(client).map(|c| &c.history);
         let Some(invocation) = history.and_then(|all| all.get(entry as usize)) else {
             return;

@@ -11,7 +11,7 @@ use crate::world::vault::{
 /// What an operator asks for.
 pub(in crate::view::caption) fn order(order: &VaultOrder) -> Text {
     match order {
-        VaultOrder::Take(order) => take(order),
+        VaultOrder::Take(order) => backup_order(order),
         VaultOrder::Ship(order) => {
             let (name, from, every) = (&order.name, order.from, order.every);
             text!(
@@ -24,7 +24,7 @@ pub(in crate::view::caption) fn order(order: &VaultOrder) -> Text {
             text!("An operator continues backup {name}.", "运维人员继续备份 {name}。"; name)
         }
         VaultOrder::Stop(name) => {
-            text!("An operator stops copying {name}.", "运维人员停止复制 {name}。"; name)
+            text!("An operator stops copying to “{name}”.", "运维人员停止向“{name}”复制。"; name)
         }
         VaultOrder::Verify(name) => {
             text!("An operator tests whether {name} can be restored.", "运维人员测试 {name} 能否还原。"; name)
@@ -41,7 +41,7 @@ pub(in crate::view::caption) fn order(order: &VaultOrder) -> Text {
     }
 }
 
-fn take(order: &TakeOrder) -> Text {
+fn backup_order(order: &TakeOrder) -> Text {
     let (name, from) = (&order.name, order.from);
     match (&order.parent, order.order) {
         (Some(parent), _) => text!(

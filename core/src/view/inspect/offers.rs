@@ -199,6 +199,8 @@ fn disk(server: ServerId, look: &Look<'_>) -> Offers {
         )
         .destructive(),
     );
+    let label = text!("allow a start from an empty disk", "允许从空盘启动");
+    all.push(c("disk-initialize", label, fault(DiskFault::Initialize)));
     Offers::new(text!("Disk", "磁盘"), all)
 }
 

@@ -103,7 +103,7 @@ impl Life {
     }
 
     /// Takes a step from the proposal on.
-    pub fn take(&mut self, step: &Step, zxid: Zxid, world: &World) {
+    pub fn add_step(&mut self, step: &Step, zxid: Zxid, world: &World) {
         let mut done: Vec<(StationKind, Text)> = Vec::new();
         let server = match step.actor {
             Actor::Server(id) => id,
@@ -118,7 +118,7 @@ impl Life {
             ));
         }
         for outcome in &step.outcomes {
-            done.extend(told(outcome, zxid, server, world));
+            done.extend(station(outcome, zxid, server, world));
         }
         if cuts(step, zxid) {
             done.push((
@@ -155,7 +155,12 @@ impl Life {
     }
 }
 
-fn told(outcome: &Outcome, zxid: Zxid, s: ServerId, world: &World) -> Option<(StationKind, Text)> {
+fn station(
+    outcome: &Outcome,
+    zxid: Zxid,
+    s: ServerId,
+    world: &World,
+) -> Option<(StationKind, Text)> {
     let number = Zx::from(zxid);
     Some(match outcome {
         Outcome::Effect(Effect::Propose(record)) if record.zxid() == zxid => (

@@ -67,7 +67,7 @@ impl Weaver {
     }
 
     /// Takes a loud step in; `world` is behind it.
-    pub fn take(&mut self, step: &Step, world: &World, index: &StepIndex) {
+    pub fn add_step(&mut self, step: &Step, world: &World, index: &StepIndex) {
         let (Some(cell), Some(brief)) = (index.cell(step.id.0), index.get(step.id.0)) else {
             return;
         };

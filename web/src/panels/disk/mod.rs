@@ -67,15 +67,15 @@ pub(crate) fn DiskPanel(props: &Props) -> Html {
     let lab = &props.lab;
     let choice = use_chosen(Rc::clone(&props.last));
     // What is looked at closely on the bench is opened here.
-    let follower = choice.clone();
+    let same_choice = choice.clone();
     use_effect_with(desk.inspected.clone(), move |target| {
         let (file, pick) = match target {
-            _ if *target == follower.inspected => return,
+            _ if *target == same_choice.inspected => return,
             Some(Target::Entry(_, zxid)) => (None, Pick::Transaction(*zxid)),
             Some(Target::File(_, name)) => (Some(name.clone()), Pick::Newest),
             _ => return,
         };
-        follower.change(|choice| {
+        same_choice.change(|choice| {
             choice.open(file, pick);
             choice.list = false;
             choice.inspected = target.clone();

@@ -15,7 +15,7 @@ use crate::lab_handle::LabHandle;
 /// Height of a slot, in pixels.
 const HEIGHT: &str = "18";
 
-/// Properties of [`LedgerPanel`].
+/// Properties of [`WritesPanel`].
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
     pub(crate) lab: LabHandle,
@@ -23,7 +23,7 @@ pub(crate) struct Props {
 
 /// The panel.
 #[component]
-pub(crate) fn LedgerPanel(props: &Props) -> Html {
+pub(crate) fn WritesPanel(props: &Props) -> Html {
     let desk = use_desk();
     let view = use_memo(props.lab.clone(), |lab| lab.ask_mut(Lab::ledger));
     html! {
@@ -71,7 +71,7 @@ fn write(desk: &Desk, row: &LedgerRow) -> Html {
         piece("span", "lfate", fate),
     );
     let head = piece("span", "lline", html! {<>{ request }{ fate }</>});
-    let told = span("ltold", words::told(desk.lang, row));
+    let told = span("ltold", words::who_was_told(desk.lang, row));
     let told = piece("span", "lline", html! {<>{ told }{ slots(row) }</>});
     html! {
         <li key={id.clone()} class={classes!("lrow", class)}>
