@@ -12,12 +12,14 @@
 
 use std::sync::Arc;
 
+use super::breach_detail::BreachDetail;
 use super::client;
 use super::deferred_checks::DeferredChecks;
 use super::leadership::Leadership;
 use super::monitor::Monitor;
 use super::observable::Observable;
 use super::replay::Replay;
+use super::verdict::Property;
 use super::{durability, order, tree};
 use crate::base::ServerId;
 use crate::model::{Epoch, Record, Zxid};
@@ -197,6 +199,17 @@ impl Monitor {
             order::committed(ghost, findings, server, status.current, zxid);
             durability::on_enough_disks(ghost, findings, zxid);
             self.replay.keep_up(&self.ghost.committed);
+            // Two quorums that share no server: a newer leader has already begun without it.
+            if let Some((epoch, leader)) = self.overruled(zxid, step.id.0) {
+                let what = BreachDetail::LostAtElection {
+                    leader,
+                    epoch,
+                    zxid,
+                    count: 1,
+                    confirmed: false,
+                };
+                self.findings.report(Property::S9, Some(leader), &[], what);
+            }
         }
     }
 

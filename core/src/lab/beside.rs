@@ -24,7 +24,7 @@ use crate::history::{Keep, Recorded, Timeline};
 use crate::protocol::Config;
 use crate::scenario::{Action, ScriptError, parse, print};
 use crate::view::Frame;
-use crate::view::ledger::is_anothers;
+use crate::view::ledger::has_won;
 use crate::world::Actor;
 
 /// What is shown of the other run.
@@ -272,7 +272,7 @@ impl Lab {
             let (zxid, now) = (zxid.into(), branch.timeline.here()?);
             let step = branch.index.committed_in(zxid)?;
             let by = branch.timeline.index(step.checked_sub(1)?)?;
-            let is_its = !is_anothers(&now.world, branch.timeline.monitor(), zxid);
+            let is_its = has_won(&now.world, branch.timeline.monitor(), zxid) != Some(false);
             (step <= lab.at && is_its).then_some(by)
         };
         let (by, lab) = match (committed(self), committed(other)) {

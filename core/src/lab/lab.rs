@@ -33,7 +33,7 @@ use crate::model::{TxnBody, Zxid};
 use crate::scenario::Images;
 use crate::view::followed::{self, Follow, Followed};
 use crate::view::frame::Lamp;
-use crate::view::ledger::is_anothers;
+use crate::view::ledger::{has_won, in_column};
 use crate::view::{Frame, FrameInput, LogIndex, Text};
 
 /// Steps of a run, see the product contract.
@@ -376,12 +376,7 @@ impl Lab {
             TxnBody::CreateSession { .. } => committed.0 < at,
             _ => told.is_some_and(|step| step.0 < at),
         });
-        let record = |zxid: Zxid| {
-            let known = monitor
-                .transaction(zxid)
-                .filter(|known| known.seen.0 < at)?;
-            Some(Arc::clone(known.record))
-        };
+        let record = |zxid: Zxid| in_column(&moment.world, monitor, zxid);
         let followed = |zxid: &Zxid| Followed::of(&*record(*zxid)?, &moment.world, monitor);
         let input = FrameInput {
             followed: match follow {
@@ -408,7 +403,7 @@ impl Lab {
             world: &moment.world,
             step: moment.step.as_ref(),
             is_committed: &|zxid: Zxid| index.is_committed(zxid, at),
-            is_anothers: &|zxid: Zxid| is_anothers(&moment.world, monitor, zxid),
+            has_won: &|zxid: Zxid| has_won(&moment.world, monitor, zxid),
             leads_to: &|zxid, end| monitor.leads_to(zxid, end),
             overruled: &|zxid: Zxid| monitor.overruled(zxid, at),
             committed: index.committed(at),

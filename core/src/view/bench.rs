@@ -33,8 +33,8 @@ pub struct FrameInput<'a> {
     pub step: Option<&'a Step>,
     /// Says whether the ensemble has committed a transaction.
     pub is_committed: &'a dyn Fn(Zxid) -> bool,
-    /// Is it another write that the ensemble has committed under that number?
-    pub is_anothers: &'a dyn Fn(Zxid) -> bool,
+    /// See [`super::ledger::has_won`].
+    pub has_won: &'a dyn Fn(Zxid) -> Option<bool>,
     /// Is the first transaction part of the history that ends with the second?
     pub leads_to: &'a dyn Fn(Zxid, Zxid) -> bool,
     /// Who leads now, if it began without that transaction of an earlier epoch.
@@ -206,7 +206,7 @@ fn follow(
         input.world,
         (column, folded),
         rows,
-        zxid.is_some_and(|zxid| (input.is_committed)(zxid) && !(input.is_anothers)(zxid)),
+        zxid.is_some_and(|zxid| (input.is_committed)(zxid) && (input.has_won)(zxid) != Some(false)),
         zxid.is_some_and(|zxid| (input.overruled)(zxid).is_some()),
         sources.iter().filter(deletes).map(|s| s.host.id).collect(),
     )
@@ -215,7 +215,7 @@ fn follow(
 /// The zxids of the columns, ascending, and those of them that are lost although a client was told.
 ///
 /// Where no log holds any, the end of the newest snapshot stands for all that is in it: so it is after a
-/// restore. A followed write and a lost one keep their columns when no log holds them any more.
+/// restore. A followed write and one with an OK keep their columns when no log holds them any more.
 fn newest(input: &FrameInput<'_>, sources: &[Source<'_>], until: Zxid) -> (Vec<Zxid>, Vec<Zxid>) {
     let counts = |zxid: &Zxid| is_transaction(zxid) && *zxid <= until;
     let logged = sources.iter().flat_map(Source::zxids).filter(counts);
@@ -242,7 +242,7 @@ fn newest(input: &FrameInput<'_>, sources: &[Source<'_>], until: Zxid) -> (Vec<Z
     };
     let cut = input.recall.all_cut().filter(|zxid| *zxid > first);
     let strays = cut.filter(shows);
-    let kept = lost.iter().copied().chain(named).chain(strays);
+    let kept = input.told.iter().copied().chain(named).chain(strays);
     shown.extend(kept.filter(|zxid| counts(zxid) && *zxid > first));
     (shown.into_iter().collect(), lost)
 }
@@ -267,7 +267,7 @@ fn is_transaction(zxid: &Zxid) -> bool {
 fn fate(input: &FrameInput<'_>, zxid: Zxid) -> rows::Fate {
     rows::Fate {
         committed: (input.is_committed)(zxid),
-        anothers: (input.is_anothers)(zxid),
+        won: (input.has_won)(zxid),
         overruled: (input.overruled)(zxid),
         record: (input.record)(zxid),
     }

@@ -350,8 +350,8 @@ fn diverged(server: ServerId, zxid: Zxid, instead_of: Option<Zxid>) -> Text {
             server, zxid = z(zxid)
         ),
         Some(other) => text!(
-            "{server} applied {zxid}, but the other servers applied {other} there.",
-            "{server} 应用了 {zxid}，而其他服务器在此处应用的是 {other}。";
+            "{server} applied {zxid}, but another server applied {other} there.",
+            "{server} 应用了 {zxid}，而另一台服务器在此处应用的是 {other}。";
             server, zxid = z(zxid), other = z(other)
         ),
         None => text!(

@@ -255,6 +255,10 @@ fn view(
     let watches = Some(&client.watches).filter(|_| !ended);
     let watched = watches.map(|all| all.paths()).unwrap_or_default();
     let server = place(client);
+    let session = session(client, leading);
+    let over = session
+        .as_ref()
+        .is_some_and(|it| it.clock == ClockView::Over);
     ClientView {
         id: client.id,
         name: client.name.clone(),
@@ -263,7 +267,7 @@ fn view(
         cut: server.is_some_and(|server| is_cut_off(world, client, server)),
         paused: client.paused,
         timeout_ms: u64::try_from(client.timeout_ms).unwrap_or(0),
-        session: session(client, leading),
+        session,
         seen: client.last_zxid.into(),
         request: client.last().map(|i| RequestView {
             text: caption::request(&i.request),
@@ -286,7 +290,7 @@ fn view(
             .map(|path| path.to_string())
             .collect(),
         bell: bell(client, step),
-        recipe: client.recipe().map(recipe),
+        recipe: client.recipe().map(|it| recipe(it, over)),
     }
 }
 
@@ -362,10 +366,10 @@ fn bell(client: &world::Client, step: Option<&Step>) -> Option<BellView> {
     })
 }
 
-fn recipe(running: &Running) -> RecipeView {
+fn recipe(running: &Running, session_over: bool) -> RecipeView {
     RecipeView {
         word: running.recipe.word().to_owned(),
-        standing: standing(running),
+        standing: standing(running, session_over),
         since_us: running.since.0,
         token: running.standing.token.map(Into::into),
         over: !running.is_running(),
@@ -395,13 +399,16 @@ fn read(outcome: &RequestOutcome) -> Option<(String, ServerId)> {
 }
 
 /// `waits behind a`: short enough for a chip.
-fn standing(running: &Running) -> Text {
+fn standing(running: &Running, session_over: bool) -> Text {
     let (path, n) = (&running.path, running.standing.count);
     let behind = running.behind().map(owner);
     match (running.standing.state, behind) {
         (RecipeState::Starting, _) => text!("comes to {path}", "前往 {path}"; path),
         (RecipeState::Waiting, Some(a)) => text!("waits behind {a}", "排在 {a} 之后"; a),
         (RecipeState::Waiting, None) => text!("waits at {path}", "在 {path} 等待"; path),
+        (RecipeState::Holding, _) if session_over => {
+            text!("thinks it holds {path}", "自以为持有 {path}"; path)
+        }
         (RecipeState::Holding, _) => text!("holds {path}", "持有 {path}"; path),
         (RecipeState::Leading, _) => text!("leads {path}", "{path} 的主节点"; path),
         (RecipeState::Following, Some(a)) => text!("on standby after {a}", "排在 {a} 之后备用"; a),

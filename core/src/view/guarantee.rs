@@ -27,7 +27,7 @@ guarantees! {
     S6: "order of one leader", "同一领导者的顺序" => "The writes of one leader are applied in its order, without gaps.", "同一领导者的写入按它的顺序应用，中间没有遗漏。";
     S7: "older epochs first", "旧纪元在先" => "Writes of an older epoch are applied before those of a newer one.", "先应用旧纪元的写入，再应用新纪元的。";
     S8: "a leader knows the past", "领导者拥有历史" => "A leader has everything that was applied in earlier epochs.", "领导者拥有以前各纪元应用过的全部写入。";
-    S9: "commits are safe", "已提交的写入安全" => "A committed write stays on enough disks, unless a restore gives it up.", "已提交的写入始终在足够多的磁盘上，除非还原时声明放弃。";
+    S9: "commits are safe", "已提交的写入安全" => "A committed write stays on enough disks, unless a restore announces its loss.", "已提交的写入始终在足够多的磁盘上，除非还原时声明放弃。";
     S10: "disk before ACK", "先落盘再回 ACK" => "A server sends its ACK only when the write is on its disk.", "服务器落盘之后才回 ACK。";
     S11: "disk before joining", "先落盘再加入" => "A server joins a new epoch only with the whole log of the leader on its disk.", "服务器把领导者的全部日志落盘之后，才加入新纪元。";
     S12: "commits in order", "按顺序提交" => "A leader commits in order, and only what a majority has on disk.", "领导者按顺序提交，而且只提交过半的服务器已落盘的写入。";

@@ -234,24 +234,35 @@ fn find_unknown(books: &Books<'_>, writes: &mut [Write<'_>]) {
     }
 }
 
-/// Two writes can have one number. Is it another than the first seen that a quorum has carried out? Without a leader a
-/// number says nothing anyway.
-pub fn is_anothers(world: &World, monitor: &Monitor, zxid: Zxid) -> bool {
-    if !world.config().protocol.has_leader() {
-        return false;
-    }
-    let mut claimants = monitor.claimants(zxid, world.steps()).peekable();
-    let on_quorum = |record: &Arc<Record>| {
+/// Two writes can have one number: the newest of them that a quorum has carried out. Without a leader a number says
+/// nothing anyway.
+fn winner<'a>(world: &World, monitor: &'a Monitor, zxid: Zxid) -> Option<&'a Arc<Record>> {
+    let claimants = || monitor.claimants(zxid, world.steps());
+    claimants()
+        .nth(1)
+        .filter(|_| world.config().protocol.has_leader())?;
+    claimants().find(|record| {
         let hosts = world.hosts().iter().filter(|host| has(host, zxid, record));
         world.config().ensemble.is_quorum(hosts.map(|host| host.id))
-    };
-    // The first seen comes last.
-    while let Some(record) = claimants.next() {
-        if claimants.peek().is_some() && on_quorum(record) {
-            return true;
-        }
-    }
-    false
+    })
+}
+
+/// The write that the column of a number is about: the first that got it, until every server has another.
+pub fn in_column(world: &World, monitor: &Monitor, zxid: Zxid) -> Option<Arc<Record>> {
+    let everywhere = |it: &&Arc<Record>| world.hosts().iter().all(|host| has(host, zxid, it));
+    let first = monitor
+        .transaction(zxid)
+        .filter(|it| it.seen.0 < world.steps())?;
+    Some(Arc::clone(
+        winner(world, monitor, zxid)
+            .filter(everywhere)
+            .unwrap_or(first.record),
+    ))
+}
+
+/// Has the write of that column won its number? Nothing where no two writes have it, or neither has.
+pub fn has_won(world: &World, monitor: &Monitor, zxid: Zxid) -> Option<bool> {
+    Some(*winner(world, monitor, zxid)? == in_column(world, monitor, zxid)?)
 }
 
 /// Is a write in the data of a running server, and not another with its number?
@@ -392,6 +403,8 @@ impl<'a> Places<'a> {
             return Claim::Shared;
         }
         match back {
+            // It was written on top of the backup.
+            _ if is_own(newest) && is_back(&newest) => Claim::Its,
             Some(back) if is_own(back) => Claim::Restored,
             None if is_own(newest) || shown.iter().any(is_own) => Claim::Its,
             _ => Claim::Anothers,
@@ -434,7 +447,7 @@ impl<'a> Places<'a> {
         let (monitor, now) = (self.books.monitor, self.books.world.steps());
         let fate = zxid.map_or_else(Default::default, |zxid| rows::Fate {
             committed,
-            anothers: false,
+            won: None,
             overruled: monitor.overruled(zxid, now),
             record: self.record(write, zxid),
         });

@@ -259,7 +259,7 @@ impl Scene<'_> {
         let count = slots.iter().filter(|slot| slot.counts).count();
         let (all, epoch) = (slots.len(), leading.epoch.unwrap_or_default());
         let fact = text!(
-            "e{epoch}: {count} of {all} voters have sent an ACK for NEWLEADER",
+            "e{epoch}: ACKs for NEWLEADER are in from {count} of {all} voters",
             "e{epoch}：{all} 台投票服务器中 {count} 台已对 NEWLEADER 回复 ACK";
             epoch, count, all
         );
@@ -353,7 +353,7 @@ fn sync_view(planned: &Plan) -> SyncView {
         ),
         SyncMode::Trunc => (
             format!("TRUNC → {last}"),
-            text!("came with {has}, which {leader} has not committed", "连入时有 {has}，{leader} 没有提交它"; has, leader),
+            text!("came with {has}, which {leader} had not committed", "连入时有 {has}，{leader} 当时没有提交它"; has, leader),
         ),
         SyncMode::Snap => (
             format!("SNAP {last}"),

@@ -22,8 +22,8 @@ use crate::world::{End, Host, World};
 pub(super) struct Fate {
     /// The ensemble has committed it.
     pub(super) committed: bool,
-    /// That was another write with this number.
-    pub(super) anothers: bool,
+    /// See [`super::ledger::has_won`].
+    pub(super) won: Option<bool>,
     /// This leader began this epoch without it.
     pub(super) overruled: Option<(Epoch, ServerId)>,
     /// What it was.
@@ -85,12 +85,13 @@ impl<'a> Source<'a> {
         }
         // Who has gone on without a transaction has not applied it, whatever numbers came later. Its data tells.
         // Of two writes with its number, this server may have the one that is not committed.
-        let not_this = fate.anothers && shown == Some(true);
+        let is_own = fate.record.as_ref().and_then(|it| self.logs_own(it));
+        let has_it = shown == Some(true) || is_own == Some(true);
+        let not_this = fate.won.is_some_and(|won| won != has_it);
         let stands = fate.overruled.is_none() || shown == Some(true);
         let committed = fate.committed && stands && !not_this;
         let state = self.state(zxid, committed);
         let applied = self.status().is_some_and(|status| status.applied >= zxid);
-        let is_own = fate.record.as_ref().and_then(|it| self.logs_own(it));
         let state = match (state, shown) {
             (CellState::Applied, Some(false)) if is_own != Some(false) => CellState::Committed,
             (CellState::Missing | CellState::Truncated, Some(true)) if applied => {
@@ -108,7 +109,7 @@ impl<'a> Source<'a> {
                 true => self.covers(self.tail.durable_snapshot(), zxid),
                 false => self.is_durable(zxid),
             },
-            told: state.is_held() && committed && self.told.contains(&zxid),
+            told: state.is_held() && !not_this && self.told.contains(&zxid),
             record: self.record(zxid),
             other: other || rival,
             rival,

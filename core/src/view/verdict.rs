@@ -20,7 +20,7 @@ pub(super) fn verdict(
 ) -> Verdict {
     let (ensemble, protocol) = (&world.config().ensemble, world.config().protocol);
     let fate = &Fate {
-        committed: fate.committed && !fate.anothers,
+        committed: fate.committed && fate.won != Some(false),
         ..fate.clone()
     };
     let slot = |row: &ServerRow| {
@@ -83,7 +83,7 @@ fn fact(
         (false, _) if fate.overruled.is_some() => {
             text!("on {held} of {all} disks: no effect", "{held}/{all} 台已落盘，未生效"; held, all)
         }
-        (false, _) if fate.anothers => {
+        (false, _) if fate.won == Some(false) => {
             text!("not committed; {held} of {all} disks", "未提交；{held}/{all} 台已落盘"; held, all)
         }
         (true, _) => {
@@ -129,7 +129,7 @@ fn reason(world: &World, zxid: Zxid, fate: &Fate, told: bool, quorum: bool) -> T
     if let Some((epoch, leader)) = fate.overruled {
         return text!("{leader} began e{epoch} without it", "{leader} 开始 e{epoch} 时没有它"; leader, epoch);
     }
-    if fate.anothers {
+    if fate.won == Some(false) {
         return text!(
             "the committed write with this number is another",
             "这个编号下提交的是另一个写入"

@@ -111,7 +111,7 @@ fn mark(client: &ClientView, size: u32) -> Html {
         <svg class="ctok" width={size.clone()} height={size} viewBox="-13 -13 26 26" aria-hidden="true">
             <path class="cb" d="M-11 -11H11V7H3L-3 12V7H-11Z" />
             if client.paused { <path class="qh" d="M-11 -11H11V7H3L-3 12V7H-11Z" /> }
-            <text class="cid" y="-1.5">{ letter.to_ascii_uppercase() }</text>
+            <text class="cid" y="-1.5" textLength={(letter.chars().count() > 1).then_some("17")} lengthAdjust="spacingAndGlyphs">{ letter.to_ascii_uppercase() }</text>
         </svg>
     }
 }

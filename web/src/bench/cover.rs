@@ -108,11 +108,11 @@ pub(super) fn backups(desk: &Desk, frame: &Frame, strip: &Strip, metrics: Metric
                 <svg class="ov" width={(metrics.log_width() + 4).to_string()} height={height.to_string()} role="img"
                     aria-label={frame.gap.map_or_else(|| say::Word::Coverage.get(desk.lang).to_owned(), |gap| say::gap(desk.lang, gap.count))} data-kind="gap"
                     data-id={frame.gap.map_or(0, |gap| gap.count).to_string()}>
+                    { gap.as_ref().map(|gap| gap.draw(room, shown.len() as u32)).unwrap_or_default() }
                     { for shown.iter().enumerate().map(|(at, b)| {
                         let beside = gap.as_ref().filter(|_| at + 1 == shown.len());
                         bracket(b, at as u32 * TIER + 6, strip, metrics, (beside, room))
                     }) }
-                    { gap.map(|gap| gap.draw(room, shown.len() as u32)).unwrap_or_default() }
                 </svg>
                 <div class="bvs">
                     { for shown.iter().map(|Tier { backup, .. }| {
@@ -289,7 +289,7 @@ impl Gap {
         self.x2 - self.free >= self.width
     }
 
-    fn draw(self, room: u32, tiers: u32) -> Html {
+    fn draw(&self, room: u32, tiers: u32) -> Html {
         let (x1, x2) = (self.x1, self.x2);
         let y = (tiers - 1) * TIER + 5;
         // The words stand in the gap; else behind it, above it, where an older backup ends earlier, or
@@ -303,7 +303,7 @@ impl Gap {
         };
         html! {<>
             <rect class="rpo" x={x1.to_string()} y={y.to_string()} width={(x2 - x1).to_string()} height="16" />
-            <text class={classes!("gapl", side)} x={x.to_string()} y={line.to_string()}>{ self.text }</text>
+            <text class={classes!("gapl", side)} x={x.to_string()} y={line.to_string()}>{ &self.text }</text>
         </>}
     }
 }

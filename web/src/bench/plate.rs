@@ -184,8 +184,8 @@ fn running(row: &ServerRow, role: Role, lang: Lang) -> Vec<String> {
             let joins = row.phase == Some(Phase::Discovery) && row.sync.is_none();
             let whom = match row.leader {
                 None => word(words::role(role)),
-                Some(leader) if observes => words::observes(lang, leader),
                 Some(leader) if joins => words::contacts(lang, leader),
+                Some(leader) if observes => words::observes(lang, leader),
                 Some(leader) => words::follows(lang, leader),
             };
             match &row.sync {

@@ -291,6 +291,8 @@ pub(super) fn place(lang: Lang, row: &LedgerRow) -> String {
         Fate::NeverProposed => return Word::NeverProposed.get(lang).to_owned(),
         Fate::Kept | Fate::AtRisk => vec![lang.pick("committed", "已提交").to_owned(), disks],
         Fate::Open => vec![lang.pick("not committed", "未提交").to_owned(), disks],
+        // Its record stays in the log.
+        Fate::Lost(Gone::Displaced) => return Word::Displaced.get(lang).to_owned(),
         Fate::Lost(Gone::NoDisk) | Fate::Dropped(Gone::NoDisk) => vec![disks],
         Fate::Lost(gone) | Fate::Dropped(gone) => vec![overruled(lang, gone), disks],
     };

@@ -188,7 +188,7 @@ fn words(lang: Lang, row: &ServerRow, write: &FollowedView) -> &'static str {
         return lang.pick("the znode is deleted", "znode 已删除");
     }
     match (cell.record, cell.state) {
-        (InLog::Damaged(Damage::Torn), _) => lang.pick("has only half of it", "只有一半"),
+        (InLog::Damaged(Damage::Torn), _) => lang.pick("has only a part of it", "只有一部分"),
         (InLog::Damaged(Damage::Corrupt), _) => lang.pick("its copy is damaged", "这一份已损坏"),
         (_, CellState::Missing) if write.travels => "",
         (_, CellState::Missing) => lang.pick("does not have it", "没有它"),
@@ -200,6 +200,8 @@ fn words(lang: Lang, row: &ServerRow, write: &FollowedView) -> &'static str {
         _ if write.is_gone && row.role != Some(Role::Leading) => {
             lang.pick("has it, but must drop it", "还有它，但必须丢弃")
         }
+        // Without a leader nothing is ever final.
+        (_, CellState::Applied) if row.alone => lang.pick("has it in its data", "数据里有它"),
         (_, CellState::Committed | CellState::Applied) if !cell.durable => {
             lang.pick("final, but not on disk", "已生效，但未落盘")
         }

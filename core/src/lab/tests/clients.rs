@@ -47,7 +47,7 @@ fn a_session_runs_out_by_the_leaders_clock_and_its_paused_client_does_not_know()
     assert!(lab.frame().now_us >= expires_us);
     lab.seek_beat("b-holds");
     assert_eq!(clock(&lab, "a"), ClockView::Over);
-    assert_eq!(standing(&lab, "a"), "holds /lock", "as far as it knows");
+    assert_eq!(standing(&lab, "a"), "thinks it holds /lock");
     lab.seek_beat("end");
     assert_eq!(client(&lab, "a").session, None);
 }

@@ -19,7 +19,7 @@ use crate::storage::scan::log_files;
 use crate::storage::{LogFile, ReadFiles, recover};
 use crate::tree::DataTree;
 use crate::view::frame::{Cell, CellState, Frame, InLog, ServerRow};
-use crate::view::ledger::Fate;
+use crate::view::ledger::{Fate, in_column};
 use crate::world::{End, Host, World};
 
 /// What the newest write of each znode made of it.
@@ -218,13 +218,20 @@ fn the_picture_says_what_data_disks_and_roles_say() {
 fn disagreements(lab: &mut Lab) -> Vec<String> {
     let (frame, ledger) = (lab.frame(), lab.ledger());
     let monitor = lab.branch_state().timeline.monitor();
+    let world = &lab.branch_state().timeline.here().expect("a moment").world;
     let mut wrong = Vec::new();
+    for story in frame.followed.iter().chain(frame.named.iter().flatten()) {
+        let mut rows = ledger.rows.iter().filter(|it| it.zxid.is_some());
+        if let Some(row) = rows.find(|it| it.zxid == story.zxid && it.client == story.client)
+            && story.is_gone != matches!(row.fate, Fate::Lost(_) | Fate::Dropped(_))
+        {
+            wrong.push(format!("{} is {:?}: story", row.request, row.fate));
+        }
+    }
     for (at, zx) in frame.columns.shown.iter().enumerate() {
-        // Of two writes with one number, a column is that of the first.
-        let first = monitor.transaction(Zxid::from(*zx));
-        let first = first.map(|it| it.record.txn.header.request());
+        let first = in_column(world, monitor, Zxid::from(*zx)).map(|it| it.txn.header.request());
         let row = ledger.rows.iter().find(|row| {
-            let client = &lab.branch_state().timeline.world().clients()[usize::from(row.client.0)];
+            let client = &world.clients()[usize::from(row.client.0)];
             let asked = &client.history[row.entry as usize];
             row.zxid == Some(*zx) && first == Some((asked.session, asked.cxid))
         });
@@ -232,11 +239,8 @@ fn disagreements(lab: &mut Lab) -> Vec<String> {
             continue;
         };
         let lost = matches!(row.fate, Fate::Lost(_));
-        let gone = lost || matches!(row.fate, Fate::Dropped(_));
         let line = frame.verdict.as_ref().filter(|it| it.zxid == *zx);
         let disks = line.map(|it| it.slots.iter().filter(|slot| slot.durable).count());
-        let story = frame.followed.iter().chain(frame.named.iter().flatten());
-        let mut story = story.filter(|it| it.zxid == row.zxid && it.client == row.client);
         let cells = || frame.servers.iter().map(|it| it.cells[at]);
         let replaced =
             cells().any(|it| it.rival) && cells().all(|it| it.rival || !it.state.is_held());
@@ -253,7 +257,6 @@ fn disagreements(lab: &mut Lab) -> Vec<String> {
                 "disks",
                 disks.is_none_or(|disks| disks == usize::from(row.durable)),
             ),
-            ("story", story.all(|it| it.is_gone == gone)),
         ];
         let parts = agree.iter().filter(|(_, agrees)| !agrees);
         wrong.extend(parts.map(|(part, _)| format!("{zx} is {:?}: {part}", row.fate)));

@@ -58,6 +58,9 @@ pub(super) fn sentence(caption: &Caption) -> Text {
             "{from}发来的 {what} 到达时，{to}已不再接收。";
             what = message_ref(p), from = within(&p.from), to = within(&p.to)
         ),
+        Caption::TickedAlone(s) => {
+            text!("Half a tick has passed for {s}.", "{s} 又过了半个 tick。"; s)
+        }
         Caption::TimerFired(s, timer) => timer_fired(*s, *timer),
         Caption::Voted(server, vote) if vote.leader == ServerId(0) => {
             text!("{server} has no vote.", "{server} 没有投票权。"; server)
@@ -128,8 +131,8 @@ pub(super) fn sentence(caption: &Caption) -> Text {
         Caption::Quorum {
             zxid, acks, voters, ..
         } => text!(
-            "{acks} of {voters} voters have sent an ACK for {zxid}: a majority.",
-            "{voters} 台投票服务器中已有 {acks} 台对 {zxid} 回复 ACK，过半。";
+            "ACKs for {zxid} are in from {acks} of {voters} voters: a majority.",
+            "已收到 {voters} 台投票服务器中 {acks} 台对 {zxid} 的 ACK，过半。";
             acks, voters, zxid = z(*zxid)
         ),
         Caption::Committed {

@@ -14,7 +14,7 @@ use crate::protocol::zab::Peer;
 use crate::protocol::zab::election::Vote;
 use crate::protocol::zab::packet::Packet;
 use crate::protocol::zab::state::Role;
-use crate::protocol::{ClientPacket, Decision, Effect, ServerPacket};
+use crate::protocol::{ClientPacket, Decision, Effect, ServerPacket, Timer};
 use crate::view::wire;
 use crate::world::client::PING_XID;
 use crate::world::{
@@ -115,6 +115,9 @@ impl<'a> Teller<'a> {
             Cause::Command(command) => self.command(command),
             Cause::Delivered(message) => self.delivered(message),
             Cause::Dropped(message) => self.say(Caption::Dropped(self.message_ref(message))),
+            Cause::Timer(Timer::HalfTick) if self.world.hosts().len() == 1 => {
+                self.say(Caption::TickedAlone(s))
+            }
             Cause::Timer(timer) => self.say(Caption::TimerFired(s, *timer)),
             Cause::Synced { records, .. } => match run(records.iter().map(|r| r.zxid())) {
                 Some(run) => self.say(Caption::Forced(s, run)),

@@ -81,6 +81,8 @@ pub enum Caption {
     Dropped(MessageRef),
     /// A timer ran out, and nothing better can be said.
     TimerFired(ServerId, Timer),
+    /// It is time for heartbeats, and there is no other server.
+    TickedAlone(ServerId),
     /// A server tells its vote.
     Voted(ServerId, Vote),
     /// An observer, which has no vote, has heard votes and expects that server to lead.
@@ -306,7 +308,7 @@ impl Caption {
     /// How much it matters. A decision or a recipe weighs what [`classify`] says.
     pub fn weight(&self) -> Weight {
         match self {
-            Self::TimerFired(..)
+            Self::TimerFired(..) | Self::TickedAlone(_)
             | Self::Pinged(_)
             | Self::HeardPing { .. }
             | Self::LinkUp(..)
@@ -448,8 +450,8 @@ mod tests {
                 protocol: Protocol::Zab
             }),
             [
-                "2 of 3 voters have sent an ACK for e1·3: a majority.",
-                "3 台投票服务器中已有 2 台对 e1·3 回复 ACK，过半。"
+                "ACKs for e1·3 are in from 2 of 3 voters: a majority.",
+                "已收到 3 台投票服务器中 2 台对 e1·3 的 ACK，过半。"
             ]
         );
         assert_eq!(

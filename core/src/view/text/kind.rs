@@ -196,6 +196,7 @@ pub fn of_caption(caption: &Caption) -> Option<Kind> {
         | Caption::Recipe { .. }
         | Caption::Stored { .. } => Kind::Client,
         Caption::TimerFired(..)
+        | Caption::TickedAlone(_)
         | Caption::LinkUp(..)
         | Caption::Opened(..)
         | Caption::Passes { .. }
