@@ -67,6 +67,7 @@ words! {
     Committed: "committed", "已提交";
     Applied: "applied", "已应用";
     ClientTold: "client got OK", "已返回成功";
+    IsNotOn: "not on", "不在";
     IsOn: "is on", "在";
     // state of a server
     PowerLost: "power lost", "断电";

@@ -26,7 +26,7 @@ pub struct Beat {
 /// A built-in scenario.
 ///
 /// Its files are functions: most of them are never asked for, and the page fetches those later (see
-/// `xtask/wasm-bindgen/src/bin/wasm-split.rs`). The rest is what the gallery needs of every scenario.
+/// `xtask/wasm-bindgen/src/bin/wasm-split/`). The rest is what the gallery needs of every scenario.
 #[derive(Clone, Copy, Debug)]
 pub struct Scenario {
     /// Its id, in links.

@@ -415,7 +415,7 @@ fn standing(running: &Running, session_over: bool) -> Text {
         (RecipeState::Following, None) => text!("on standby at {path}", "{path} 备用"; path),
         (RecipeState::Doubting, _) => text!("unsure of {path}", "不确定 {path}"; path),
         (RecipeState::Producing, _) => text!("put {n} into {path}", "{path} 放入 {n} 个"; n, path),
-        (RecipeState::Taking, _) => text!("took {n} from {path}", "{path} 取出 {n} 个"; n, path),
+        (RecipeState::Taking, _) => text!("{path}: {n} taken", "{path} 取出 {n} 个"; n, path),
         (RecipeState::Watching, _) => text!("follows {path}", "跟踪 {path}"; path),
         (RecipeState::Inside, _) => text!("inside {path}", "在 {path} 内"; path),
         (RecipeState::Member, _) => text!("one of {n} in {path}", "{path} 共 {n} 个成员"; n, path),

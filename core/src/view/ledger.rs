@@ -316,7 +316,17 @@ impl<'a> Places<'a> {
         let durable = slots.iter().filter(voter).map(|slot| slot.server);
         let durable: Vec<ServerId> = durable.collect();
         let on_quorum = ensemble.is_quorum(durable.iter().copied());
-        let applied = slots.iter().filter(|s| s.state == CellState::Applied);
+        // A server that has replayed its log has it in its data before it hears that it is committed.
+        let record = write.zxid.and_then(|zxid| self.record(write, zxid));
+        let replayed = |slot: &Slot| {
+            let own = record
+                .as_ref()
+                .filter(|_| committed && slot.state.is_held());
+            own.is_some_and(|it| has(world.host(slot.server), it.zxid(), it))
+        };
+        let applied = slots
+            .iter()
+            .filter(|s| s.state == CellState::Applied || replayed(s));
         let applied: Vec<ServerId> = applied.map(|slot| slot.server).collect();
         LedgerRow {
             deleted: write

@@ -146,7 +146,7 @@ fn column_head(desk: &Desk, props: &Props, at: usize, zx: Zx, tabindex: &'static
         .is_lost(at, desk)
         .then(|| say::Word::LostWrite.get(desk.lang));
     let name = match lost {
-        Some(lost) => format!("{zx}: {lost}"),
+        Some(lost) => format!("{} {lost} ({zx})", zx.counter),
         None => say::column(desk.lang, zx, &holders, props.majority(), open),
     };
     let hot = (strip.lens == Some(at)).then_some("hot");
@@ -156,7 +156,7 @@ fn column_head(desk: &Desk, props: &Props, at: usize, zx: Zx, tabindex: &'static
             data-kind="transaction" data-id={zx.to_string()} data-state={if open { "open" } else { "closed" }} {onclick}
             aria-pressed={looked.to_string()}>
             { zx.counter }
-            if let Some(lost) = lost { <small>{ lost }</small> } else if open { { quorum::compact(&votes, props.majority(), props.metrics.cell) } }
+            if let Some(lost) = lost { { " " }<small>{ lost }</small> } else if open { { quorum::compact(&votes, props.majority(), props.metrics.cell) } }
         </button>
     }
 }

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 use zablab_core::view::Target;
-use zablab_core::view::frame::{Slot, Verdict};
+use zablab_core::view::frame::{CellState, Slot, Verdict};
 
 use super::{bench_words as say, quorum};
 use crate::desk::{Desk, use_desk};
@@ -26,7 +26,7 @@ pub(super) fn VerdictLine(props: &Props) -> Html {
     html! {
         <div class="verdict" data-kind="verdict" data-id={zx.to_string()}>
             <button type="button" class="vz" title={zx.hex()} data-kind="transaction" data-id={format!("lens/{zx}")} {onclick}>{ zx.to_string() }</button>
-            if *full { <span>{ desk.word(Word::IsOn) }</span> }
+            if *full { <span>{ desk.word(if verdict.slots.iter().any(|it| it.state.is_held()) { Word::IsOn } else { Word::IsNotOn }) }</span> }
             { bar(&desk, verdict, false) }
             <span class="vt">
                 <b title={verdict.fact.get(desk.lang).to_owned()}>{ verdict.fact.get(desk.lang) }</b>
@@ -73,9 +73,10 @@ fn bar(desk: &Desk, verdict: &Verdict, plain: bool) -> Html {
 
 fn slot(x: u32, width: u32, slot: &Slot) -> Html {
     let class = quorum::class(slot);
+    let committed = (slot.state >= CellState::Committed).then_some("committed");
     let (left, wide) = (format!("{x}.5"), width.to_string());
     html! {<>
-        <rect class={classes!("qs", class)} x={left.clone()} y="0" width={wide.clone()} height="22" rx="2" />
+        <rect class={classes!("qs", class, committed)} x={left.clone()} y="0" width={wide.clone()} height="22" rx="2" />
         if slot.down { <rect class="qh" x={left} y="0" width={wide} height="22" rx="2" /> }
         <text class={classes!("qid", class, slot.down.then_some("down"))} x={(x + width / 2 + 1).to_string()} y="11.5">
             { slot.server.to_string() }

@@ -1,4 +1,4 @@
-//! The ledger panel: what clients were told of their writes, and where each write is now.
+//! The panel "Writes": what clients were told of their writes, and where each write is now.
 //!
 //! A row is a button: it leads to the step in which the client was told, or lost its connection.
 
