@@ -7,7 +7,7 @@
 //!   notable   a leader, a commit, a truncation, a death, an expiry, a snapshot, a lamp
 //!   beat      a named moment of the script
 //! ```
-//! Every stop of a unit is a stop of the finer ones. What a step is worth says [`classify`], once, when it
+//! Every stop of a unit is a stop of the finer ones. A step gets its [`Weight`] once, when it
 //! happens; finding a stop later reads notes and replays nothing.
 
 use crate::history::classify::Weight;
