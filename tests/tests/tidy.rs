@@ -2,7 +2,7 @@
 //!
 //! - Floors: a file of the engine uses its own floor and those below, never one above. The checks
 //!   share no code with the protocol they judge, only its messages and words. The page knows the
-//!   engine by its upper floors alone.
+//!   engine by its upper floors alone. The modules of `storage` and `view` can be read one after the other.
 //! - Determinism: no hash order, no clock, no thread, no global in the engine; no float below the
 //!   view.
 //! - Readers: every file says first what it is, none is longer than 600 lines, nothing is left to be
@@ -10,6 +10,8 @@
 //! - The project speaks of itself alone: no path of one machine, no host but known ones.
 //!
 //! Comments and strings are taken out before code is read, so a rule may be spoken of.
+
+use std::collections::{BTreeMap, BTreeSet};
 
 use zablab_tests::source::{File, code_of, files, places, supers, uses};
 
@@ -65,6 +67,39 @@ fn a_floor_uses_only_those_below_it() {
         }
     }
     none(&wrong);
+}
+
+#[test]
+fn the_modules_of_storage_and_view_form_no_circle() {
+    for name in ["storage", "view"] {
+        let mut needs: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
+        for file in engine().iter().filter(|file| !file.path.contains("/tests")) {
+            let module = file.module();
+            let Some([own, below @ ..]) = module.strip_prefix(&[name]) else {
+                continue;
+            };
+            let code = code_of(&file.text);
+            let roots = [
+                format!("crate::{name}"),
+                "super::".repeat(below.len()) + "super",
+            ];
+            let paths = roots.iter().flat_map(|root| uses(&code, root));
+            let used = paths.map(|(_, path)| path[0].clone());
+            let others = used.filter(|used| used != own);
+            needs.entry((*own).to_owned()).or_default().extend(others);
+        }
+        assert!(needs.len() > 10, "{name} is read");
+        // A module can be read when all that it needs has been.
+        let mut unread: BTreeSet<String> = needs.keys().cloned().collect();
+        while let Some(next) = unread
+            .iter()
+            .find(|own| needs[*own].is_disjoint(&unread))
+            .cloned()
+        {
+            unread.remove(&next);
+        }
+        assert!(unread.is_empty(), "{name} has a circle among {unread:?}");
+    }
 }
 
 #[test]

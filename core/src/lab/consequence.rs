@@ -9,8 +9,8 @@ use crate::base::ServerId;
 use crate::model::Zxid;
 use crate::scenario::book::Book;
 use crate::scenario::claim::Scene;
-use crate::view::frame::{Answer, Cell, FollowedView, Frame, OutcomeView, ServerRow, Zx};
-use crate::view::{Text, followed};
+use crate::view::Text;
+use crate::view::frame::{Answer, Cell, FollowedView, Frame, OutcomeView, Power, ServerRow, Zx};
 
 /// A short verdict, and why.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -48,7 +48,7 @@ impl Fate {
             _ if write.is_gone => Self::Lost,
             Answer::ReadBack | Answer::Asked(OutcomeView::Confirmed(_)) => Self::Answered,
             _ if write.is_final => Self::Unanswered,
-            _ if followed::electors(frame).len() < majority => Self::Stuck,
+            _ if electors(frame) < majority => Self::Stuck,
             _ => Self::Open,
         })
     }
@@ -116,7 +116,7 @@ fn said(frame: &Frame, write: &FollowedView, fate: Fate) -> Consequence {
     };
     let holders: Vec<ServerId> = frame.servers.iter().filter(has).map(|row| row.id).collect();
     let (have, all) = (holders.len(), frame.ensemble.voters);
-    let up = followed::electors(frame).len();
+    let up = electors(frame);
     let (head, text) = match fate {
         Fate::Lost if matches!(write.answer, Answer::Asked(OutcomeView::Confirmed(_))) => (
             text!(
@@ -160,4 +160,10 @@ fn said(frame: &Frame, write: &FollowedView, fate: Fate) -> Consequence {
         ),
     };
     Consequence { head, text }
+}
+
+/// How many servers could elect a leader now.
+fn electors(frame: &Frame) -> usize {
+    let voters = frame.servers.iter().filter(|row| !row.observer);
+    voters.filter(|row| row.power == Power::Up).count()
 }

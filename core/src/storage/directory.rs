@@ -7,7 +7,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::disk::{FileId, Seq};
+use super::inode::{FileId, Seq};
 use super::op::FileName;
 use crate::base::{Dice, Gather};
 

@@ -41,18 +41,13 @@ use std::sync::Arc;
 
 use super::content::Content;
 use super::directory::{Directory, NameChange};
-use super::inode::{Inode, Kept};
+use super::inode::{FileId, Inode, Kept, Seq};
 use super::op::{FileName, FileOp, SyncTarget};
-use super::recovery::INITIALIZE;
 use crate::base::{Dice, Gather};
 
-/// A file independent of its name.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(super) struct FileId(pub(super) u64);
-
-/// The place of a change in the order of all changes of one disk.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub(super) struct Seq(pub(super) u64);
+/// The marker by which an operator says that an empty disk is meant to be empty. It lies beside
+/// `version-2`, not in it.
+pub const INITIALIZE: &str = "../initialize";
 
 /// Why an operation was refused.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]

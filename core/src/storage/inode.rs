@@ -8,8 +8,15 @@ use std::sync::Arc;
 use rpds::QueueSync;
 
 use super::content::Content;
-use super::disk::Seq;
 use crate::base::{Dice, Order};
+
+/// A file independent of its name.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) struct FileId(pub(super) u64);
+
+/// The place of a change in the order of all changes of one disk.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub(super) struct Seq(pub(super) u64);
 
 /// A file without its name.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

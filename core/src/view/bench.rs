@@ -20,8 +20,6 @@ use crate::world::{Cause, Message, Outcome, RequestOutcome, Step, World};
 const COLUMNS: usize = 24;
 /// Messages of a frame; more cannot be told apart.
 const MESSAGES: usize = 150;
-/// Requests of a client that are looked at, newest first.
-pub(super) const HISTORY: usize = 64;
 /// Bytes of a log that a disk bar shows.
 const BAR: u64 = 4_096;
 
@@ -165,7 +163,7 @@ fn ensemble(world: &World) -> EnsembleView {
 /// Marks the writes for which servers have sent an OK to clients.
 fn note_told(world: &World, sources: &mut [Source<'_>]) {
     for client in world.clients() {
-        for invocation in client.history.iter().rev().take(HISTORY) {
+        for invocation in client.history.iter().rev().take(clients::HISTORY) {
             if let RequestOutcome::Told {
                 txn: Some(zxid),
                 server,

@@ -12,11 +12,9 @@
 
 use serde::Serialize;
 
-use super::bench::HISTORY;
 use super::caption;
-use super::frame::Zx;
 use crate::base::{ClientId, ServerId, SessionId, Text};
-use crate::model::{ErrorCode, ReplyBody, Request, Zxid};
+use crate::model::{ErrorCode, ReplyBody, Request, Zx, Zxid};
 use crate::protocol::zab::Peer;
 use crate::protocol::zab::broadcast::Leading;
 use crate::protocol::zab::peer::Part;
@@ -24,6 +22,9 @@ use crate::protocol::zab::state::Phase;
 use crate::world::{self, End, Outcome, RecipeState, RequestOutcome, Running, Step, World};
 
 pub use crate::world::ClientState;
+
+/// Requests of a client that are looked at, newest first.
+pub(super) const HISTORY: usize = 64;
 
 /// Watched paths that are named; more are counted.
 const PATHS: usize = 4;

@@ -7,11 +7,10 @@
 
 use serde::Serialize;
 
-use super::frame::Zx;
 use super::log_index::Snapshot;
 use super::past_decisions::Recall;
 use crate::base::{Order, ServerId};
-use crate::model::Zxid;
+use crate::model::{Zx, Zxid};
 use crate::protocol::zab::Peer;
 use crate::storage::backup::State;
 use crate::world::vault::{Backup, BackupKind, Work};

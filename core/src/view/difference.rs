@@ -12,8 +12,7 @@
 //! In ZooKeeper: `DataTree`, compared the way two `zkCli` at two servers would.
 
 use super::frame::Zx;
-use super::tree::process;
-use super::znode::{self, DataView, acl_line, preview};
+use super::znode::{self, DataView, acl_line, preview, process};
 use crate::base::ServerId;
 use crate::model::Zxid;
 use crate::tree::{DataTree, Znode};

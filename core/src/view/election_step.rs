@@ -1,8 +1,8 @@
 //! The steps of an election in words: what a server did with a vote, and why.
 
-use super::frame::Zx;
 use super::past_decisions::{ElectionStep, Recall};
 use crate::base::{ServerId, Text};
+use crate::model::Zx;
 use crate::protocol::Decision;
 use crate::protocol::zab::election::Vote;
 use crate::protocol::zab::sync_plan::SyncReason;

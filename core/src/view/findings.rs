@@ -1,6 +1,5 @@
 //! What recovery found on a disk, a sentence for each: said of a server, so that its name can stand before it.
 
-use super::caption::z;
 use crate::base::Text;
 use crate::storage::epochs::EpochRefusal;
 use crate::storage::{Finding, Misplaced, Refusal, Stop, StopWhy};
@@ -41,7 +40,7 @@ pub fn finding(finding: &Finding) -> Text {
         } => text!(
             "skips {file}: it may have some of the writes up to {seen}, but the log ends at {ends}",
             "跳过 {file}：其中可能有到 {seen} 为止的部分写入，而日志只到 {ends}";
-            file, seen = z(*seen), ends = z(*log_ends)
+            file, seen = seen.on_page(), ends = log_ends.on_page()
         ),
         Finding::SnapshotLoaded {
             file,
@@ -67,7 +66,7 @@ pub fn finding(finding: &Finding) -> Text {
         Finding::Replayed {
             file, first, last, ..
         } if first == last => {
-            text!("replays {first} from {file}", "重放 {file} 中的 {first}"; first = z(*first), file)
+            text!("replays {first} from {file}", "重放 {file} 中的 {first}"; first = first.on_page(), file)
         }
         Finding::Replayed {
             file,
@@ -77,7 +76,7 @@ pub fn finding(finding: &Finding) -> Text {
         } => text!(
             "replays {first} to {last} from {file}: {records} records",
             "重放 {file} 中的 {first} 至 {last}：{records} 条记录";
-            first = z(*first), last = z(*last), file, records
+            first = first.on_page(), last = last.on_page(), file, records
         ),
         Finding::LogEnds(why) => {
             text!("stops reading {why}", "读到此处为止：{why}"; why = stop(why))
@@ -89,17 +88,17 @@ pub fn finding(finding: &Finding) -> Text {
             text!("finds writes in the wrong order: {m}", "发现写入顺序错误：{m}"; m = misplaced(m))
         }
         Finding::DigestMismatch { zxid, .. } => text!(
-            "has other data after {zxid} than the leader had", "应用 {zxid} 之后的数据与领导者当时的不同"; zxid = z(*zxid)
+            "has other data after {zxid} than the leader had", "应用 {zxid} 之后的数据与领导者当时的不同"; zxid = zxid.on_page()
         ),
         Finding::SnapshotDigestAgrees { zxid } => text!(
-            "has the data at {zxid} that the digest in the snapshot asks for", "{zxid} 处的数据与快照中的摘要相符"; zxid = z(*zxid)
+            "has the data at {zxid} that the digest in the snapshot asks for", "{zxid} 处的数据与快照中的摘要相符"; zxid = zxid.on_page()
         ),
         Finding::SnapshotDigestDiffers { zxid, .. } => text!(
-            "has other data at {zxid} than the digest in the snapshot asks for", "{zxid} 处的数据与快照中的摘要不符"; zxid = z(*zxid)
+            "has other data at {zxid} than the digest in the snapshot asks for", "{zxid} 处的数据与快照中的摘要不符"; zxid = zxid.on_page()
         ),
         Finding::SnapshotDigestNeverMet { zxid } => text!(
             "has a digest for {zxid} in the snapshot, but no such write in the log",
-            "快照里有 {zxid} 的摘要，但日志里没有这个写入"; zxid = z(*zxid)
+            "快照里有 {zxid} 的摘要，但日志里没有这个写入"; zxid = zxid.on_page()
         ),
     }
 }
@@ -115,7 +114,7 @@ pub fn refusal(why: &Refusal) -> Text {
             text!("writes are in the wrong order: {m}", "写入顺序错误：{m}"; m = misplaced(m))
         }
         Refusal::Poison(zxid) => {
-            text!("no server can apply {zxid}", "没有服务器能应用 {zxid}"; zxid = z(*zxid))
+            text!("no server can apply {zxid}", "没有服务器能应用 {zxid}"; zxid = zxid.on_page())
         }
         Refusal::Damaged(why) => {
             text!("a record is damaged: {why}", "有一条记录损坏：{why}"; why = stop(why))
@@ -166,7 +165,7 @@ pub fn stop(stop: &Stop) -> Text {
     };
     let hides = stop.hides.map_or_else(
         Text::default,
-        |zxid| text!(", although {zxid} comes after it", "，但其后还有 {zxid}"; zxid = z(zxid)),
+        |zxid| text!(", although {zxid} comes after it", "，但其后还有 {zxid}"; zxid = zxid.on_page()),
     );
     text!(
         "{file} at byte {offset}, where {why}{hides}", "{file} 第 {offset} 字节，{why}{hides}"; file, offset, why, hides
@@ -175,6 +174,6 @@ pub fn stop(stop: &Stop) -> Text {
 
 fn misplaced(m: &Misplaced) -> Text {
     text!(
-        "{found} comes after {after} in {file}", "{file} 中 {after} 之后是 {found}"; found = z(m.found), after = z(m.after), file = m.file
+        "{found} comes after {after} in {file}", "{file} 中 {after} 之后是 {found}"; found = m.found.on_page(), after = m.after.on_page(), file = m.file
     )
 }

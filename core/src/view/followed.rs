@@ -8,15 +8,14 @@ use std::sync::Arc;
 
 use serde::Serialize;
 
-use super::bench::HISTORY;
 use super::caption;
-use super::clients::{OutcomeView, data, outcome, place};
-use super::frame::{Cell, ServerRow, Zx};
+use super::clients::{HISTORY, OutcomeView, data, outcome, place};
 use super::own_logs::{self, OwnPlace};
+use super::server_row::{Cell, ServerRow};
 use crate::base::{ClientId, ServerId};
 use crate::check::Monitor;
 use crate::model::txn::{Data, TxnBody};
-use crate::model::{ErrorCode, Record, ReplyBody, Request, Zxid};
+use crate::model::{ErrorCode, Record, ReplyBody, Request, Zx, Zxid};
 use crate::world::{Client, ClientState, End, Invocation, Payload, RequestOutcome, World};
 
 /// Which write a lesson is about.
@@ -378,11 +377,4 @@ fn cell(row: &ServerRow, column: Option<usize>, folded: bool) -> Cell {
         None if folded => row.fold,
         None => Cell::default(),
     }
-}
-
-/// Servers that could elect a leader now.
-pub fn electors(frame: &super::frame::Frame) -> Vec<ServerId> {
-    let voters = frame.servers.iter().filter(|row| !row.observer);
-    let up = voters.filter(|row| row.power == super::frame::Power::Up);
-    up.map(|row| row.id).collect()
 }

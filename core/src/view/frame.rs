@@ -20,7 +20,11 @@ pub use super::cover::{BackupView, GapView, SpanView};
 pub use super::followed::{Answer, FollowedView, ReadView};
 pub use super::log_index::Damage;
 pub use super::own_logs::OwnPlace;
-pub use super::phase::{Ballot, PhaseView, Say, SyncView};
+pub use super::phase::{PhaseView, Say};
+pub use super::server_row::{
+    Ballot, Cell, CellState, DiskRow, InLog, Power, ServerRow, SnapshotView, SyncView, VoteView,
+};
+pub use super::wire::{Fate, Glyph, MessageView};
 pub use crate::model::Zx;
 pub use crate::protocol::zab::state::{Phase, Role};
 pub use crate::protocol::zab::sync_plan::SyncMode;
@@ -110,184 +114,6 @@ pub struct EnsembleView {
     pub off: Vec<String>,
 }
 
-/// One server.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct ServerRow {
-    /// Its id.
-    pub id: ServerId,
-    /// It follows and never votes.
-    pub observer: bool,
-    /// Does it run?
-    pub power: Power,
-    /// What it said when it refused to start.
-    pub refusal: Option<Text>,
-    /// What it is; `None` while it is down.
-    pub role: Option<Role>,
-    /// Where it is; `None` while it is down.
-    pub phase: Option<Phase>,
-    /// Whom it follows.
-    pub leader: Option<ServerId>,
-    /// It leads, but no quorum follows it any more.
-    pub claims: bool,
-    /// It leads nobody and follows nobody: no leader numbers the writes.
-    pub alone: bool,
-    /// `acceptedEpoch`, of the process or of the disk.
-    pub accepted: i64,
-    /// `currentEpoch`, of the process or of the disk.
-    pub current: i64,
-    /// Its vote, while it looks.
-    pub vote: Option<VoteView>,
-    /// What it has heard, while it looks.
-    pub ballot: Option<Ballot>,
-    /// How it is brought up to date, while it is.
-    pub sync: Option<SyncView>,
-    /// As leader: learners in broadcast, this one included, voters only.
-    pub quorum: Option<u8>,
-    /// A snapshot it is writing.
-    pub snapshot: Option<SnapshotView>,
-    /// Its snapshots, newest first.
-    pub spans: Vec<SpanView>,
-    /// One cell per column.
-    pub cells: Vec<Cell>,
-    /// What it holds of the folded columns.
-    pub fold: Cell,
-    /// The newest transaction that its log or a snapshot of it holds.
-    pub reaches: Option<Zx>,
-    /// Its newest log file and what is on it.
-    pub disk: DiskRow,
-}
-
-impl ServerRow {
-    /// A follower in step that holds nothing: what a drawing or a test begins with.
-    pub fn follower(id: ServerId) -> Self {
-        Self {
-            id,
-            observer: false,
-            power: Power::Up,
-            refusal: None,
-            role: Some(Role::Following),
-            phase: Some(Phase::Broadcast),
-            leader: None,
-            claims: false,
-            alone: false,
-            accepted: 0,
-            current: 0,
-            vote: None,
-            ballot: None,
-            sync: None,
-            quorum: None,
-            snapshot: None,
-            spans: Vec::new(),
-            cells: Vec::new(),
-            fold: Cell::default(),
-            reaches: None,
-            disk: DiskRow::default(),
-        }
-    }
-}
-
-/// Whether a server runs.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub enum Power {
-    /// It runs.
-    Up,
-    /// Its process is frozen.
-    Paused,
-    /// It lost power.
-    PowerLost,
-    /// Its process died; the machine runs.
-    Killed,
-    /// It ended itself.
-    Halted(Text),
-}
-
-impl Power {
-    /// True when a process is in memory.
-    pub const fn has_memory(&self) -> bool {
-        matches!(self, Self::Up | Self::Paused)
-    }
-}
-
-/// A vote.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub struct VoteView {
-    /// For whom.
-    pub leader: ServerId,
-    /// Its last zxid.
-    pub zxid: Zx,
-    /// In which round.
-    pub round: u64,
-}
-
-/// A snapshot being written while writes go on.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-pub struct SnapshotView {
-    /// Its name.
-    pub zxid: Zx,
-    /// Nodes written.
-    pub done: u64,
-    /// Nodes in the tree now.
-    pub total: u64,
-}
-
-/// What a server holds of one transaction.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct Cell {
-    /// How far it has come.
-    pub state: CellState,
-    /// This server's disk holds it after a power loss, in a log or in a snapshot.
-    pub durable: bool,
-    /// This server told a client.
-    pub told: bool,
-    /// Its record in this server's log.
-    pub record: InLog,
-    /// This server has applied it, and its data shows something else.
-    pub other: bool,
-    /// What this server has under that number is another write.
-    pub rival: bool,
-}
-
-/// What there is of a transaction in the log of one server.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
-pub enum InLog {
-    /// No record.
-    #[default]
-    No,
-    /// No record any more, or never: a snapshot holds it.
-    Purged,
-    /// A record that can be read.
-    Whole,
-    /// A record that cannot.
-    Damaged(Damage),
-}
-
-/// How far a transaction has come on one server, from least to most.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
-pub enum CellState {
-    /// Not here.
-    #[default]
-    Missing,
-    /// It was here and was cut away lately: a ghost.
-    Truncated,
-    /// Its effect is in the data of this server, although the ensemble went on without it.
-    Stray,
-    /// In memory or in pending bytes: a power loss takes it.
-    Proposed,
-    /// Forced to disk.
-    Durable,
-    /// Known to be committed.
-    Committed,
-    /// Applied to the tree in memory.
-    Applied,
-}
-
-impl CellState {
-    /// Is it here?
-    pub fn is_held(self) -> bool {
-        self > Self::Truncated
-    }
-}
-
 /// The columns all logs share.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Columns {
@@ -320,31 +146,6 @@ pub struct Fold {
     pub count: u64,
 }
 
-/// The newest log file of a server.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
-pub struct DiskRow {
-    /// Its log holds writes that no recovery reads any more: a snapshot without them is newer.
-    pub replaced: bool,
-    /// Its name, once there is one.
-    pub file: Option<String>,
-    /// Bytes of whole records and header that survive a power loss.
-    pub durable: u64,
-    /// Bytes written and not yet forced.
-    pub pending: u64,
-    /// Bytes this step took away.
-    pub lost: u64,
-    /// Ends of the records, ascending offsets.
-    pub ends: Vec<u64>,
-    /// An fsync is running.
-    pub syncing: bool,
-    /// The disk takes no more.
-    pub full: bool,
-    /// fsync answers and forces nothing.
-    pub lying: bool,
-    /// fsync takes so many times as long as usual.
-    pub slow: u32,
-}
-
 /// The bytes all disk bars share.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct ByteScale {
@@ -354,85 +155,6 @@ pub struct ByteScale {
     pub from: u64,
     /// Last byte shown.
     pub to: u64,
-}
-
-/// The mark that flies.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
-pub enum Glyph {
-    /// PROPOSAL.
-    Proposal,
-    /// ACK.
-    Ack,
-    /// COMMIT.
-    Commit,
-    /// INFORM.
-    Inform,
-    /// A notification of an election.
-    Vote,
-    /// FOLLOWERINFO, OBSERVERINFO, LEADERINFO or ACKEPOCH.
-    Epoch,
-    /// NEWLEADER.
-    NewLeader,
-    /// UPTODATE.
-    UpToDate,
-    /// DIFF.
-    Diff,
-    /// TRUNC.
-    Trunc,
-    /// SNAP.
-    Snap,
-    /// A request, of a client or forwarded.
-    Request,
-    /// A reply.
-    Reply,
-    /// PING, its answer, and other small talk.
-    Ping,
-}
-
-/// A message on the wire.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct MessageView {
-    /// Its number in the run.
-    pub id: u64,
-    /// Sender.
-    pub from: EndView,
-    /// Receiver.
-    pub to: EndView,
-    /// Its mark.
-    pub glyph: Glyph,
-    /// What it says, in a word or two.
-    pub label: Text,
-    /// What it is about, in one sentence.
-    pub title: Text,
-    /// Its zxid, if it is about one.
-    pub zxid: Option<Zx>,
-    /// When it left.
-    pub sent_us: u64,
-    /// When it arrives, if nothing happens to it.
-    pub due_us: u64,
-    /// What happens to it.
-    pub fate: Fate,
-}
-
-/// What happens to a message.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
-pub enum Fate {
-    /// It flies.
-    #[default]
-    Flies,
-    /// It flies for much longer than others.
-    Late,
-    /// It was lost in this step.
-    Lost,
-}
-
-impl MessageView {
-    /// How much of its way it has gone at `now_us`, in thousandths.
-    pub fn progress(&self, now_us: u64) -> u32 {
-        let way = self.due_us.saturating_sub(self.sent_us).max(1);
-        let gone = now_us.saturating_sub(self.sent_us).min(way);
-        u32::try_from(gone * 1_000 / way).unwrap_or(1_000)
-    }
 }
 
 /// An invariant.
@@ -517,30 +239,5 @@ impl CaptionView {
         let first = most.saturating_sub(usize::from(self.main >= most));
         let main = self.sentences.get(self.main).filter(|_| self.main >= most);
         self.sentences.iter().take(first).chain(main)
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_message_moves_from_its_sending_to_its_arrival() {
-        let message = MessageView {
-            id: 1,
-            from: EndView::Server(ServerId(1)),
-            to: EndView::Server(ServerId(2)),
-            glyph: Glyph::Ping,
-            label: Text::default(),
-            title: Text::default(),
-            zxid: None,
-            sent_us: 1_000,
-            due_us: 3_000,
-            fate: Fate::Flies,
-        };
-        assert_eq!(
-            [0, 2_000, 9_000].map(|t| message.progress(t)),
-            [0, 500, 1_000]
-        );
     }
 }

@@ -46,6 +46,7 @@ pub mod past_decisions;
 pub mod phase;
 mod rows;
 mod said;
+mod server_row;
 pub mod space_time;
 pub mod status;
 pub mod strip;

@@ -12,9 +12,9 @@ use std::sync::Arc;
 
 use serde::Serialize;
 
-use super::frame::{Cell, CellState, InLog, Zx};
+use super::server_row::{Cell, CellState, InLog};
 use crate::base::{ServerId, SessionId};
-use crate::model::{Record, Zxid};
+use crate::model::{Record, Zx, Zxid};
 use crate::storage::scan::{self, LastLog};
 use crate::world::{Host, RequestOutcome, World};
 

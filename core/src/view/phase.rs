@@ -12,19 +12,21 @@
 //! All of it is the state of the machines and their own decisions. Nothing is shown in broadcast:
 //! there the line under the lens says who holds what.
 
+use std::collections::BTreeSet;
+
 use serde::Serialize;
 
 use super::election_step;
-use super::frame::{Phase, Role, ServerRow, SyncMode, Zx};
 use super::past_decisions::{Plan, Recall};
-use super::rows::followers;
-use crate::base::{ServerId, Text};
-use crate::model::Zxid;
+use super::server_row::{Ballot, ServerRow, SyncView};
+use crate::base::{Gather, ServerId, Text};
+use crate::model::{Zx, Zxid};
 use crate::protocol::zab::Peer;
 use crate::protocol::zab::broadcast::Leading;
 use crate::protocol::zab::peer::Part;
-use crate::protocol::zab::sync_plan::{NoDiskLog, SyncReason};
-use crate::world::World;
+use crate::protocol::zab::state::{Phase, Role};
+use crate::protocol::zab::sync_plan::{NoDiskLog, SyncMode, SyncReason};
+use crate::world::{End, Host, World};
 
 /// How far an election, a discovery or a synchronisation is.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -52,32 +54,6 @@ pub struct Say {
     pub counts: bool,
     /// It does not run.
     pub down: bool,
-}
-
-/// What a looking server has heard.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct Ballot {
-    /// For each voter, whom it votes for as far as this server knows.
-    pub heard: Vec<(ServerId, Option<ServerId>)>,
-    /// Votes that are the same as its own.
-    pub agree: u8,
-    /// They are a quorum; it waits a little for a better vote.
-    pub decided: bool,
-    /// Why its vote is what it is.
-    pub why: Text,
-}
-
-/// How a learner is being brought up to date.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct SyncView {
-    /// DIFF, TRUNC or SNAP.
-    pub mode: SyncMode,
-    /// `DIFF e1·6–e1·7`.
-    pub what: String,
-    /// `gets 2 writes`.
-    pub why: Text,
-    /// Both, and the reason in full.
-    pub told: Text,
 }
 
 /// The phase of the ensemble, if it is one of those that are shown.
@@ -405,4 +381,21 @@ fn range(peer: Zxid, last: Zxid, count: u32) -> String {
 
 fn small(n: usize) -> u8 {
     u8::try_from(n).unwrap_or(u8::MAX)
+}
+
+/// Voters that follow `leader` and can be reached, itself included.
+pub(super) fn followers(world: &World, leader: ServerId) -> BTreeSet<ServerId> {
+    let follows = |host: &&Host| {
+        let status = host.process.as_ref().map(Peer::status);
+        let near = !world.is_cut(End::Server(leader), End::Server(host.id));
+        host.id == leader
+            || near
+                && !host.paused
+                && status.is_some_and(|s| s.leader == Some(leader) && s.role == Role::Following)
+    };
+    let voters = world
+        .hosts()
+        .iter()
+        .filter(|h| world.config().ensemble.is_voter(h.id));
+    voters.filter(follows).map(|host| host.id).gather()
 }

@@ -3,9 +3,11 @@
 use std::collections::BTreeSet;
 use std::sync::Arc;
 
-use super::frame::{Cell, CellState, DiskRow, InLog, Power, ServerRow, SnapshotView, VoteView};
 use super::log_index::{Damage, Tail};
 use super::past_decisions::Recall;
+use super::server_row::{
+    Cell, CellState, DiskRow, InLog, Power, ServerRow, SnapshotView, VoteView,
+};
 use super::{Text, cover, findings, phase};
 use crate::base::{Gather, ServerId};
 use crate::model::{Epoch, Record, TxnBody, Zxid};
@@ -15,7 +17,7 @@ use crate::protocol::zab::peer::Part;
 use crate::protocol::zab::state::{Phase, Role, Status};
 use crate::storage::epochs;
 use crate::world::host::DownReason;
-use crate::world::{End, Host, World};
+use crate::world::{Host, World};
 
 /// What became of a transaction.
 #[derive(Clone, Debug, Default)]
@@ -252,7 +254,7 @@ impl<'a> Source<'a> {
         let alone = !world.config().protocol.has_leader();
         let in_step = status
             .filter(|s| !alone && s.role == Role::Leading && s.phase == Phase::Broadcast)
-            .map(|_| followers(world, host.id));
+            .map(|_| phase::followers(world, host.id));
         ServerRow {
             id: host.id,
             observer: !world.config().ensemble.is_voter(host.id),
@@ -342,23 +344,6 @@ fn has_acked(leader: Option<&Peer>, voter: ServerId) -> bool {
         }
         _ => false,
     })
-}
-
-/// Voters that follow `leader` and can be reached, itself included.
-pub(super) fn followers(world: &World, leader: ServerId) -> BTreeSet<ServerId> {
-    let follows = |host: &&Host| {
-        let status = host.process.as_ref().map(Peer::status);
-        let near = !world.is_cut(End::Server(leader), End::Server(host.id));
-        host.id == leader
-            || near
-                && !host.paused
-                && status.is_some_and(|s| s.leader == Some(leader) && s.role == Role::Following)
-    };
-    let voters = world
-        .hosts()
-        .iter()
-        .filter(|h| world.config().ensemble.is_voter(h.id));
-    voters.filter(follows).map(|host| host.id).gather()
 }
 
 fn power(host: &Host) -> Power {

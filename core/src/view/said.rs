@@ -2,7 +2,7 @@
 
 use super::caption::{self, Caption};
 use super::frame::CaptionView;
-use super::rows;
+use super::phase;
 use crate::base::{ServerId, Text};
 use crate::protocol::zab::Peer;
 use crate::protocol::zab::state::{Phase, Role};
@@ -41,7 +41,7 @@ fn heading(world: &World) -> Text {
         .filter(|(s, _)| s.role == Role::Leading)
         .max_by_key(|(s, _)| (s.phase, s.accepted));
     let ensemble = &world.config().ensemble;
-    let alone = |id: ServerId| !ensemble.is_quorum(rows::followers(world, id).iter().copied());
+    let alone = |id: ServerId| !ensemble.is_quorum(phase::followers(world, id).iter().copied());
     match leader {
         Some((s, id)) if s.phase == Phase::Broadcast && alone(id) => text!(
             "Epoch e{current}, {id} claims to lead", "纪元 e{current}，{id} 自认领导者"; current = s.current, id

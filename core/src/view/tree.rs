@@ -15,11 +15,10 @@
 use std::collections::BTreeSet;
 
 use super::frame::Zx;
-use super::znode::{self, DataView, NodeKind};
+use super::znode::{self, DataView, NodeKind, process};
 use crate::base::ServerId;
 use crate::model::{TxnBody, Zxid};
 use crate::protocol::Effect;
-use crate::protocol::zab::Peer;
 use crate::tree::{Znode, path};
 use crate::world::{Actor, Outcome, Step, World};
 
@@ -143,12 +142,6 @@ pub fn children(world: &World, server: ServerId, path: &str) -> Vec<String> {
     };
     let children = peer.db().tree.iter_children(path);
     children.map(|name| name.to_string()).collect()
-}
-
-/// The process of a server, if it runs.
-pub(super) fn process(world: &World, server: ServerId) -> Option<&Peer> {
-    let host = world.hosts().iter().find(|host| host.id == server)?;
-    host.process.as_ref()
 }
 
 /// What the step shown did to one server's tree.

@@ -1,6 +1,6 @@
 //! The line under the lens: who holds one transaction, and what follows from it.
 
-use super::bench::HISTORY;
+use super::clients::HISTORY;
 use super::followed::Followed;
 use super::frame::{CellState, ServerRow, Slot, Verdict};
 use super::rows::Fate;

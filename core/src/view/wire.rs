@@ -1,13 +1,93 @@
 //! Messages as marks: which shape, which words.
 
-use super::frame::{Fate, Glyph, MessageView};
+use serde::Serialize;
+
 use crate::base::Text;
-use crate::model::Zxid;
+use crate::model::{Zx, Zxid};
 use crate::protocol::zab::packet::Packet;
 use crate::protocol::zab::state::Role;
 use crate::protocol::{ClientPacket, ServerPacket};
 use crate::world::client::PING_XID;
 use crate::world::{End, Message, Payload, World};
+
+/// The mark that flies.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub enum Glyph {
+    /// PROPOSAL.
+    Proposal,
+    /// ACK.
+    Ack,
+    /// COMMIT.
+    Commit,
+    /// INFORM.
+    Inform,
+    /// A notification of an election.
+    Vote,
+    /// FOLLOWERINFO, OBSERVERINFO, LEADERINFO or ACKEPOCH.
+    Epoch,
+    /// NEWLEADER.
+    NewLeader,
+    /// UPTODATE.
+    UpToDate,
+    /// DIFF.
+    Diff,
+    /// TRUNC.
+    Trunc,
+    /// SNAP.
+    Snap,
+    /// A request, of a client or forwarded.
+    Request,
+    /// A reply.
+    Reply,
+    /// PING, its answer, and other small talk.
+    Ping,
+}
+
+/// A message on the wire.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct MessageView {
+    /// Its number in the run.
+    pub id: u64,
+    /// Sender.
+    pub from: End,
+    /// Receiver.
+    pub to: End,
+    /// Its mark.
+    pub glyph: Glyph,
+    /// What it says, in a word or two.
+    pub label: Text,
+    /// What it is about, in one sentence.
+    pub title: Text,
+    /// Its zxid, if it is about one.
+    pub zxid: Option<Zx>,
+    /// When it left.
+    pub sent_us: u64,
+    /// When it arrives, if nothing happens to it.
+    pub due_us: u64,
+    /// What happens to it.
+    pub fate: Fate,
+}
+
+/// What happens to a message.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub enum Fate {
+    /// It flies.
+    #[default]
+    Flies,
+    /// It flies for much longer than others.
+    Late,
+    /// It was lost in this step.
+    Lost,
+}
+
+impl MessageView {
+    /// How much of its way it has gone at `now_us`, in thousandths.
+    pub fn progress(&self, now_us: u64) -> u32 {
+        let way = self.due_us.saturating_sub(self.sent_us).max(1);
+        let gone = now_us.saturating_sub(self.sent_us).min(way);
+        u32::try_from(gone * 1_000 / way).unwrap_or(1_000)
+    }
+}
 
 /// The name of an end: `S2`, `a`. A client that comes only later has none.
 pub(super) fn name(end: End, world: &World) -> String {
@@ -29,7 +109,7 @@ pub(super) fn view(message: &Message, world: &World, fate: Fate) -> MessageView 
         payload => payload.word().to_ascii_uppercase(),
     };
     let word = match zxid {
-        Some(zxid) => format!("{word} {}", super::frame::Zx::from(zxid)),
+        Some(zxid) => format!("{word} {}", zxid.on_page()),
         None => word,
     };
     MessageView {
@@ -126,5 +206,31 @@ fn label(payload: &Payload) -> Text {
         Packet::Gossip(news) => text!("{n} new", "{n} 条"; n = news.len()),
         Packet::Ack { zxid } if zxid.is_epoch_start() => Text::same(format!("e{}", zxid.epoch())),
         _ => Text::default(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::base::ServerId;
+
+    #[test]
+    fn a_message_moves_from_its_sending_to_its_arrival() {
+        let message = MessageView {
+            id: 1,
+            from: End::Server(ServerId(1)),
+            to: End::Server(ServerId(2)),
+            glyph: Glyph::Ping,
+            label: Text::default(),
+            title: Text::default(),
+            zxid: None,
+            sent_us: 1_000,
+            due_us: 3_000,
+            fate: Fate::Flies,
+        };
+        assert_eq!(
+            [0, 2_000, 9_000].map(|t| message.progress(t)),
+            [0, 500, 1_000]
+        );
     }
 }

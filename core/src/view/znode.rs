@@ -13,6 +13,7 @@ use super::caption;
 use super::frame::Zx;
 use crate::base::{ServerId, SessionId};
 use crate::model::{Acl, Zxid};
+use crate::protocol::zab::Peer;
 use crate::tree::{NodeOwner, Znode};
 use crate::world::World;
 
@@ -87,7 +88,7 @@ pub struct DataView {
 impl ZnodeView {
     /// One node of a server's tree, if both are there.
     pub fn at(world: &World, server: ServerId, path: &str) -> Option<Self> {
-        let tree = &super::tree::process(world, server)?.db().tree;
+        let tree = &process(world, server)?.db().tree;
         let node = tree.node(path)?;
         let list = tree.acl_of(node);
         Some(Self {
@@ -243,6 +244,12 @@ fn hex_dump(bytes: &[u8]) -> String {
 /// Milliseconds since 1970 as a date of the Gregorian calendar: `2026-01-01 00:00:01.238 UTC`.
 pub(super) fn utc(ms: i64) -> String {
     format!("{} UTC", caption::time(ms))
+}
+
+/// The process of a server, if it runs.
+pub(super) fn process(world: &World, server: ServerId) -> Option<&Peer> {
+    let host = world.hosts().iter().find(|host| host.id == server)?;
+    host.process.as_ref()
 }
 
 #[cfg(test)]

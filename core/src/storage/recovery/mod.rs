@@ -39,6 +39,7 @@ mod replay;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
+pub use super::disk::INITIALIZE;
 use super::disk::ReadFiles;
 use super::jute::LENGTH_MAX;
 use super::op::FileOp;
@@ -49,10 +50,6 @@ use crate::model::{Record, Zxid};
 use crate::tree::{Database, TreeRules};
 
 pub use recovering::{Progress, Recovering};
-
-/// The marker by which an operator says that an empty disk is meant to be empty. It lies beside
-/// `version-2`, not in it.
-pub const INITIALIZE: &str = "../initialize";
 
 /// Which missing transactions stop a server.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]

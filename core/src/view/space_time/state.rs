@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use super::super::frame::{Phase, Role};
-use super::super::rows;
+use super::super::phase;
 use super::{Era, Standing};
 use crate::base::{ServerId, StepId};
 use crate::history::{StepIndex, classify};
@@ -107,7 +107,7 @@ fn standing(host: &Host, world: &World) -> Standing {
 pub(super) fn era(world: &World) -> Era {
     let ensemble = &world.config().ensemble;
     // One that stands still leads as long as the others follow it.
-    let leads = |id| ensemble.is_quorum(rows::followers(world, id).iter().copied());
+    let leads = |id| ensemble.is_quorum(phase::followers(world, id).iter().copied());
     let has_leader = world.config().protocol.has_leader();
     let running = world.hosts().iter().filter(|_| has_leader);
     let running = running.filter(|host| !host.paused || leads(host.id));
