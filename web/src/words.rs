@@ -86,6 +86,7 @@ words! {
     DiskIntact: "log is readable", "日志可读";
     DiskTorn: "half a record", "一条记录残缺";
     DiskCorrupt: "a damaged record", "一条记录损坏";
+    RestInSnapshot: "more in a snapshot", "其余在快照里";
     LogReplaced: "replaced by a snapshot", "已被快照取代";
     DiskFull: "disk full", "磁盘已满";
     DiskLying: "disk lies about fsync", "磁盘谎报 fsync";

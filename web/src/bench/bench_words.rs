@@ -12,6 +12,7 @@ words! {
     Torn: "torn", "残缺";
     Corrupt: "CRC ✗", "CRC ✗";
     Truncated: "truncated", "已截断";
+    Rival: "same number, other write", "编号相同的另一次写入";
     Stray: "only in the data", "只在数据里";
     Purged: "in snapshot only", "仅在快照中";
     Lost: "lost", "已丢失";

@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use yew::prelude::*;
 use zablab_core::view::Target;
-use zablab_core::view::frame::{ByteScale, DiskRow, Frame, ServerRow};
+use zablab_core::view::frame::{ByteScale, DiskRow, Frame, InLog, Phase, ServerRow};
 
 use crate::desk::use_desk;
 use crate::motion::percent;
@@ -25,8 +25,8 @@ pub(crate) struct Props {
 /// Equal as long as nothing else would be drawn: most of a frame is no matter of a disk.
 impl PartialEq for Props {
     fn eq(&self, other: &Self) -> bool {
-        let epochs = |row: &ServerRow| (row.id, row.accepted, row.current);
-        let same = |a: &ServerRow, b: &ServerRow| epochs(a) == epochs(b) && a.disk == b.disk;
+        let note = |row: &ServerRow| (row.id, row.accepted, row.current, is_ahead_of_log(row));
+        let same = |a: &ServerRow, b: &ServerRow| note(a) == note(b) && a.disk == b.disk;
         let rows = self.row().zip(other.row());
         self.frame.scale == other.frame.scale && rows.is_some_and(|(a, b)| same(a, b))
     }
@@ -82,6 +82,8 @@ pub(crate) fn DiskCell(props: &Props) -> Html {
         <span class="dl ep">
             if let Some(fault) = fault {
                 <em class="bad">{ fault }</em>
+            } else if is_ahead_of_log(row) {
+                <span>{ desk.word(Word::RestInSnapshot) }</span>
             } else if let Some(file) = own_file {
                 <span class="mono">{ file }</span>
             } else {
@@ -90,6 +92,12 @@ pub(crate) fn DiskCell(props: &Props) -> Html {
         </span>
         </button>
     }
+}
+
+/// A server that got a snapshot is up to date with a short log, or with none.
+fn is_ahead_of_log(row: &ServerRow) -> bool {
+    let newest = row.cells.iter().rfind(|cell| cell.state.is_held());
+    row.phase == Some(Phase::Broadcast) && newest.is_some_and(|cell| cell.record == InLog::Purged)
 }
 
 fn bar(disk: &DiskRow, scale: &ByteScale) -> Html {

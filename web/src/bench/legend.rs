@@ -55,6 +55,8 @@ pub(super) fn legend(lang: Lang, frame: &Frame, strip: &Strip) -> Html {
     let rare = rare.into_iter();
     let rare = rare.filter(|(cell, ..)| looks.contains(&cell::look(*cell)));
     let mut entries: Vec<(Cell, &str, bool)> = always.into_iter().chain(rare).collect();
+    let rival = cells.iter().find(|cell| cell.rival && cell.state.is_held());
+    entries.extend(rival.map(|cell| (**cell, say::Word::Rival.get(lang), true)));
     // What does not occur makes room for what is rare.
     while entries.len() > ROOM
         && let Some(at) = entries.iter().position(|(.., occurs)| !occurs)
@@ -68,9 +70,14 @@ pub(super) fn legend(lang: Lang, frame: &Frame, strip: &Strip) -> Html {
 /// Where a window is narrow, what does not occur makes room.
 fn sample(cell: Cell, word: &str, occurs: bool) -> Html {
     let shape = Shape { x: 2, w: 20, h: 15 };
+    let (id, number) = if cell.rival {
+        ("rival", "n′")
+    } else {
+        (cell::look(cell), "")
+    };
     html! {
-        <span class={(!occurs).then_some("idle")} data-kind="legend" data-id={cell::look(cell)}>
-            <svg class="ov" width="24" height="18" viewBox="0 -9 24 18" aria-hidden="true"><g class="cell">{ cell::draw(shape, cell, "") }</g></svg>
+        <span class={(!occurs).then_some("idle")} data-kind="legend" data-id={id}>
+            <svg class="ov" width="24" height="18" viewBox="0 -9 24 18" aria-hidden="true"><g class="cell">{ cell::draw(shape, cell, number) }</g></svg>
             { word }
         </span>
     }

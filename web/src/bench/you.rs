@@ -132,7 +132,7 @@ pub(super) fn you(desk: &Desk, frame: &Frame, you: &You<'_>, asks: bool) -> Html
                 </svg> }
                 { for flights }
             </div>
-            if let Some(server) = client.server { <span class="athome" aria-hidden="true">{ server.to_string() }</span> }
+            if let Some(server) = client.server.filter(|_| !ended) { <span class={classes!("athome", gone.then_some("unreached"))} aria-hidden="true">{ server.to_string() }</span> }
         </div>
     }
 }

@@ -104,6 +104,16 @@ fn fork(from: u64, to: u64, total: u64, name: Option<String>) -> Html {
 fn named<'a>(desk: &Desk, t: &'a Transport) -> Vec<(&'a Mark, bool)> {
     let track = track(desk);
     let at = |mark: &Mark| mark.step * track / t.total.max(1);
+    let span = |mark: &Mark| {
+        let width = page::label_width(mark.name.get(desk.lang)) + 16;
+        match near_end(mark, t.total) {
+            true => (at(mark).saturating_sub(width), at(mark) + 10),
+            false => (at(mark), at(mark) + width),
+        }
+    };
+    // The chapter that is shown has its name: that of a neighbour over the knob would pass for it.
+    let shown = |mark: &Mark| mark.kind == MarkKind::Beat && mark.step == t.step;
+    let kept = t.marks.iter().find(|mark| shown(mark)).map(span);
     let mut free = 0;
     let mut last: [Option<u64>; 5] = [None; 5];
     let mut drawn = Vec::new();
@@ -120,13 +130,9 @@ fn named<'a>(desk: &Desk, t: &'a Transport) -> Vec<(&'a Mark, bool)> {
             drawn.push((mark, false));
             continue;
         }
-        let width = page::label_width(mark.name.get(desk.lang)) + 16;
-        let (left, right) = if near_end(mark, t.total) {
-            (at(mark).saturating_sub(width), at(mark) + 10)
-        } else {
-            (at(mark), at(mark) + width)
-        };
-        let room = left >= free && !hidden(mark);
+        let (left, right) = span(mark);
+        let gives_way = !shown(mark) && kept.is_some_and(|(from, to)| left < to && from < right);
+        let room = left >= free && !gives_way && !hidden(mark);
         if room {
             free = right;
         }
