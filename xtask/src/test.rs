@@ -164,6 +164,11 @@ fn workspace_tests(which: &[&str]) -> Command {
 fn page_tests(dist: &Path, axe: Option<PathBuf>) -> Result<(), Stop> {
     let mut cargo = workspace_tests(&["--test", "page"]);
     cargo.env("ZABLAB_DIST", dist);
+    if std::env::var_os("RUST_TEST_THREADS").is_none() {
+        // One test or another always waits while its run plays.
+        let cores = std::thread::available_parallelism().map_or(1, usize::from);
+        cargo.env("RUST_TEST_THREADS", (cores + 1).to_string());
+    }
     if let Some(axe) = axe {
         cargo.env("ZABLAB_AXE", axe);
     }

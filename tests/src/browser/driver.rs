@@ -14,7 +14,7 @@ use super::command::Extra;
 use super::{Page, View};
 
 /// Arguments for a browser that nobody looks at and that talks to this machine only.
-const ARGS: [&str; 10] = [
+const ARGS: [&str; 11] = [
     "--headless",
     "--no-sandbox",
     "--disable-gpu",
@@ -25,6 +25,9 @@ const ARGS: [&str; 10] = [
     "--disable-sync",
     "--disable-dev-shm-usage",
     "--hide-scrollbars",
+    // Even unseen, Chromium builds its own toolbar as web pages: nearly a third of the work of a short test.
+    "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,InitialWebUI,WebUIReloadButton,\
+     PreloadTopChromeWebUI,SpareRendererForSitePerProcess",
 ];
 
 /// A headless Chromium.
