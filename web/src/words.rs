@@ -72,7 +72,7 @@ words! {
     // state of a server
     PowerLost: "power lost", "断电";
     ProcessDead: "process died", "进程已退出";
-    Halted: "stopped itself", "自行停止";
+    Halted: "halted", "自行停止";
     Paused: "paused", "暂停";
     ClaimsToLead: "claims to lead", "自认领导者";
     OnItsOwn: "on its own", "独自工作";

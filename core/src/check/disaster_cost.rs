@@ -84,6 +84,14 @@ impl Monitor {
             .find(|(z, _, lost)| !lost && before(z));
         let turn = restored.or(last_lost).unwrap_or_default();
         let times = || confirmed.iter().map(|(_, at, _)| *at);
+        // A session that ended between the last write and the disaster is no sign of a recovery.
+        let recovers = |zxid: Zxid| {
+            let known = self.transaction(zxid);
+            restored.is_some() || known.is_none_or(|it| !it.record.txn.body.is_of_session())
+        };
+        let after = confirmed
+            .iter()
+            .filter(|(zxid, at, _)| *at > turn && recovers(*zxid));
         Some(DisasterCost {
             undeclared: lost
                 .iter()
@@ -94,7 +102,7 @@ impl Monitor {
             kept: kept.map(|(zxid, ..)| *zxid),
             gap: kept.zip(last_lost).map(|((_, at, _), lost)| (*at, lost)),
             last_before: times().filter(|at| *at <= turn).max(),
-            first_after: times().filter(|at| *at > turn).min(),
+            first_after: after.map(|(_, at, _)| *at).min(),
         })
     }
 }

@@ -11,7 +11,7 @@ use super::Lab;
 use super::lesson::Lesson;
 use crate::base::{ClientId, ServerId, Text};
 use crate::view::Target;
-use crate::view::frame::{Answer, Frame, OutcomeView, Zx};
+use crate::view::frame::{Answer, Frame, OutcomeView, ReadView, Zx};
 use crate::world::Command;
 
 /// Columns that there is room for.
@@ -209,8 +209,13 @@ fn people(lesson: &Lesson, lit: usize, frame: &Frame) -> Vec<Person> {
                 Answer::NotSent | Answer::Asked(OutcomeView::Unknown)
             )
         };
+        // A lesson that names what is read is about that, unless the write is lost.
+        let matters =
+            |read: &ReadView, gone: bool| read.is_newest && lesson.read.is_some() && !gone;
         let does = match (write, read) {
-            (Some((_, write)), Some(read)) if read.is_list || unanswered(&write.answer) => {
+            (Some((_, write)), Some(read))
+                if read.is_list || unanswered(&write.answer) || matters(read, write.is_gone) =>
+            {
                 read_it(lesson, read)
             }
             (None, Some(read)) => read_it(lesson, read),
@@ -226,7 +231,7 @@ fn people(lesson: &Lesson, lit: usize, frame: &Frame) -> Vec<Person> {
     lesson.people.iter().filter_map(person).collect()
 }
 
-fn read_it(lesson: &Lesson, read: &crate::view::frame::ReadView) -> Does {
+fn read_it(lesson: &Lesson, read: &ReadView) -> Does {
     let last = read.path.rsplit('/').next().unwrap_or_default();
     let what = lesson.read.clone().unwrap_or_else(|| Text::same(last));
     // What somebody of the lesson wrote is called as in the cells.

@@ -5,15 +5,15 @@ use std::sync::Arc;
 
 use super::followed::{Followed, FollowedView, ReadView};
 use super::frame::{
-    ByteScale, CellState, Columns, EnsembleView, Fate, Fold, Frame, Lamp, ServerRow, Zx,
+    ByteScale, Cell, CellState, Columns, EnsembleView, Fate, Fold, Frame, Lamp, ServerRow, Zx,
 };
 use super::log_index::LogIndex;
 use super::past_decisions::Recall;
 use super::rows::Source;
-use super::{backup_transfers, clients, cover, phase, rows, said, verdict, wire};
+use super::{backup_transfers, clients, cover, own_logs, phase, rows, said, verdict, wire};
 use crate::base::{Gather, Order, ServerId};
 use crate::model::{Epoch, ErrorCode, Record, Zxid};
-use crate::protocol::zab::state::Phase;
+use crate::protocol::zab::state::{Phase, Role};
 use crate::world::{Cause, Message, Outcome, RequestOutcome, Step, World};
 
 /// Columns of a frame; a page shows as many as it has room for.
@@ -144,7 +144,7 @@ fn ensemble(world: &World) -> EnsembleView {
     EnsembleView {
         voters: count(&config.ensemble.voters),
         observers: count(&config.ensemble.observers),
-        majority: u8::try_from(config.protocol.disks_needed(&config.ensemble)).unwrap_or(u8::MAX),
+        majority: u8::try_from(verdict::disks_needed(world)).unwrap_or(u8::MAX),
         protocol: config.protocol.name().to_owned(),
         tick_ms: config.tick.as_ms(),
         init_limit: config.init_limit,
@@ -242,6 +242,12 @@ fn newest(input: &FrameInput<'_>, sources: &[Source<'_>], until: Zxid) -> (Vec<Z
     let strays = cut.filter(shows);
     let kept = input.told.iter().copied().chain(named).chain(strays);
     shown.extend(kept.filter(|zxid| counts(zxid) && *zxid > first));
+    // Writes can also be lost between what the snapshots hold and the first record of the logs.
+    let before = older(sources, first).last().copied();
+    for zxid in lost.iter().filter(|it| before < Some(**it) && **it < first) {
+        shown.insert(*zxid);
+        shown.extend(before);
+    }
     (shown.into_iter().collect(), lost)
 }
 
@@ -276,8 +282,13 @@ fn rows(input: &FrameInput<'_>, sources: &[Source<'_>], zxids: &[Zxid]) -> Vec<S
     let row = |source: &Source<'_>| {
         let mut row = source.row(input.world);
         let columns = zxids.iter().zip(&fates);
+        let oldest = zxids.first().copied().unwrap_or(Zxid::ZERO);
+        let displaced = own_logs::displaced(input.world, source.host, oldest);
         row.cells = columns
-            .map(|(zxid, fate)| source.cell(*zxid, fate))
+            .map(|(zxid, fate)| Cell {
+                displaced: displaced.contains(zxid),
+                ..source.cell(*zxid, fate)
+            })
             .collect();
         // Older transactions are as far as the oldest one shown, which follows them.
         if let (Some(first), Some(last)) = (zxids.first(), last_folded(sources, zxids)) {
@@ -316,7 +327,15 @@ fn columns(input: &FrameInput<'_>, sources: &[Source<'_>], zxids: &[Zxid]) -> Co
         .collect();
     leaders.order();
     leaders.dedup();
-    let newest_epoch = statuses().map(|s| s.accepted.0).max().unwrap_or(0);
+    // What a server once promised to a leader that is gone is no epoch that comes.
+    let coming = statuses().map(|s| {
+        if s.role == Role::Leading {
+            s.accepted.0
+        } else {
+            s.current.0
+        }
+    });
+    let newest_epoch = coming.max().unwrap_or(0);
     let last_epoch = zxids.last().map_or(0, |z| z.epoch().0);
     Columns {
         fold: fold(sources, zxids),

@@ -75,8 +75,8 @@ pub fn what(what: &BreachDetail, world: &World) -> Text {
             instead_of,
         } => diverged(*server, *zxid, *instead_of),
         BreachDetail::ServesOtherState { server, zxid } => text!(
-            "The data of {server} at {zxid} does not match the committed writes.",
-            "{server} 在 {zxid} 的数据与已提交的写入不符。";
+            "{server} seems up to date at {zxid}, but its data does not match the committed writes.",
+            "{server} 看似已同步到 {zxid}，数据却与已提交的写入不符。";
             server, zxid = z(*zxid)
         ),
         BreachDetail::SkippedProposal {
@@ -425,13 +425,13 @@ fn who_holds(holders: &[ServerId]) -> Text {
     match holders {
         [] => text!("no server has it", "没有一台服务器有它"),
         [one] => text!(
-            "only {one} has it, and the other servers are a majority",
-            "只有 {one} 有它，而其余服务器已经过半";
+            "of the voters only {one} has it, and the others are a majority",
+            "投票服务器中只有 {one} 有它，而其余的已经过半";
             one
         ),
         some => text!(
-            "only {some} have it, and the other servers are a majority",
-            "只有 {some} 有它，而其余服务器已经过半";
+            "of the voters only {some} have it, and the others are a majority",
+            "投票服务器中只有 {some} 有它，而其余的已经过半";
             some = Text::list(some)
         ),
     }

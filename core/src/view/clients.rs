@@ -12,7 +12,7 @@
 
 use serde::Serialize;
 
-use super::caption;
+use super::{caption, own_logs};
 use crate::base::{ClientId, ServerId, SessionId, Text};
 use crate::model::{ErrorCode, ReplyBody, Request, Zx, Zxid};
 use crate::protocol::zab::Peer;
@@ -279,7 +279,8 @@ fn view(
             },
             outcome: outcome(&i.outcome),
             read: read(&i.outcome),
-            lost: matches!(&i.outcome, RequestOutcome::Told { txn: Some(txn), .. } if lost.contains(txn))
+            lost: matches!(&i.outcome, RequestOutcome::Told { txn: Some(txn), .. } 
+                if lost.contains(txn) || own_logs::is_gone(&own_logs::places(world, i)))
                 && !matches!(*i.request, Request::CloseSession),
         }),
         pending: count(client.pending()),
@@ -304,7 +305,9 @@ fn is_cut_off(world: &World, client: &world::Client, server: ServerId) -> bool {
     let knows = |peer: &Peer| peer.db().sessions.contains_key(&client.session);
     let gone =
         connected.is_some_and(|server| !world.host(server).process.as_ref().is_some_and(knows));
-    gone || client.holds_dead_connection()
+    // What a server sent before it died still arrives.
+    let arrives = || world.in_flight().any(|it| it.to == End::Client(client.id));
+    (gone || client.holds_dead_connection()) && !arrives()
         || world.is_cut(End::Client(client.id), End::Server(server))
 }
 
@@ -415,12 +418,16 @@ fn standing(running: &Running, session_over: bool) -> Text {
         (RecipeState::Following, Some(a)) => text!("on standby after {a}", "排在 {a} 之后备用"; a),
         (RecipeState::Following, None) => text!("on standby at {path}", "{path} 备用"; path),
         (RecipeState::Doubting, _) => text!("unsure of {path}", "不确定 {path}"; path),
-        (RecipeState::Producing, _) => text!("put {n} into {path}", "{path} 放入 {n} 个"; n, path),
+        (RecipeState::Producing, _) => {
+            text!("{path}: {n} put so far", "{path} 已放入 {n} 个"; n, path)
+        }
         (RecipeState::Taking, _) => text!("{path}: {n} taken", "{path} 取出 {n} 个"; n, path),
         (RecipeState::Watching, _) => text!("follows {path}", "跟踪 {path}"; path),
         (RecipeState::Inside, _) => text!("inside {path}", "在 {path} 内"; path),
-        (RecipeState::Member, _) => text!("one of {n} in {path}", "{path} 共 {n} 个成员"; n, path),
-        (RecipeState::Leaving, _) => text!("leaves {path}", "离开 {path}"; path),
+        (RecipeState::Member, _) => {
+            text!("last saw {n} in {path}", "所见 {path} 有 {n} 个成员"; n, path)
+        }
+        (RecipeState::Leaving, _) => text!("about to leave {path}", "准备离开 {path}"; path),
         (RecipeState::Done, _) => text!("done with {path}", "{path} 已结束"; path),
         (RecipeState::Lost, _) => text!("out of {path}", "已退出 {path}"; path),
         (RecipeState::Failed, _) => text!("gave up {path}", "放弃 {path}"; path),

@@ -111,7 +111,7 @@ pub(super) fn votes((count, whom): (usize, ServerId), all: usize, majority: usiz
 /// A server has counted a quorum.
 pub(super) fn decided(who: ServerId, whom: ServerId, majority: usize) -> Text {
     text!(
-        "{who} has {majority} votes for {whom}: a majority",
+        "{who} counted {majority} votes for {whom}: a majority",
         "{who} 已收到投给 {whom} 的 {majority} 票，过半";
         who, majority, whom
     )
@@ -132,7 +132,7 @@ pub(super) fn why_snap(reason: SyncReason, last: Zx) -> Text {
         SyncReason::Nothing => text!("had nothing to continue from", "原本没有可接续的日志"),
         SyncReason::UnknownEpoch { .. } => text!("begins an unknown epoch", "处于未知纪元"),
         SyncReason::TooOld { min, .. } => {
-            text!("came without {min}", "连入时缺 {min}"; min = Zx::from(min))
+            text!("was behind {min}", "原本还没到 {min}"; min = Zx::from(min))
         }
         _ => text!("needs everything up to {last}", "需要 {last} 及之前的全部数据"; last),
     }

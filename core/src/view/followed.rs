@@ -85,6 +85,8 @@ pub struct ReadView {
     pub data: Option<String>,
     /// It read the names of the children, after its writes.
     pub is_list: bool,
+    /// It has asked for nothing since.
+    pub is_newest: bool,
     /// From which server.
     pub server: ServerId,
 }
@@ -195,6 +197,10 @@ pub fn reads(world: &World, of: &[Follow]) -> Vec<ReadView> {
             client: client.id,
             path: asked.request.path()?.to_owned(),
             data,
+            is_newest: client
+                .history
+                .last()
+                .is_some_and(|it| Arc::ptr_eq(it, asked)),
             is_list: listed.is_some(),
             server: *server,
         })
@@ -280,15 +286,9 @@ impl Followed {
         let sent = asked.is_some_and(|asked| {
             !waits(asked) && !matches!(outcome(&asked.outcome), OutcomeView::NeverSent)
         });
-        let own = match (asked, world.config().protocol.has_leader()) {
-            (Some(asked), false) => {
-                let path = asked.request.path().unwrap_or_default();
-                own_logs::places(world, (asked.session, asked.cxid), path)
-            }
-            _ => Vec::new(),
-        };
-        let stands = |own: &OwnPlace| own.cell.state.is_held() && !own.displaced;
-        let held = held && own.is_empty() || own.iter().any(stands);
+        let own = asked.map_or_else(Vec::new, |asked| own_logs::places(world, asked));
+        let stands = own.iter().any(OwnPlace::stands);
+        let held = held && own.is_empty() || stands;
         FollowedView {
             client: self.client,
             server: place(client),
@@ -310,7 +310,7 @@ impl Followed {
                 false => answer(client, self.entry),
             },
             travels,
-            is_final: committed && !overruled && !few && own.is_empty() || own.iter().any(stands),
+            is_final: committed && !overruled && !few && own.is_empty() || stands,
             is_gone: sent && (overruled || !held && !travels),
             undone,
             own,

@@ -23,7 +23,7 @@ use std::sync::Arc;
 use serde::Serialize;
 
 use super::caption;
-use super::frame::{CellState, Slot, Zx};
+use super::frame::{Cell, CellState, OwnPlace, Slot, Zx};
 use super::log_index::LogIndex;
 use super::own_logs;
 use super::past_decisions::Recall;
@@ -311,7 +311,8 @@ impl<'a> Places<'a> {
         let own = claim.filter(|(_, claim)| *claim != Claim::Anothers);
         let by_server = || self.slots(write, own.map(|(zxid, _)| zxid), committed);
         let gone = self.gone(write);
-        let slots: Vec<Slot> = self.own_slots(write).unwrap_or_else(by_server);
+        let places = own_logs::places(world, write.asked);
+        let slots: Vec<Slot> = self.own_slots(&places).unwrap_or_else(by_server);
         let voter = |slot: &&Slot| slot.durable && ensemble.is_voter(slot.server);
         let durable = slots.iter().filter(voter).map(|slot| slot.server);
         let durable: Vec<ServerId> = durable.collect();
@@ -319,14 +320,14 @@ impl<'a> Places<'a> {
         // A server that has replayed its log has it in its data before it hears that it is committed.
         let record = write.zxid.and_then(|zxid| self.record(write, zxid));
         let replayed = |slot: &Slot| {
-            let own = record
-                .as_ref()
-                .filter(|_| committed && slot.state.is_held());
-            own.is_some_and(|it| has(world.host(slot.server), it.zxid(), it))
+            let own = record.as_ref().filter(|_| slot.state.is_held());
+            let host = world.host(slot.server);
+            own.is_some_and(|it| committed && has(host, it.zxid(), it) || rows::serves(host, it))
         };
+        let displaced = |id| places.iter().any(|own| own.server == id && own.displaced);
         let applied = slots
             .iter()
-            .filter(|s| s.state == CellState::Applied || replayed(s));
+            .filter(|s| s.state == CellState::Applied && !displaced(s.server) || replayed(s));
         let applied: Vec<ServerId> = applied.map(|slot| slot.server).collect();
         LedgerRow {
             deleted: write
@@ -368,24 +369,16 @@ impl<'a> Places<'a> {
     }
 
     /// Without a leader, a number says nothing: each server is asked for the write itself.
-    fn own_slots(&self, write: &Write<'_>) -> Option<Vec<Slot>> {
-        let world = self.books.world;
-        if world.config().protocol.has_leader() {
-            return None;
-        }
-        let asked = (write.asked.session, write.asked.cxid);
-        let path = write.asked.request.path().unwrap_or_default();
-        let places = own_logs::places(world, asked, path).into_iter();
-        let slots = places.zip(world.hosts()).map(|(own, host)| Slot {
-            server: own.server,
-            state: match own.displaced {
-                true => CellState::Missing,
-                false => own.cell.state,
-            },
-            durable: own.cell.durable && !own.displaced,
-            down: host.process.is_none(),
-        });
-        Some(slots.collect())
+    fn own_slots(&self, places: &[OwnPlace]) -> Option<Vec<Slot>> {
+        let gone = own_logs::is_gone(places);
+        let slots = places
+            .iter()
+            .zip(self.books.world.hosts())
+            .map(|(own, host)| {
+                let cell = if gone { Cell::default() } else { own.cell };
+                Slot::new(host.id, cell, host.process.is_none())
+            });
+        (!places.is_empty()).then(|| slots.collect())
     }
 
     /// Whose the zxid of a write is now. A disk that was emptied begins anew, and numbers are given twice.
@@ -423,8 +416,9 @@ impl<'a> Places<'a> {
 
     fn gone(&self, write: &Write<'_>) -> Option<Gone> {
         let zxid = write.zxid?;
-        if let Some(slots) = self.own_slots(write) {
-            return displaced(&slots);
+        let places = own_logs::places(self.books.world, write.asked);
+        if !places.is_empty() {
+            return own_logs::is_gone(&places).then_some(Gone::Displaced);
         }
         match self.claim(write, zxid) {
             Claim::Anothers => return Some(Gone::Replaced),
@@ -487,10 +481,4 @@ fn fate(write: &Write<'_>, gone: Option<Gone>, committed: bool, on_quorum: bool)
         None if on_quorum => Fate::Kept,
         None => Fate::AtRisk,
     }
-}
-
-/// Without a leader: no server shows it any more.
-fn displaced(slots: &[Slot]) -> Option<Gone> {
-    let anywhere = slots.iter().any(|slot| slot.state.is_held());
-    (!anywhere).then_some(Gone::Displaced)
 }

@@ -16,7 +16,7 @@ use super::server_row::{Cell, CellState, InLog};
 use crate::base::{ServerId, SessionId};
 use crate::model::{Record, Zx, Zxid};
 use crate::storage::scan::{self, LastLog};
-use crate::world::{Host, RequestOutcome, World};
+use crate::world::{Host, Invocation, RequestOutcome, World};
 
 /// What a server has of a write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -31,11 +31,23 @@ pub struct OwnPlace {
     pub displaced: bool,
 }
 
+impl OwnPlace {
+    /// It is there, and not displaced.
+    pub(super) fn stands(&self) -> bool {
+        self.cell.state.is_held() && !self.displaced
+    }
+}
+
 /// A request: the session, and its number there.
 type Asked = (SessionId, i32);
 
-/// What each server has of the write that was asked for so.
-pub(super) fn places(world: &World, asked: Asked, path: &str) -> Vec<OwnPlace> {
+/// What each server has of the write that was asked for so; nothing where there is a leader.
+pub(super) fn places(world: &World, write: &Invocation) -> Vec<OwnPlace> {
+    if world.config().protocol.has_leader() {
+        return Vec::new();
+    }
+    let asked = (write.session, write.cxid);
+    let path = write.request.path().unwrap_or_default();
     let teller_of_it = teller(world, asked);
     let place = |host: &Host| {
         let log = log(host);
@@ -51,13 +63,30 @@ pub(super) fn places(world: &World, asked: Asked, path: &str) -> Vec<OwnPlace> {
                     Some(_) => InLog::Whole,
                     None => InLog::No,
                 },
-                other: false,
-                rival: false,
+                ..Cell::default()
             },
             displaced: mine.is_some() && is_displaced(world, host, &log, asked, path),
         }
     };
     world.hosts().iter().map(place).collect()
+}
+
+/// Without a leader: no server shows it any more.
+pub(super) fn is_gone(places: &[OwnPlace]) -> bool {
+    !places.is_empty() && !places.iter().any(OwnPlace::stands)
+}
+
+/// The writes from `first` on that are displaced on a server, by its own numbers.
+pub(super) fn displaced(world: &World, host: &Host, first: Zxid) -> Vec<Zxid> {
+    if world.config().protocol.has_leader() {
+        return Vec::new();
+    }
+    let log = log(host);
+    let found = log.iter().filter(|it| {
+        let path = it.txn.body.path().filter(|_| it.zxid() >= first);
+        path.is_some_and(|path| is_displaced(world, host, &log, it.txn.header.request(), path))
+    });
+    found.map(|it| it.zxid()).collect()
 }
 
 /// What a server has carried out; of a dead one, what its disk holds.

@@ -354,7 +354,10 @@ fn sync_view(planned: &Plan) -> SyncView {
         SyncReason::TooOld {
             disk: NoDiskLog::BeginsLater,
             ..
-        } => text!("; the log on disk starts later", "；磁盘日志起点更晚"),
+        } => text!(
+            "; their logs have no write in common",
+            "；双方的日志没有共同的写入"
+        ),
         _ => Text::default(),
     };
     SyncView {

@@ -115,6 +115,7 @@ impl<'a> Source<'a> {
             record: self.record(zxid),
             other: other || rival,
             rival,
+            displaced: false,
         }
     }
 
@@ -142,7 +143,16 @@ impl<'a> Source<'a> {
 
     /// See [`shows`].
     pub(super) fn shown(&self, zxid: Zxid, record: Option<&Record>) -> Option<bool> {
-        shows(self.host.process.as_ref()?, zxid, record?)
+        let (peer, record) = (self.host.process.as_ref()?, record?);
+        match record.txn.body {
+            // A session does not keep its zxid, so it tells only where the log does not.
+            TxnBody::CreateSession { .. } if self.tail.find(zxid).is_none() => peer
+                .db()
+                .sessions
+                .get(&record.txn.header.session)
+                .map(|_| true),
+            _ => shows(peer, zxid, record),
+        }
     }
 
     /// The epochs that it has accepted and joined. What the leader of the second had, it has.
@@ -427,4 +437,11 @@ pub(super) fn shows(peer: &Peer, zxid: Zxid, record: &Record) -> Option<bool> {
         // It may have been deleted since.
         None => None,
     }
+}
+
+/// Can a client read that write from this server now?
+pub(super) fn serves(host: &Host, record: &Record) -> bool {
+    host.process.as_ref().is_some_and(|peer| {
+        peer.status().phase == Phase::Broadcast && shows(peer, record.zxid(), record) == Some(true)
+    })
 }

@@ -170,6 +170,8 @@ pub struct Cell {
     pub other: bool,
     /// What this server has under that number is another write.
     pub rival: bool,
+    /// Without a leader: other data stands there now, by a write that knew nothing of this one.
+    pub displaced: bool,
 }
 
 /// What there is of a transaction in the log of one server.

@@ -217,8 +217,7 @@ fn weaker(a: Cell, b: Cell) -> Cell {
             (damaged @ InLog::Damaged(_), _) | (_, damaged @ InLog::Damaged(_)) => damaged,
             (a, b) => a.min(b),
         },
-        other: false,
-        rival: false,
+        ..Cell::default()
     }
 }
 
@@ -312,8 +311,7 @@ mod tests {
             durable: true,
             told: true,
             record: InLog::Whole,
-            other: false,
-            rival: false,
+            ..Cell::default()
         };
         let row = |states: [CellState; 3]| {
             let mut row = ServerRow::follower(ServerId(1));

@@ -3,11 +3,11 @@
 use super::clients::HISTORY;
 use super::followed::Followed;
 use super::frame::{CellState, ServerRow, Slot, Verdict};
-use super::rows::Fate;
+use super::rows::{Fate, serves};
 use crate::base::{ServerId, Text};
 use crate::model::{ErrorCode, Record, TxnBody, Zxid};
-use crate::protocol::Protocol;
 use crate::protocol::zab::peer::Part;
+use crate::protocol::{Protocol, Switch};
 use crate::world::{Client, Invocation, RequestOutcome, World};
 
 /// The verdict on `zxid`, which stands at `column` of the rows.
@@ -33,14 +33,14 @@ pub(super) fn verdict(
     let holders: Vec<ServerId> = holders.collect();
     let quorum = protocol.is_enough(ensemble, &holders);
     let disks = (holders.len(), slots.len());
-    let needed = protocol.disks_needed(ensemble);
+    let needed = disks_needed(world);
     let mut cells = rows.iter().filter_map(|row| row.cells.get(column));
     let is_anywhere = cells.clone().any(|cell| cell.state.is_held());
     let told = cells.any(|cell| cell.told && !cell.other);
     Verdict {
         zxid: zxid.into(),
         majority: u8::try_from(needed).unwrap_or(u8::MAX),
-        fact: stray(rows, column, fate)
+        fact: stray(world, rows, column, fate)
             .unwrap_or_else(|| fact(disks, (quorum, protocol), fate, is_anywhere)),
         reason: match is_anywhere || fate.committed || fate.overruled.is_some() {
             true => reason(world, zxid, fate, told, quorum),
@@ -50,12 +50,25 @@ pub(super) fn verdict(
     }
 }
 
+/// How many disks the servers of this run wait for.
+pub(super) fn disks_needed(world: &World) -> usize {
+    let config = world.config();
+    match config.protocol {
+        Protocol::Zab if !config.switches.on(Switch::StrictQuorum) => {
+            config.ensemble.voters.len().div_ceil(2)
+        }
+        protocol => protocol.disks_needed(&config.ensemble),
+    }
+}
+
 /// A write that the leader does not have, and that somebody shows all the same.
-fn stray(rows: &[ServerRow], column: usize, fate: &Fate) -> Option<Text> {
+fn stray(world: &World, rows: &[ServerRow], column: usize, fate: &Fate) -> Option<Text> {
     let cell = |row: &&ServerRow| row.cells.get(column).map(|cell| cell.state);
+    let uncommitted = fate.record.as_ref().filter(|_| !fate.committed);
+    let served = |id| uncommitted.is_some_and(|it| serves(world.host(id), it));
     let shows = rows
         .iter()
-        .filter(|row| cell(row) == Some(CellState::Stray));
+        .filter(|row| cell(row) == Some(CellState::Stray) || served(row.id));
     let who = Text::list(shows.map(|row| row.id));
     match (who.is_empty(), fate.committed) {
         (true, _) => None,
@@ -83,7 +96,7 @@ fn fact(
         (false, _) if fate.overruled.is_some() => {
             text!("on {held} of {all} disks: no effect", "{held}/{all} 台已落盘，未生效"; held, all)
         }
-        (false, _) if fate.won == Some(false) => {
+        (false, _) if fate.won == Some(false) || !is_anywhere => {
             text!("not committed; {held} of {all} disks", "未提交；{held}/{all} 台已落盘"; held, all)
         }
         (true, _) => {
@@ -170,8 +183,7 @@ fn reason(world: &World, zxid: Zxid, fate: &Fate, told: bool, quorum: bool) -> T
             None => text!("no client got OK for it yet", "尚未向客户端返回成功"),
         };
     }
-    let config = world.config();
-    let needed = config.protocol.disks_needed(&config.ensemble);
+    let needed = disks_needed(world);
     let leading = world
         .hosts()
         .iter()

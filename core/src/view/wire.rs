@@ -100,6 +100,13 @@ pub(super) fn name(end: End, world: &World) -> String {
     }
 }
 
+impl Glyph {
+    /// Its mark has a whole word in it, and is twice as wide as the others.
+    pub const fn is_wide(self) -> bool {
+        matches!(self, Self::Diff | Self::Trunc | Self::Snap)
+    }
+}
+
 /// A message on the wire as the bench shows it.
 pub(super) fn view(message: &Message, world: &World, fate: Fate) -> MessageView {
     let (from, to) = (name(message.from, world), name(message.to, world));

@@ -114,3 +114,18 @@ fn a_defect_is_compared_with_the_corrected_run_by_button_and_by_link() {
         assert_sound(&page, &site).await;
     });
 }
+
+#[test]
+fn the_second_run_shows_its_own_messages() {
+    in_browser(async |site, browser| {
+        let (query, view) = ("s=observers-elect&ui=full", View::default());
+        let page = browser
+            .open(&site.page(), query, "at=beat:seen", &view)
+            .await;
+        page.wait_until(
+            "[...document.querySelectorAll('.otherrun .wires .flight')]
+                .filter(mark => mark.checkVisibility({ visibilityProperty: true })).length === 2",
+        )
+        .await;
+    });
+}

@@ -150,6 +150,8 @@ fn at_no_named_moment_a_text_is_cut_or_a_control_is_covered() {
             (800, 500),
             (390, 844),
             (1100, 760),
+            (1024, 768),
+            (900, 860),
         ];
         let looks = [
             ("en", "light"),
@@ -160,7 +162,7 @@ fn at_no_named_moment_a_text_is_cut_or_a_control_is_covered() {
         let mut wrong = Vec::new();
         for (at, scenario) in SCENARIOS.iter().enumerate() {
             let id = scenario.id;
-            let ((width, height), (lang, theme)) = (sizes[at % 5], looks[at % 4]);
+            let ((width, height), (lang, theme)) = (sizes[at % sizes.len()], looks[at % 4]);
             for ui in ["full", "story"] {
                 let view = View::sized(width, height).lang(lang).theme(theme);
                 let query = format!("s={id}&ui={ui}");

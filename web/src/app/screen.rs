@@ -266,9 +266,19 @@ fn runs(lab: &Lab, frame: &Arc<Frame>, lang: Lang, beside: Option<Beside>) -> Ht
         { bench }
         <div class="otherrun" inert={true} data-kind="half" data-id="there">
             <h3 class="runname">{ beside.there.get(lang) }</h3>
-            <Bench frame={beside.frame} />
+            <AtRest><Bench frame={beside.frame} /></AtRest>
         </div>
     </>}
+}
+
+/// Marks in here are drawn where they rest: the lab times only the messages of its own run.
+#[component]
+fn AtRest(props: &html::ChildrenProps) -> Html {
+    let desk = Desk {
+        still: true,
+        ..crate::desk::use_desk()
+    };
+    html! { <ContextProvider<Desk> context={desk}>{ props.children.clone() }</ContextProvider<Desk>> }
 }
 
 /// The transaction whose fate is open.

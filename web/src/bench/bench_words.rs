@@ -13,6 +13,7 @@ words! {
     Corrupt: "CRC ✗", "CRC ✗";
     Truncated: "truncated", "已截断";
     Rival: "same number, other write", "编号相同的另一次写入";
+    Displaced: "overwritten unseen", "被不知情的写入覆盖";
     Stray: "only in the data", "只在数据里";
     Purged: "in snapshot only", "仅在快照中";
     Lost: "lost", "已丢失";
@@ -44,6 +45,7 @@ plurals! {
 pub(super) fn cell(lang: Lang, cell: Cell) -> String {
     let state = words::cell(lang, cell);
     let record = match cell.record {
+        _ if cell.displaced => Word::Displaced.get(lang),
         _ if cell.rival => lang.pick(
             "another write with the same number",
             "是编号相同的另一个写入",

@@ -25,6 +25,7 @@ pub(super) struct Shape {
 /// How a cell looks: the class of its outline, and the word for tests and hosts.
 pub(super) fn look(cell: Cell) -> &'static str {
     match (cell.record, cell.state) {
+        _ if cell.displaced => "undone",
         (InLog::Damaged(Damage::Torn), _) => "torn",
         (InLog::Damaged(Damage::Corrupt), _) => "corrupt",
         (_, CellState::Missing) => "miss",
@@ -39,6 +40,9 @@ pub(super) fn look(cell: Cell) -> &'static str {
 
 /// Draws a cell with its number.
 pub(super) fn draw(shape: Shape, cell: Cell, number: &str) -> Html {
+    if cell.displaced {
+        return undone(shape, number);
+    }
     let Shape { x, w, h } = shape;
     let (half, mid, right) = (h as i32 / 2, x + w / 2, x + w);
     let look = look(cell);
@@ -96,7 +100,7 @@ pub(super) fn half(shape: Shape, label: &str) -> Html {
     </>}
 }
 
-/// A node that a later write deleted again.
+/// A node that a later write deleted again, or displaced.
 pub(super) fn undone(shape: Shape, label: &str) -> Html {
     let Shape { x, w, h } = shape;
     let (half, mid) = (h as i32 / 2, (x + w / 2) as i32);

@@ -52,8 +52,11 @@ pub(super) fn spans(row: &ServerRow, strip: &Strip, m: Metrics, lang: Lang) -> H
     let (x1, top) = (start(m), m.cell_h / 2 + 3 + m.drop);
     let bottom = top + m.span;
     let label = say::span_label(lang, newest);
-    let width = log::text_width(&label);
-    let labelled = m.span_label && x1 + width + 14 <= *x2;
+    let width = log::text_width(&label) * 11 / 10;
+    // The name covers no cross.
+    let crosses = older.iter().filter(|(span, _)| span.damaged);
+    let room = crosses.map(|(_, x)| *x).fold(*x2, u32::min);
+    let labelled = m.span_label && x1 + width + 10 <= room;
     let fuzzy = newest
         .fuzzy_to
         .and_then(|to| end(strip, m, to))
@@ -221,7 +224,7 @@ fn bracket(
     let chain = root.map(|root| format!("{} … {own}", root.name));
     let chain = chain.filter(|chain| x1 + log::text_width(chain) + 14 <= x2);
     let text = chain.unwrap_or(own);
-    let width = log::text_width(&text);
+    let width = log::text_width(&text) + 5;
     // The name stands in the bracket, else behind it, where the gap may be: then before it or behind both.
     let inside = x1 + width + 14 <= x2;
     let x = match beside {

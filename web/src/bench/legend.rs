@@ -19,8 +19,7 @@ pub(super) fn legend(lang: Lang, frame: &Frame, strip: &Strip) -> Html {
         durable: true,
         told,
         record,
-        other: false,
-        rival: false,
+        ..Cell::default()
     };
     let always = [
         (CellState::Proposed, false, Word::Proposed),
@@ -55,8 +54,21 @@ pub(super) fn legend(lang: Lang, frame: &Frame, strip: &Strip) -> Html {
     let rare = rare.into_iter();
     let rare = rare.filter(|(cell, ..)| looks.contains(&cell::look(*cell)));
     let mut entries: Vec<(Cell, &str, bool)> = always.into_iter().chain(rare).collect();
-    let rival = cells.iter().find(|cell| cell.rival && cell.state.is_held());
-    entries.extend(rival.map(|cell| (**cell, say::Word::Rival.get(lang), true)));
+    let rival = cells
+        .iter()
+        .find(|cell| cell.rival && !cell.displaced && cell.state.is_held());
+    let displaced = cells.iter().find(|cell| cell.displaced);
+    entries.extend(displaced.map(|cell| (**cell, say::Word::Displaced.get(lang), true)));
+    entries.extend(rival.map(|cell| {
+        (
+            Cell {
+                told: false,
+                ..**cell
+            },
+            say::Word::Rival.get(lang),
+            true,
+        )
+    }));
     // What does not occur makes room for what is rare.
     while entries.len() > ROOM
         && let Some(at) = entries.iter().position(|(.., occurs)| !occurs)
@@ -70,7 +82,7 @@ pub(super) fn legend(lang: Lang, frame: &Frame, strip: &Strip) -> Html {
 /// Where a window is narrow, what does not occur makes room.
 fn sample(cell: Cell, word: &str, occurs: bool) -> Html {
     let shape = Shape { x: 2, w: 20, h: 15 };
-    let (id, number) = if cell.rival {
+    let (id, number) = if cell.rival && !cell.displaced {
         ("rival", "n′")
     } else {
         (cell::look(cell), "")

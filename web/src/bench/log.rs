@@ -40,7 +40,14 @@ impl PartialEq for Props {
     fn eq(&self, other: &Self) -> bool {
         let drawn = |row: &ServerRow| {
             let up = row.power.has_memory();
-            (row.id, row.observer, up, row.fold, row.reaches)
+            (
+                row.id,
+                row.observer,
+                up,
+                row.fold,
+                row.reaches,
+                row.disk.file.is_some(),
+            )
         };
         let same = |(a, b): (&ServerRow, &ServerRow)| {
             drawn(a) == drawn(b) && a.cells == b.cells && a.spans == b.spans
@@ -300,7 +307,13 @@ impl Line<'_> {
             Some(part) => words::held_part(lang, &part),
             None => words::cell(lang, cell),
         };
-        let (plain, written, drawn) = fold_cell(shape, fold, cell, part);
+        // That a part of a range is purged is what a snapshot is for. Only one without any log is marked.
+        let record = match cell.record {
+            InLog::Damaged(_) => cell.record,
+            _ if row.disk.file.is_none() && cell.durable => InLog::Purged,
+            _ => InLog::Whole,
+        };
+        let (plain, written, drawn) = fold_cell(shape, fold, Cell { record, ..cell }, part);
         let name = format!("{} {written}, {}–{}: {what}", row.id, fold.first, fold.last);
         let id = format!("{}/fold", row.id);
         html! {
@@ -338,14 +351,13 @@ pub(super) fn fold_cell(
     // Of a part without the rest, its own range is written.
     let alone = part.filter(|part| !part.rest.state.is_held());
     let written = older_name(alone.map_or(fold, |part| part_of(fold, part.last)));
-    // A range is plain: what is purged of it is what a snapshot is for.
     let whole = |cell: Cell| Cell {
         record: InLog::Whole,
         ..cell
     };
     let plain = match part {
         Some(part) => whole(part.rest),
-        None if matches!(cell.record, InLog::Damaged(_)) => cell,
+        None if matches!(cell.record, InLog::Damaged(_) | InLog::Purged) => cell,
         None => whole(cell),
     };
     let half = shape.h / 2;

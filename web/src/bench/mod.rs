@@ -30,6 +30,7 @@ pub(crate) use bench_words::gap as gap_words;
 pub(crate) use disk::DiskCell;
 pub(crate) use glyph::{Definitions, mark};
 pub(crate) use plan::{Metrics, Plan};
+pub(crate) use store::StoreLine;
 pub(crate) use story_bench::story_bench;
 pub(crate) use token::token;
 pub(crate) use verdict::plain_verdict;

@@ -17,7 +17,8 @@ pub(super) fn slots(rows: &[ServerRow], cell: impl Fn(&ServerRow) -> Cell) -> Ve
 /// The class of a slot.
 pub(super) fn class(slot: &Slot) -> &'static str {
     match slot.state {
-        CellState::Missing | CellState::Truncated | CellState::Stray => "none",
+        CellState::Missing | CellState::Truncated => "none",
+        CellState::Stray => "loss",
         _ if !slot.durable => "vol",
         CellState::Proposed | CellState::Durable => "dur",
         CellState::Committed | CellState::Applied => "com",

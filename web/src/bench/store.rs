@@ -8,13 +8,13 @@ use crate::desk::use_desk;
 
 /// Properties of [`StoreLine`].
 #[derive(PartialEq, Properties)]
-pub(super) struct Props {
-    pub(super) store: StoreView,
+pub(crate) struct Props {
+    pub(crate) store: StoreView,
 }
 
 /// The line: the fate of the last write as a mark, and how many were taken and refused.
 #[component]
-pub(super) fn StoreLine(props: &Props) -> Html {
+pub(crate) fn StoreLine(props: &Props) -> Html {
     let lang = use_desk().lang;
     let store = &props.store;
     let last = store.last.as_ref();

@@ -36,10 +36,27 @@ pub(crate) fn story_bench(desk: &Desk, frame: &Arc<Frame>, plan: &Plan<'_>) -> H
         false if asks(plan.told) && is_newest(frame, write) => Word::NewestWrite,
         false => Word::ThisWrite,
     };
+    let creates = write.filter(|it| {
+        frame.store.is_some() && it.request.starts_with("create") && it.request.contains('/')
+    });
+    let own = match creates.and_then(|it| frame.clients.iter().find(|whose| whose.id == it.client))
+    {
+        // "This write" would be taken for one to the store.
+        Some(whose) => say!(lang, "{name}'s znode", "{name} 的 znode"; name = whose.name),
+        None => own.get(lang).to_owned(),
+    };
     // What servers have of the write is not said in words where that is the question.
     let open = plan.told.question.as_ref().filter(|_| asks(plan.told));
     let quiet = open.is_some_and(|question| question.quiet);
     let told = lit_writes(frame, picture);
+    // Words that stand beside another write say which one they mean.
+    let about = match picture.columns.as_slice() {
+        [first, last] if !last.lit => {
+            let head = Some(first.head.get(lang)).filter(|head| !head.is_empty());
+            [head.unwrap_or(&own), Word::Colon.get(lang)].concat()
+        }
+        _ => String::new(),
+    };
     let present = present(desk, frame, plan);
     let gaps = (0..frame.servers.len()).filter(|at| apart(frame, *at));
     let leaders = frame.servers.iter();
@@ -80,14 +97,14 @@ pub(crate) fn story_bench(desk: &Desk, frame: &Arc<Frame>, plan: &Plan<'_>) -> H
             </div>
             <div class={classes!("disk", place.clone(), apart)}>
                 if disks { <DiskCell frame={Arc::clone(frame)} {at} plain=true /> }
-                else if !joined.contains(&row.id) { <span class="say">{ words }</span> }
+                else if !joined.contains(&row.id) { <span class="say">if !words.is_empty() && row.refusal.is_none() { { about.clone() } }{ words }</span> }
             </div>
             if plan.parts.as_ref().is_some_and(|(server, _)| *server == row.id) {
                 <div class={classes!("parting", place.clone())} data-kind="parting"></div>
             }
             if apart.is_some() {
                 <div class={classes!("gapb", place)} data-kind="gap"><svg width="16" height="16" viewBox="-8 -8 16 16" aria-hidden="true"><path class="wx" d="M-5-5 5 5M5-5-5 5" /></svg>
-                    <b>{ Word::NoConnection.get(lang) }</b></div>
+                    <b>{ gap_words(lang, frame) }</b></div>
             }
         </>}
     };
@@ -95,7 +112,7 @@ pub(crate) fn story_bench(desk: &Desk, frame: &Arc<Frame>, plan: &Plan<'_>) -> H
         <section {class} aria-label={plan.name.unwrap_or(desk.word(crate::words::Word::Ensemble)).to_owned()}>
             <div class="bhead" aria-hidden="true">
                 <div class="hw">if messages { { Word::Messages.get(lang) } }</div>
-                <div class="hl">{ heads(frame, picture, lang, own.get(lang)) }</div>
+                <div class="hl">{ heads(frame, picture, lang, &own) }</div>
                 <div class="hd">if disks { { Word::Disks.get(lang) } }</div>
             </div>
             <div class="bbody">
@@ -107,6 +124,18 @@ pub(crate) fn story_bench(desk: &Desk, frame: &Arc<Frame>, plan: &Plan<'_>) -> H
                 { bracket(desk, frame, plan) }
             </div>
         </section>
+    }
+}
+
+/// Where the rows above and below a group still reach each other, a gap says who is cut off.
+fn gap_words(lang: Lang, frame: &Frame) -> String {
+    let gaps = (0..frame.servers.len()).filter(|at| apart(frame, *at));
+    match frame.groups.as_slice() {
+        [one, other] if gaps.count() > 1 => {
+            let who = crate::words::server_names(if one.len() < other.len() { one } else { other });
+            say!(lang, "no connection to {who}", "与 {who} 不通"; who)
+        }
+        _ => Word::NoConnection.get(lang).to_owned(),
     }
 }
 

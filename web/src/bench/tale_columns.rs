@@ -83,6 +83,10 @@ pub(super) fn heads(frame: &Frame, picture: &Picture, lang: Lang, own: &str) -> 
     let head = |(at, column): (usize, &Shown<'_>)| {
         let words = match column {
             Shown::Older if frame.columns.shown.is_empty() => "",
+            // Without a leader, each server has an order of its own.
+            Shown::Older if frame.servers.iter().any(|row| row.alone) => {
+                Word::OtherWrites.get(lang)
+            }
             Shown::Older => Word::OlderWrites.get(lang),
             Shown::One { head: "", .. } => own,
             Shown::One { head, .. } => head,
@@ -134,22 +138,24 @@ fn cell(
     let columns = &frame.columns;
     let id = |of: &str| format!("{}/{of}", row.id);
     let (id, lit, state, drawn) = match column {
+        Shown::Older if row.alone => {
+            let count = others(frame.followed.as_ref(), row);
+            let cell = if count > 0 { own(row) } else { Cell::default() };
+            let drawn = cell::draw(shape, cell, &format!("{count}×"));
+            (id("fold"), Some("folded"), cell::look(cell), drawn)
+        }
         Shown::Older => {
             let followed = frame.followed.as_ref();
             let strip = Strip::around(columns, followed.and_then(|write| write.column));
             let fold = match followed {
-                Some(write) if row.alone => before(write, row),
                 Some(write) if write.folded => strip.fold.and_then(|fold| up_to(fold, write)),
                 _ => strip.fold,
             };
             let Some(fold) = fold else {
                 return html! { <span class="cell"></span> };
             };
-            let cell = match row.alone {
-                true => own(row),
-                false => strip.fold_of(row),
-            };
-            let part = strip.part(columns, row).filter(|_| !row.alone);
+            let cell = strip.fold_of(row);
+            let part = strip.part(columns, row);
             let (fold, cell, part) = match part {
                 // A part alone is written with its own range, and no smaller.
                 Some(part) if !part.rest.state.is_held() => {
@@ -157,7 +163,7 @@ fn cell(
                 }
                 part => (fold, cell, part),
             };
-            let (plain, _, drawn) = fold_cell(shape, fold, cell, part);
+            let (plain, _, drawn) = fold_cell(shape, fold, plain(cell), part);
             (id("fold"), Some("folded"), cell::look(plain), drawn)
         }
         Shown::One { write, label, .. } => {
@@ -206,18 +212,11 @@ fn own(row: &ServerRow) -> Cell {
     }
 }
 
-/// All that a server without a leader had before a write, by its own numbers.
-fn before(write: &FollowedView, row: &ServerRow) -> Option<Fold> {
-    let last = match write.number(row.id) {
-        Some(own) => own.counter.checked_sub(1)?,
-        None => row.reaches?.counter,
-    };
-    let at = |counter| Zx { epoch: 0, counter };
-    (last > 0).then(|| Fold {
-        first: at(1),
-        last: at(last),
-        count: last.into(),
-    })
+/// How many other writes a server without a leader has: their numbers differ from server to server.
+fn others(write: Option<&FollowedView>, row: &ServerRow) -> u32 {
+    let has_it = write.and_then(|write| write.number(row.id)).is_some();
+    row.reaches
+        .map_or(0, |last| last.counter.saturating_sub(has_it.into()))
 }
 
 /// The part of a range before a write that is one of it.

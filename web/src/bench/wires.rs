@@ -170,7 +170,11 @@ impl Drawing<'_> {
             let words = (labels && last).then(|| self.words(message(flight)));
             glyph::flight(self.desk, message(flight), way, words.unwrap_or_default())
         };
-        bracket.flights.iter().enumerate().map(mark).collect()
+        // A heartbeat covers no other mark.
+        let all = bracket.flights.iter().enumerate();
+        let is_ping = |(_, it): &(usize, &lanes::Flight)| message(it).glyph == Glyph::Ping;
+        let others = all.clone().filter(|it| !is_ping(it));
+        all.filter(is_ping).chain(others).map(mark).collect()
     }
 
     /// How far a mark makes room for those before it. What was lost at one moment would lie on one place; what flies
@@ -197,16 +201,17 @@ impl Drawing<'_> {
     }
 
     fn words(&self, message: &MessageView) -> Html {
+        let x = if message.glyph.is_wide() { "30" } else { "16" };
         if self.props.metrics.plain {
             // A number says nothing to who follows one write.
-            return html! { <text class="wl num" x="16" y="0.5">{ glyph::wire_word(message.glyph) }</text> };
+            return html! { <text class="wl num" {x} y="0.5">{ glyph::wire_word(message.glyph) }</text> };
         }
         let label = self.label(message).to_owned();
         let zxid = message.zxid.map(|zx| zx.to_string());
         let two = !label.is_empty() && zxid.is_some();
         html! {<>
-            if !label.is_empty() { <text class="wl" x="16" y={if two { "-7.5" } else { "0.5" }}>{ label }</text> }
-            if let Some(zxid) = zxid { <text class="wl num" x="16" y={if two { "7.5" } else { "0.5" }}>{ zxid }</text> }
+            if !label.is_empty() { <text class="wl" {x} y={if two { "-7.5" } else { "0.5" }}>{ label }</text> }
+            if let Some(zxid) = zxid { <text class="wl num" {x} y={if two { "7.5" } else { "0.5" }}>{ zxid }</text> }
         </>}
     }
 

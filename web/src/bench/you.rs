@@ -38,7 +38,7 @@ pub(super) fn you(desk: &Desk, frame: &Frame, you: &You<'_>, asks: bool) -> Html
     let lang = desk.lang;
     let known = write.map_or(&Answer::NotSent, |write| &write.answer);
     let is_gone = !asks && write.is_some_and(|write| write.is_gone);
-    let online = reached(frame, client);
+    let online = client.state == ClientState::Connected && !client.cut;
     // The picture is about one write; the client may have asked for more since.
     let told = write.map(|write| write.request.clone());
     let request = client.request.as_ref();
@@ -135,15 +135,6 @@ pub(super) fn you(desk: &Desk, frame: &Frame, you: &You<'_>, asks: bool) -> Html
             if let Some(server) = client.server.filter(|_| !ended) { <span class={classes!("athome", gone.then_some("unreached"))} aria-hidden="true">{ server.to_string() }</span> }
         </div>
     }
-}
-
-/// Does the server of a client run, so that their connection can work?
-fn reached(frame: &Frame, client: &ClientView) -> bool {
-    let mut servers = frame.servers.iter();
-    let home = servers.find(|row| Some(row.id) == client.server);
-    client.state == ClientState::Connected
-        && !client.cut
-        && home.is_some_and(|row| row.power.has_memory())
 }
 
 /// The bubble of somebody who speaks; a longer name makes it wider.

@@ -27,7 +27,7 @@ impl Marks {
     /// Collects the marks below `root` again.
     pub(crate) fn collect(&mut self, root: &Element) {
         let mut old = std::mem::take(&mut self.marks);
-        let Ok(found) = root.query_selector_all("[data-way]") else {
+        let Ok(found) = root.query_selector_all("[data-way]:not(.otherrun *)") else {
             return;
         };
         if is_still() {

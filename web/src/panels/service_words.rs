@@ -276,7 +276,10 @@ pub(super) fn fate(lang: Lang, row: &LedgerRow) -> &'static str {
         (Fate::Lost(Gone::Declared), _) => lang.pick("given up", "已放弃"),
         (Fate::Lost(_), true) => lang.pick("LOST", "丢失"),
         (Fate::Lost(_), false) => lang.pick("done, then lost", "曾生效，已丢失"),
-        (Fate::Dropped(_), _) if row.slots.iter().any(|slot| slot.state == CellState::Stray) => {
+        (Fate::Dropped(_), _)
+            if !row.applied.is_empty()
+                || row.slots.iter().any(|slot| slot.state == CellState::Stray) =>
+        {
             lang.pick("never committed", "从未提交")
         }
         (Fate::Dropped(_), _) => lang.pick("no effect", "未生效"),
@@ -296,7 +299,9 @@ pub(super) fn place(lang: Lang, row: &LedgerRow) -> String {
         Fate::Lost(Gone::NoDisk) | Fate::Dropped(Gone::NoDisk) => vec![disks],
         Fate::Lost(gone) | Fate::Dropped(gone) => vec![overruled(lang, gone), disks],
     };
-    if matches!(row.fate, Fate::Kept | Fate::AtRisk | Fate::Lost(_)) {
+    if matches!(row.fate, Fate::Kept | Fate::AtRisk | Fate::Lost(_))
+        || row.durable > 0 && !row.applied.is_empty()
+    {
         parts.push(applied(lang, row));
     }
     if row.deleted {
@@ -342,8 +347,12 @@ fn applied(lang: Lang, row: &LedgerRow) -> String {
         words::server_names(&row.applied),
         words::server_names(&missing),
     );
+    // "Applied" is the word of the legend. A write can also come into the data by a restart, or be displaced there.
+    let drawn = row.slots.iter().filter(|it| it.state == CellState::Applied);
     if have.is_empty() {
         lang.pick("not applied", "没有服务器应用").to_owned()
+    } else if !drawn.map(|slot| &slot.server).eq(&row.applied) {
+        say!(lang, "in the data of {have}", "在 {have} 的数据里"; have)
     } else if lack.is_empty() {
         lang.pick("applied on all", "所有服务器已应用").to_owned()
     } else if row.slots.len() > FEW && lack.len() < have.len() {

@@ -225,7 +225,10 @@ impl SpaceTimeView {
         let now = self.picture.now.at;
         let ended = self.picture.tiles.iter().flat_map(|tile| &tile.arrows);
         let all = ended.chain(&self.picture.open);
-        all.filter(move |arrow| arrow.crosses(now))
+        let all = all.filter(move |arrow| arrow.crosses(now));
+        // A letter over a word would spoil both.
+        let words = all.clone().filter(|arrow| arrow.glyph.is_wide());
+        all.filter(|arrow| !arrow.glyph.is_wide()).chain(words)
     }
 
     /// The mark of a message on the wire, at the cursor.

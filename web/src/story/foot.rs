@@ -1,4 +1,5 @@
-//! The line under the picture: what is new after "Show more", else how many disks have the write.
+//! The line under the picture: what is new after "Show more", else what a store outside did, or how many disks have
+//! the write.
 
 use yew::prelude::*;
 use zablab_core::lab::Telling;
@@ -7,7 +8,7 @@ use zablab_core::view::frame::Verdict;
 
 use super::story_words::{self as say};
 use super::{Marked, More, explained};
-use crate::bench::plain_verdict;
+use crate::bench::{StoreLine, plain_verdict};
 use crate::desk::Desk;
 
 /// The line.
@@ -19,6 +20,9 @@ pub(super) fn foot(desk: &Desk, told: &Telling, frame: &Frame, more: More) -> Ht
     }
     if more != More::Nothing {
         return html! { <div class={classes!("pfoot", "intro", more.class())}><p><Marked text={more.about().get(lang)} /></p></div> };
+    }
+    if let Some(store) = frame.store.clone().filter(|store| store.last.is_some()) {
+        return html! { <div class="pfoot"><StoreLine {store} /></div> };
     }
     // Of two writes side by side nobody could tell which one it is about.
     let compares = !told.lesson && told.picture.columns.len() > 1;

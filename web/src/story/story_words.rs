@@ -10,6 +10,7 @@ crate::words::words! {
     Tag: "See how ZooKeeper keeps your data when servers die.", "看 ZooKeeper 在服务器宕机时怎样保住数据。";
     AllLessons: "All lessons", "全部课程";
     You: "You", "你";
+    OtherWrites: "others", "其他写入";
     OlderWrites: "older", "以前";
     YourWrite: "your write", "你的写入";
     ThisWrite: "this write", "这个写入";
@@ -155,17 +156,20 @@ pub(crate) fn row_words(lang: Lang, row: &ServerRow, writes: &[&FollowedView]) -
         (some, _) => some.iter().map(|write| words(lang, row, write)).collect(),
     };
     match says.as_slice() {
-        [one, other] if one == other => of_both(one),
+        [one, other] if one == other => said_of(one, "both"),
+        [one, other] => {
+            let (one, other) = (said_of(one, "the first"), said_of(other, "the second"));
+            say!(lang, "{one}; {other}", "前一个{one}，后一个{other}"; one, other)
+        }
         _ => says.join(lang.pick(", ", "，")),
     }
 }
 
 /// `has it, final` of two writes: `has both, final`. Chinese needs no other word.
-fn of_both(says: &str) -> String {
-    let word = |word| match word {
-        "it" => "both",
-        "it," => "both,",
-        _ => word,
+fn said_of(says: &str, which: &str) -> String {
+    let word = |word: &str| match word {
+        "it" | "it," => word.replace("it", which),
+        _ => word.to_owned(),
     };
     says.split(' ').map(word).collect::<Vec<_>>().join(" ")
 }
@@ -195,8 +199,14 @@ fn words(lang: Lang, row: &ServerRow, write: &FollowedView) -> &'static str {
         (_, CellState::Truncated) => lang.pick("had to delete it", "已将它删除"),
         (_, CellState::Stray) => lang.pick("still has it in its data", "数据里还有它"),
         _ if !up && cell.durable => lang.pick("its disk has it", "磁盘上有"),
+        // The end of a process loses nothing that it has written.
+        (InLog::Whole, _) if !up => lang.pick("written, but not on disk", "已写入，但未落盘"),
         _ if !up => lang.pick("had it only in memory", "只存在内存里，已丢"),
         _ if cell.other => lang.pick("has other data there", "这里的数据却不同"),
+        // It has joined a leader without it, and nobody cut it away.
+        _ if write.is_gone && write.zxid.is_some_and(|zx| zx.epoch < row.current) => {
+            lang.pick("has it, but should not", "本不该有，却还有它")
+        }
         _ if write.is_gone && row.role != Some(Role::Leading) => {
             lang.pick("has it, but must drop it", "还有它，但必须丢弃")
         }
@@ -239,6 +249,10 @@ pub(crate) fn answer(lang: Lang, answer: &Answer, is_gone: bool) -> (&'static st
             (lang.pick("result unknown", "没有响应，结果未知"), true)
         }
         Answer::Asked(OutcomeView::NeverSent) => (lang.pick("never sent", "未能发出"), true),
+        Answer::ReadBack if is_gone => (
+            lang.pick("was there, and is gone", "曾能读到，现已丢失"),
+            true,
+        ),
         Answer::ReadBack => (
             lang.pick("no answer, yet it is there", "没有响应，但能读到"),
             false,

@@ -63,10 +63,10 @@ pub(crate) fn Pictures(props: &Props) -> Html {
     }
 }
 
-/// A write that still waits has no place on any disk.
-fn has_number(frame: &Frame) -> bool {
+/// A write that still waits has no place on any disk, and for one that is gone no number of disks is enough.
+fn disks_count(frame: &Frame) -> bool {
     let write = frame.followed.as_ref();
-    write.is_some_and(|write| write.column.is_some())
+    write.is_some_and(|write| write.column.is_some() && !write.is_gone)
 }
 
 fn half(
@@ -87,7 +87,7 @@ fn half(
         ..Plan::new((size, false), More::Nothing, frame, told, &props.tell)
     };
     let verdict = frame.verdict.as_ref();
-    let verdict = verdict.filter(|_| !asks(told) && has_number(frame));
+    let verdict = verdict.filter(|_| !asks(told) && disks_count(frame));
     html! {
         <div class={classes!("half", "storied", size.class())} data-kind="half" data-id={if here { "here" } else { "there" }}>
             <h2>{ name }</h2>

@@ -64,11 +64,11 @@ fn cited(text: &str) -> Vec<String> {
 }
 
 /// Shows a scenario at each of its beats.
-pub(super) fn at_each_beat(id: &str, mut look: impl FnMut(&str, &Lab)) {
+pub(super) fn at_each_beat(id: &str, mut look: impl FnMut(&str, &mut Lab)) {
     let mut lab = unveiled(id);
     for name in lab.beats() {
         lab.dispatch(Action::SeekBeat(name.clone()));
-        look(&name, &lab);
+        look(&name, &mut lab);
     }
 }
 

@@ -18,7 +18,7 @@ use crate::protocol::zab::state::{Phase, Status};
 use crate::storage::scan::log_files;
 use crate::storage::{LogFile, ReadFiles, recover};
 use crate::tree::DataTree;
-use crate::view::frame::{Cell, CellState, Frame, InLog, ServerRow};
+use crate::view::frame::{Cell, CellState, Frame, InLog, OutcomeView, ServerRow};
 use crate::view::ledger::{Fate, in_column};
 use crate::world::{End, Host, World};
 
@@ -278,4 +278,52 @@ fn bench_story_and_list_of_writes_agree_at_every_step() {
         }
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn a_write_that_the_list_calls_lost_is_lost_on_the_bench_and_at_its_client() {
+    let mut seen = 0;
+    for id in ["gossip", "purged-too-early", "safe-restore"] {
+        at_each_beat(id, |beat, lab| {
+            let (frame, ledger) = (lab.frame(), lab.ledger());
+            for write in ledger
+                .rows
+                .iter()
+                .filter(|it| matches!(it.fate, Fate::Lost(_)))
+            {
+                let place = format!("{id}, {beat}: {}", write.request);
+                let column = frame
+                    .columns
+                    .shown
+                    .iter()
+                    .position(|zx| Some(*zx) == write.zxid);
+                let at = column.expect(&place);
+                let mut cells = frame.servers.iter().map(|row| row.cells[at]);
+                assert!(
+                    cells.all(|it| !it.state.is_held() || it.rival || it.displaced),
+                    "{place}"
+                );
+                let asked = frame.clients[usize::from(write.client.0)].request.as_ref();
+                let same = asked.filter(|it| it.outcome == OutcomeView::Confirmed(write.zxid));
+                assert!(same.is_none_or(|it| it.lost), "{place}");
+                seen += 1;
+            }
+        });
+    }
+    assert!(seen >= 6, "{seen}");
+}
+
+#[test]
+fn what_clients_can_read_is_not_called_without_effect() {
+    let mut said = Vec::new();
+    at_each_beat("cut-and-back", |_, lab| {
+        said.extend(
+            lab.frame()
+                .verdict
+                .as_ref()
+                .map(|it| it.fact.en.to_string()),
+        );
+    });
+    assert_eq!(said[2], "on 0 of 3 disks: no effect");
+    assert_eq!(said[3], "not committed, but in the data of S3");
 }

@@ -45,7 +45,7 @@ pub(super) fn sentence(s: ServerId, decision: &Decision) -> Text {
             "The election is over for {s}: it follows {leader}.", "{s} 的选举结束，它跟随 {leader}。"; s, leader
         ),
         Decision::JoinedEstablished { leader, .. } => text!(
-            "A majority already follows {leader}, so {s} joins.", "过半的服务器已在跟随 {leader}，{s} 也加入。"; leader, s
+            "A majority already follows {leader}, so {s} tries to join.", "过半的服务器已在跟随 {leader}，{s} 尝试加入。"; leader, s
         ),
         Decision::RepeatedVote => {
             text!("{s} has no answer and sends its vote again.", "{s} 没有收到回应，重发选票。"; s)

@@ -39,8 +39,9 @@ pub(super) fn place(arrow: &mut Arrow, others: &[Arrow], line: impl Fn(EndView) 
         .collect();
     let room = |way: u32| {
         let here = at(arrow, way);
-        let clear = taken.iter().map(|point| {
-            let along = (point.along - here.along).abs() * 1_000 / APART.0;
+        let clear = taken.iter().zip(others).map(|(point, other)| {
+            let wide = i64::from(arrow.glyph.is_wide() || other.glyph.is_wide());
+            let along = (point.along - here.along).abs() * 1_000 / (APART.0 * (1 + wide));
             let across = (point.across - here.across).abs() * 1_000 / APART.1;
             along.max(across)
         });

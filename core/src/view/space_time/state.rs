@@ -103,7 +103,8 @@ fn standing(host: &Host, world: &World) -> Standing {
     }
 }
 
-/// Who leads, or is about to: the established leader of the newest epoch, else who has come furthest.
+/// Who leads, or is about to: whom a quorum follows, else the established leader of the newest epoch, else
+/// who has come furthest.
 pub(super) fn era(world: &World) -> Era {
     let ensemble = &world.config().ensemble;
     // One that stands still leads as long as the others follow it.
@@ -115,7 +116,7 @@ pub(super) fn era(world: &World) -> Era {
         let status = host.process.as_ref()?.status();
         (status.role == Role::Leading).then_some((status.phase, status.current, host.id))
     });
-    match leading.max_by_key(|(phase, current, _)| (*phase, *current)) {
+    match leading.max_by_key(|(phase, current, id)| (leads(*id), *phase, *current)) {
         None => Era {
             phase: Phase::Election,
             leader: None,
