@@ -28,8 +28,11 @@ use crate::model::{Ensemble, Epoch, Record, Zxid};
 /// All that is known of one transaction.
 #[derive(Clone, Debug)]
 pub(super) struct Entry {
+    /// The transaction that disks, ACKs and the commit below are about. See [`Entry::give_way`].
     pub record: Arc<Record>,
-    /// The step that showed it first.
+    /// The first that had this zxid, once it has given way.
+    given_way: Option<Arc<Record>>,
+    /// The step that showed the first.
     pub seen: StepId,
     /// The leader that proposed it; `None` for one that was only ever found on a disk.
     pub proposer: Option<ServerId>,
@@ -205,7 +208,7 @@ impl Ghost {
         } else {
             let request = record.txn.header.request();
             let known = |rival: &Rival| rival.record.txn.header.request() == request;
-            if !entry.rivals.iter().any(known) {
+            if entry.first().hash != record.hash && !entry.rivals.iter().any(known) {
                 let record = record.clone();
                 entry.rivals.push(Rival { record, seen: step });
             }
@@ -540,9 +543,27 @@ impl Ghost {
 }
 
 impl Entry {
+    /// The first transaction that had this zxid.
+    pub(super) fn first(&self) -> &Arc<Record> {
+        self.given_way.as_ref().unwrap_or(&self.record)
+    }
+
+    /// A leader gives the number of a transaction that is not committed to another one. What is logged, acknowledged and
+    /// committed under it from now on is that one.
+    pub(super) fn give_way(&mut self, record: &Arc<Record>, leader: ServerId) {
+        *self = Self {
+            given_way: Some(Arc::clone(self.first())),
+            rivals: std::mem::take(&mut self.rivals),
+            proposer: Some(leader),
+            declared: self.declared,
+            ..Self::new(record, self.seen)
+        };
+    }
+
     fn new(record: &Arc<Record>, step: StepId) -> Self {
         Self {
             record: record.clone(),
+            given_way: None,
             seen: step,
             proposer: None,
             after: None,

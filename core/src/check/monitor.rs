@@ -145,7 +145,7 @@ impl Monitor {
     pub fn transaction(&self, zxid: Zxid) -> Option<Known<'_>> {
         let entry = self.ghost.entry(zxid)?;
         Some(Known {
-            record: &entry.record,
+            record: entry.first(),
             seen: entry.seen,
             committed: entry.place.map(|_| entry.committed),
             confirmed: entry.confirmed,
@@ -160,7 +160,7 @@ impl Monitor {
         entries.flat_map(|entry| {
             let rivals = entry.rivals.iter();
             let rivals = rivals.map(|rival| (&rival.record, rival.seen));
-            [(&entry.record, entry.seen)].into_iter().chain(rivals)
+            [(entry.first(), entry.seen)].into_iter().chain(rivals)
         })
     }
 
@@ -181,7 +181,7 @@ impl Monitor {
         entry.flat_map(move |entry| {
             let rivals = entry.rivals.iter().rev();
             let by_then = rivals.filter(move |rival| rival.seen.0 < steps);
-            by_then.map(|rival| &rival.record).chain([&entry.record])
+            by_then.map(|rival| &rival.record).chain([entry.first()])
         })
     }
 

@@ -40,7 +40,12 @@ pub(super) fn proposed(
             let follows = after.epoch() == zxid.epoch() && !after.is_epoch_start();
             entry.after = entry.after.or(follows.then_some(after));
         }
-        Err(clash) => conflict(findings, leader, zxid, clash),
+        Err(clash) => {
+            conflict(findings, leader, zxid, clash);
+            if let Some(entry) = ghost.ledger.get_mut(&zxid).filter(|it| it.place.is_none()) {
+                entry.give_way(record, leader);
+            }
+        }
     }
     ghost.model_mut(leader).proposed = zxid;
     let epoch = zxid.epoch();
@@ -139,6 +144,7 @@ pub(super) fn delivered(
     let zxid = record.zxid();
     if let Err(clash) = ghost.sight(record, findings.step) {
         conflict(findings, server, zxid, clash);
+        ghost.model_mut(server).applied = zxid;
         return;
     }
     if ghost.model(server).diverged {
