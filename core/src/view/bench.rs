@@ -10,7 +10,7 @@ use super::frame::{
 use super::log_index::LogIndex;
 use super::past_decisions::Recall;
 use super::rows::Source;
-use super::{backup_transfers, clients, cover, own_logs, phase, rows, said, verdict, wire};
+use super::{backup_transfers, clients, cover, own_logs, phase, quorum, rows, said, verdict, wire};
 use crate::base::{Gather, Order, ServerId};
 use crate::model::{Epoch, ErrorCode, Record, Zxid};
 use crate::protocol::zab::state::{Phase, Role};
@@ -144,7 +144,7 @@ fn ensemble(world: &World) -> EnsembleView {
     EnsembleView {
         voters: count(&config.ensemble.voters),
         observers: count(&config.ensemble.observers),
-        majority: u8::try_from(verdict::disks_needed(world)).unwrap_or(u8::MAX),
+        majority: u8::try_from(quorum::disks_needed(world)).unwrap_or(u8::MAX),
         protocol: config.protocol.name().to_owned(),
         tick_ms: config.tick.as_ms(),
         init_limit: config.init_limit,

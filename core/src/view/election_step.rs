@@ -63,8 +63,8 @@ fn said(step: &ElectionStep, recall: Recall<'_>) -> Text {
             s, from, round
         ),
         Decision::QuorumOfVotes { .. } => text!(
-            "{s} has a majority for {to} and waits 200 ms for a better vote",
-            "{s} 收到的选票中 {to} 已过半，再等 200 ms 看有没有更优的";
+            "{s} has enough votes for {to} and waits 200 ms for a better vote",
+            "{s} 收到的选票已够 {to} 当选，再等 200 ms 看有没有更优的";
             s, to
         ),
         Decision::BetterVoteCame { from } => {
@@ -101,6 +101,9 @@ fn better(vote: Vote, than: Option<Vote>) -> Text {
 
 /// `2 of 3 vote for S3; a quorum is 2`.
 pub(super) fn votes((count, whom): (usize, ServerId), all: usize, majority: usize) -> Text {
+    if majority * 2 == all {
+        return text!("{count} of {all} vote for {whom}; half is enough here", "{all} 票中 {count} 票投给 {whom}；这里一半就够"; count, all, whom);
+    }
     text!(
         "{count} of {all} vote for {whom}; {majority} are a majority",
         "{all} 票中 {count} 票投给 {whom}；{majority} 票过半";
@@ -109,7 +112,10 @@ pub(super) fn votes((count, whom): (usize, ServerId), all: usize, majority: usiz
 }
 
 /// A server has counted a quorum.
-pub(super) fn decided(who: ServerId, whom: ServerId, majority: usize) -> Text {
+pub(super) fn decided(who: ServerId, whom: ServerId, all: usize, majority: usize) -> Text {
+    if majority * 2 == all {
+        return text!("{who} counted {majority} votes for {whom}: enough here", "{who} 已收到投给 {whom} 的 {majority} 票，这里就够了"; who, majority, whom);
+    }
     text!(
         "{who} counted {majority} votes for {whom}: a majority",
         "{who} 已收到投给 {whom} 的 {majority} 票，过半";

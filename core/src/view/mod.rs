@@ -44,6 +44,7 @@ pub mod next_step;
 pub mod own_logs;
 pub mod past_decisions;
 pub mod phase;
+mod quorum;
 mod rows;
 mod said;
 mod server_row;

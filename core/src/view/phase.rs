@@ -12,21 +12,20 @@
 //! All of it is the state of the machines and their own decisions. Nothing is shown in broadcast:
 //! there the line under the lens says who holds what.
 
-use std::collections::BTreeSet;
-
 use serde::Serialize;
 
 use super::election_step;
 use super::past_decisions::{Plan, Recall};
+use super::quorum::{self, followers};
 use super::server_row::{Ballot, ServerRow, SyncView};
-use crate::base::{Gather, ServerId, Text};
+use crate::base::{ServerId, Text};
 use crate::model::{Zx, Zxid};
 use crate::protocol::zab::Peer;
 use crate::protocol::zab::broadcast::Leading;
 use crate::protocol::zab::peer::Part;
 use crate::protocol::zab::state::{Phase, Role};
 use crate::protocol::zab::sync_plan::{NoDiskLog, SyncMode, SyncReason};
-use crate::world::{End, Host, World};
+use crate::world::World;
 
 /// How far an election, a discovery or a synchronisation is.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -143,7 +142,7 @@ impl Scene<'_> {
         PhaseView {
             phase,
             slots,
-            majority: small(self.world.config().ensemble.majority_size()),
+            majority: small(quorum::votes_needed(self.world)),
             fact,
             reason,
         }
@@ -173,12 +172,12 @@ impl Scene<'_> {
             let says = vote.map_or_else(String::new, |id| id.to_string());
             (says, vote == Some(favourite.1))
         });
-        let majority = self.world.config().ensemble.majority_size();
+        let majority = quorum::votes_needed(self.world);
         let decided = voting
             .clone()
             .find(|row| row.ballot.as_ref().is_some_and(|b| b.decided));
         let fact = match (decided, leader) {
-            (Some(row), _) => election_step::decided(row.id, favourite.1, majority),
+            (Some(row), _) => election_step::decided(row.id, favourite.1, slots.len(), majority),
             (None, Some(leader)) => {
                 election_step::finds(looking.clone().map(|row| row.id).next(), leader)
             }
@@ -210,8 +209,9 @@ impl Scene<'_> {
                     id, count, all
                 ),
                 text!(
-                    "a majority decides: the new epoch is the highest plus one",
-                    "过半后即定下新纪元：最高者加一"
+                    "with {needed} of them, the new epoch is the highest plus one",
+                    "满 {needed} 台即定下新纪元：最高者加一";
+                    needed = quorum::votes_needed(self.world)
                 ),
             ),
             Some(epoch) => (
@@ -384,21 +384,4 @@ fn range(peer: Zxid, last: Zxid, count: u32) -> String {
 
 fn small(n: usize) -> u8 {
     u8::try_from(n).unwrap_or(u8::MAX)
-}
-
-/// Voters that follow `leader` and can be reached, itself included.
-pub(super) fn followers(world: &World, leader: ServerId) -> BTreeSet<ServerId> {
-    let follows = |host: &&Host| {
-        let status = host.process.as_ref().map(Peer::status);
-        let near = !world.is_cut(End::Server(leader), End::Server(host.id));
-        host.id == leader
-            || near
-                && !host.paused
-                && status.is_some_and(|s| s.leader == Some(leader) && s.role == Role::Following)
-    };
-    let voters = world
-        .hosts()
-        .iter()
-        .filter(|h| world.config().ensemble.is_voter(h.id));
-    voters.filter(follows).map(|host| host.id).gather()
 }

@@ -8,7 +8,7 @@ use super::past_decisions::Recall;
 use super::server_row::{
     Cell, CellState, DiskRow, InLog, Power, ServerRow, SnapshotView, VoteView,
 };
-use super::{Text, cover, findings, phase};
+use super::{Text, cover, findings, phase, quorum};
 use crate::base::{Gather, ServerId};
 use crate::model::{Epoch, Record, TxnBody, Zxid};
 use crate::protocol::machine::HaltReason;
@@ -264,7 +264,7 @@ impl<'a> Source<'a> {
         let alone = !world.config().protocol.has_leader();
         let in_step = status
             .filter(|s| !alone && s.role == Role::Leading && s.phase == Phase::Broadcast)
-            .map(|_| phase::followers(world, host.id));
+            .map(|_| quorum::followers(world, host.id));
         ServerRow {
             id: host.id,
             observer: !world.config().ensemble.is_voter(host.id),
@@ -275,7 +275,7 @@ impl<'a> Source<'a> {
             leader: status.and_then(|s| s.leader),
             claims: in_step
                 .as_ref()
-                .is_some_and(|set| !world.config().ensemble.is_quorum(set.iter().copied())),
+                .is_some_and(|set| set.len() < quorum::votes_needed(world)),
             alone,
             accepted: accepted.0,
             current: current.0,

@@ -2,8 +2,8 @@
 
 use super::caption::{self, Caption};
 use super::frame::CaptionView;
-use super::phase;
-use crate::base::{ServerId, Text};
+use super::quorum;
+use crate::base::Text;
 use crate::protocol::zab::Peer;
 use crate::protocol::zab::state::{Phase, Role};
 use crate::world::{Step, World};
@@ -40,10 +40,8 @@ fn heading(world: &World) -> Text {
     let leader = running
         .filter(|(s, _)| s.role == Role::Leading)
         .max_by_key(|(s, _)| (s.phase, s.accepted));
-    let ensemble = &world.config().ensemble;
-    let alone = |id: ServerId| !ensemble.is_quorum(phase::followers(world, id).iter().copied());
     match leader {
-        Some((s, id)) if s.phase == Phase::Broadcast && alone(id) => text!(
+        Some((s, id)) if s.phase == Phase::Broadcast && !quorum::is_followed(world, id) => text!(
             "Epoch e{current}, {id} claims to lead", "纪元 e{current}，{id} 自认领导者"; current = s.current, id
         ),
         Some((s, id)) if s.phase == Phase::Broadcast => text!(

@@ -3,11 +3,12 @@
 use super::clients::HISTORY;
 use super::followed::Followed;
 use super::frame::{CellState, ServerRow, Slot, Verdict};
+use super::quorum::disks_needed;
 use super::rows::{Fate, serves};
-use crate::base::{ServerId, Text};
+use crate::base::Text;
 use crate::model::{ErrorCode, Record, TxnBody, Zxid};
+use crate::protocol::Protocol;
 use crate::protocol::zab::peer::Part;
-use crate::protocol::{Protocol, Switch};
 use crate::world::{Client, Invocation, RequestOutcome, World};
 
 /// The verdict on `zxid`, which stands at `column` of the rows.
@@ -18,7 +19,7 @@ pub(super) fn verdict(
     zxid: Zxid,
     fate: &Fate,
 ) -> Verdict {
-    let (ensemble, protocol) = (&world.config().ensemble, world.config().protocol);
+    let protocol = world.config().protocol;
     let fate = &Fate {
         committed: fate.committed && fate.won != Some(false),
         ..fate.clone()
@@ -29,11 +30,9 @@ pub(super) fn verdict(
     };
     let voters = rows.iter().filter(|row| !row.observer);
     let slots: Vec<Slot> = voters.map(slot).collect();
-    let holders = slots.iter().filter(|s| s.durable).map(|s| s.server);
-    let holders: Vec<ServerId> = holders.collect();
-    let quorum = protocol.is_enough(ensemble, &holders);
-    let disks = (holders.len(), slots.len());
-    let needed = disks_needed(world);
+    let held = slots.iter().filter(|slot| slot.durable).count();
+    let (disks, needed) = ((held, slots.len()), disks_needed(world));
+    let quorum = held >= needed;
     let mut cells = rows.iter().filter_map(|row| row.cells.get(column));
     let is_anywhere = cells.clone().any(|cell| cell.state.is_held());
     let told = cells.any(|cell| cell.told && !cell.other);
@@ -47,17 +46,6 @@ pub(super) fn verdict(
             false => text!("no server has it any more", "已经没有服务器保存它"),
         },
         slots,
-    }
-}
-
-/// How many disks the servers of this run wait for.
-pub(super) fn disks_needed(world: &World) -> usize {
-    let config = world.config();
-    match config.protocol {
-        Protocol::Zab if !config.switches.on(Switch::StrictQuorum) => {
-            config.ensemble.voters.len().div_ceil(2)
-        }
-        protocol => protocol.disks_needed(&config.ensemble),
     }
 }
 
@@ -107,6 +95,9 @@ fn fact(
         }
         (false, false) if protocol == Protocol::WaitForAll => {
             text!("on {held} of {all} disks: all are needed", "{held}/{all} 台已落盘，须全部落盘"; held, all)
+        }
+        (false, true) if held * 2 <= all => {
+            text!("on {held} of {all} disks: enough here", "{held}/{all} 台已落盘，这里就够了"; held, all)
         }
         (false, true) => {
             text!("on {held} of {all} disks: a majority", "{held}/{all} 台已落盘，过半"; held, all)

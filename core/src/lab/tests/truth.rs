@@ -327,3 +327,18 @@ fn what_clients_can_read_is_not_called_without_effect() {
     assert_eq!(said[2], "on 0 of 3 disks: no effect");
     assert_eq!(said[3], "not committed, but in the data of S3");
 }
+
+#[test]
+fn half_of_the_voters_are_never_called_a_majority() {
+    let mut lab = super::gallery::unveiled("half-elects");
+    for step in 0..=lab.transport().total {
+        lab.dispatch(Action::Seek(step));
+        let frame = lab.frame();
+        let said = format!("{:?}", (&frame.caption, &frame.phase, &frame.verdict));
+        assert!(!said.to_lowercase().contains("a majority"), "{said}");
+    }
+    let frame = lab.frame();
+    let leaders = frame.servers.iter().filter(|row| row.quorum.is_some());
+    let claims: Vec<bool> = leaders.map(|row| row.claims).collect();
+    assert_eq!(claims, [false, false], "both commit writes");
+}

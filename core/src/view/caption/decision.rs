@@ -7,8 +7,8 @@ use crate::protocol::Decision;
 use crate::protocol::decision::LeaveReason;
 use crate::protocol::zab::sync_plan::{NoDiskLog, SyncMode, SyncPlan, SyncReason};
 
-/// The sentence of a decision.
-pub(super) fn sentence(s: ServerId, decision: &Decision) -> Text {
+/// The sentence of a decision. `quorum` says who is enough to decide.
+pub(super) fn sentence(s: ServerId, decision: &Decision, quorum: &Text) -> Text {
     match decision {
         Decision::StartedRound { round, vote } if vote.leader == ServerId(0) => text!(
             "{s} looks for a leader in round {round}. It has no vote.", "{s} 进入第 {round} 轮选举，它没有投票权。"; s, round
@@ -32,8 +32,8 @@ pub(super) fn sentence(s: ServerId, decision: &Decision) -> Text {
             "{s} ignores the vote of {from}, because round {round} is over.", "{s} 忽略 {from} 的选票，因为第 {round} 轮已结束。"; s, from, round
         ),
         Decision::QuorumOfVotes { vote } => text!(
-            "A majority votes for {leader}. {s} waits a little for a better vote.", "过半的选票投给 {leader}，{s} 稍等，看有没有更优的选票。";
-            leader = vote.leader, s
+            "{quorum} votes for {leader}. {s} waits a little for a better vote.", "{quorum}的选票投给 {leader}，{s} 稍等，看有没有更优的选票。";
+            quorum, leader = vote.leader, s
         ),
         Decision::BetterVoteCame { from } => text!(
             "{from} has sent a better vote, so {s} continues the election.", "{from} 发来更优的选票，{s} 继续选举。"; from, s
@@ -45,13 +45,13 @@ pub(super) fn sentence(s: ServerId, decision: &Decision) -> Text {
             "The election is over for {s}: it follows {leader}.", "{s} 的选举结束，它跟随 {leader}。"; s, leader
         ),
         Decision::JoinedEstablished { leader, .. } => text!(
-            "A majority already follows {leader}, so {s} tries to join.", "过半的服务器已在跟随 {leader}，{s} 尝试加入。"; leader, s
+            "{quorum} already follows {leader}, so {s} tries to join.", "{quorum}的服务器已在跟随 {leader}，{s} 尝试加入。"; quorum, leader, s
         ),
         Decision::RepeatedVote => {
             text!("{s} has no answer and sends its vote again.", "{s} 没有收到回应，重发选票。"; s)
         }
         Decision::ProposedEpoch { epoch } => text!(
-            "A majority has reported to {s}, so it proposes a new epoch: e{epoch}.", "过半的服务器已向 {s} 报到，它提出新纪元 e{epoch}。"; s, epoch
+            "{quorum} has reported to {s}, so it proposes a new epoch: e{epoch}.", "{quorum}的服务器已向 {s} 报到，它提出新纪元 e{epoch}。"; quorum, s, epoch
         ),
         Decision::AcceptedEpoch { epoch } => text!(
             "{s} accepts e{epoch} and writes the file acceptedEpoch.", "{s} 接受 e{epoch}，写入 acceptedEpoch 文件。"; s, epoch
@@ -68,7 +68,7 @@ pub(super) fn sentence(s: ServerId, decision: &Decision) -> Text {
             follower, zxid = z(*zxid), s
         ),
         Decision::EpochAgreed { epoch } => text!(
-            "A majority has accepted e{epoch}. Next, the logs are made equal.", "过半的服务器已接受 e{epoch}，接下来对齐日志。"; epoch
+            "{quorum} has accepted e{epoch}. Next, the logs are made equal.", "{quorum}的服务器已接受 e{epoch}，接下来对齐日志。"; quorum, epoch
         ),
         Decision::PlannedSync {
             learner,
@@ -89,12 +89,12 @@ pub(super) fn sentence(s: ServerId, decision: &Decision) -> Text {
         ),
         // An empty log has nothing to commit.
         Decision::Established { epoch, history } if history.counter() == 0 => text!(
-            "A majority now has the log of the leader, and e{epoch} begins.", "过半的服务器已有领导者的日志，纪元 e{epoch} 开始。"; epoch
+            "{quorum} now has the log of the leader, and e{epoch} begins.", "{quorum}的服务器已有领导者的日志，纪元 e{epoch} 开始。"; quorum, epoch
         ),
         Decision::Established { epoch, history } => text!(
-            "A majority now has the log of the leader. e{epoch} begins, and everything up to {zxid} is committed.",
-            "过半的服务器已有领导者的日志，纪元 e{epoch} 开始，{zxid} 及之前的写入全部提交。";
-            epoch, zxid = z(*history)
+            "{quorum} now has the log of the leader. e{epoch} begins, and everything up to {zxid} is committed.",
+            "{quorum}的服务器已有领导者的日志，纪元 e{epoch} 开始，{zxid} 及之前的写入全部提交。";
+            quorum, epoch, zxid = z(*history)
         ),
         Decision::Serving => {
             text!("{s} is up to date and serves clients.", "{s} 已同步，开始服务客户端。"; s)

@@ -130,6 +130,13 @@ pub(super) fn sentence(caption: &Caption) -> Text {
         ),
         Caption::Quorum {
             zxid, acks, voters, ..
+        } if acks * 2 == *voters => text!(
+            "ACKs for {zxid} are in from {acks} of {voters} voters. Here, half is enough.",
+            "已收到 {voters} 台投票服务器中 {acks} 台对 {zxid} 的 ACK，这里一半就够。";
+            acks, voters, zxid = z(*zxid)
+        ),
+        Caption::Quorum {
+            zxid, acks, voters, ..
         } => text!(
             "ACKs for {zxid} are in from {acks} of {voters} voters: a majority.",
             "已收到 {voters} 台投票服务器中 {acks} 台对 {zxid} 的 ACK，过半。";
@@ -154,7 +161,14 @@ pub(super) fn sentence(caption: &Caption) -> Text {
         Caption::DiskFailed(s) => {
             text!("The disk of {s} refuses a write: it is full.", "{s} 的磁盘拒绝写入：空间已满。"; s)
         }
-        Caption::Decided(s, decision) => decision::sentence(*s, decision),
+        Caption::Decided(s, decision) => {
+            decision::sentence(*s, decision, &text!("A majority", "过半"))
+        }
+        Caption::DecidedByHalf(s, decision) => decision::sentence(
+            *s,
+            decision,
+            &text!("At least half of the ensemble", "至少一半"),
+        ),
         Caption::Vault(event) => vault::event(event),
         Caption::Answered {
             server,

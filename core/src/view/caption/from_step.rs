@@ -346,7 +346,7 @@ impl<'a> Teller<'a> {
                     self.say(Caption::Expects(s, election.vote.leader));
                 }
             }
-            Effect::Decide(decision) => self.say(Caption::Decided(s, decision.clone())),
+            Effect::Decide(decision) => self.say(Caption::decided(self.world, s, decision)),
             Effect::Propose(record) => self.say(Caption::Proposed {
                 leader: s,
                 zxid: record.zxid(),
@@ -403,7 +403,7 @@ impl<'a> Teller<'a> {
             Packet::Notification { vote, .. } => {
                 let known = self.said.iter().any(|c| match c {
                     Caption::Voted(..) | Caption::NamedLeader(..) | Caption::Expects(..) => true,
-                    Caption::Decided(_, d) => matches!(
+                    Caption::Decided(_, d) | Caption::DecidedByHalf(_, d) => matches!(
                         d,
                         Decision::StartedRound { .. } | Decision::AdoptedVote { .. }
                     ),

@@ -31,7 +31,7 @@ use crate::model::{ErrorCode, WatchEvent, Zx, Zxid};
 use crate::protocol::zab::election::Vote;
 use crate::protocol::{Decision, HaltReason, Protocol, Timer};
 use crate::world::{
-    Command, CrashKind, CrashPoint, Endpoint, Recipe, Running, Standing, VaultEvent,
+    Command, CrashKind, CrashPoint, Endpoint, Recipe, Running, Standing, VaultEvent, World,
 };
 
 /// One thing that happened.
@@ -252,6 +252,8 @@ pub enum Caption {
     DiskFailed(ServerId),
     /// A reason that was spoken.
     Decided(ServerId, Decision),
+    /// The same in a run in which half of the voters are a quorum.
+    DecidedByHalf(ServerId, Decision),
 }
 
 /// Consecutive transactions.
@@ -284,6 +286,14 @@ pub fn recipe_standing(client: &str, running: &Running) -> Text {
 }
 
 impl Caption {
+    /// A decision, by the rules of this world.
+    pub(in crate::view) fn decided(world: &World, server: ServerId, decision: &Decision) -> Self {
+        match super::quorum::half_decides(world) {
+            true => Self::DecidedByHalf(server, decision.clone()),
+            false => Self::Decided(server, decision.clone()),
+        }
+    }
+
     /// The sentence.
     pub fn text(&self) -> Text {
         event::sentence(self)
@@ -323,7 +333,7 @@ impl Caption {
             | Self::Answered { .. }
             | Self::Disconnected(_)
             | Self::Stranded(_) => Weight::Detail,
-            Self::Decided(_, decision) => classify::decision(decision).weight,
+            Self::Decided(_, decision) | Self::DecidedByHalf(_, decision) => classify::decision(decision).weight,
             Self::Recipe { standing, .. } => classify::recipe(standing.state),
             Self::Vault(event) if event.is_progress() => Weight::Detail,
             // The command has said it already.

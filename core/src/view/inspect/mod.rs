@@ -168,7 +168,7 @@ impl Inspection {
         it.offers = offers::for_target(target, look);
         let newest = look.decisions.iter().rev();
         let decided = newest.map(|(step, server, decision)| Reason {
-            text: Caption::Decided(*server, decision.clone()).text(),
+            text: Caption::decided(look.world, *server, decision).text(),
             source: source::of_decision(decision),
             step: Some(*step),
         });

@@ -189,8 +189,8 @@ fn reason(it: &mut Inspection, row: &ServerRow) {
         ),
         (Some(Role::Leading), Some(Phase::Broadcast)) => (
             text!(
-                "A majority has its whole log, so it can number new writes.",
-                "过半的服务器已有它的全部日志，所以它可以给新的写入编号。"
+                "Enough voters have its whole log, so it can number new writes.",
+                "足够多的服务器已有它的全部日志，所以它可以给新的写入编号。"
             ),
             Source::of_phase("Leader.lead", Paper::Broadcast),
         ),

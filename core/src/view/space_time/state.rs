@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 
 use super::super::frame::{Phase, Role};
-use super::super::phase;
+use super::super::quorum;
 use super::{Era, Standing};
 use crate::base::{ServerId, StepId};
 use crate::history::{StepIndex, classify};
@@ -106,9 +106,8 @@ fn standing(host: &Host, world: &World) -> Standing {
 /// Who leads, or is about to: whom a quorum follows, else the established leader of the newest epoch, else
 /// who has come furthest.
 pub(super) fn era(world: &World) -> Era {
-    let ensemble = &world.config().ensemble;
     // One that stands still leads as long as the others follow it.
-    let leads = |id| ensemble.is_quorum(phase::followers(world, id).iter().copied());
+    let leads = |id| quorum::is_followed(world, id);
     let has_leader = world.config().protocol.has_leader();
     let running = world.hosts().iter().filter(|_| has_leader);
     let running = running.filter(|host| !host.paused || leads(host.id));

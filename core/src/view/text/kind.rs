@@ -179,7 +179,9 @@ const fn of_decision(decision: &Decision) -> Kind {
 /// what is no news.
 pub fn of_caption(caption: &Caption) -> Option<Kind> {
     Some(match caption {
-        Caption::Decided(_, decision) => of_decision(decision),
+        Caption::Decided(_, decision) | Caption::DecidedByHalf(_, decision) => {
+            of_decision(decision)
+        }
         Caption::Expects(..) => Kind::Choice,
         Caption::Vault(_) => Kind::Reason,
         Caption::Proposed { .. } => Kind::Propose,
