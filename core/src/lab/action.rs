@@ -10,7 +10,7 @@ use crate::protocol::Profile;
 use crate::view::inspect::Change;
 use crate::world::command::Command;
 
-/// One wish of the user.
+/// One thing that the user asks for.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
     /// Starts playback.

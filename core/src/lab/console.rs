@@ -6,7 +6,7 @@
 //! ```
 //! A line that asks something is one edit: undoing it takes back all that it asked. While the run
 //! stands still nothing is answered, so it plays until the answer is there, and stands still again
-//! then; any other wish (play, pause, a step) puts an end to that.
+//! then; any other action (play, pause, a step) puts an end to that.
 //!
 //! What is *not* here: what zkCli.sh understands and prints (see [`crate::console`]). A client has one
 //! session for good: `connect` makes another client, and its console goes on with the same lines.
@@ -69,8 +69,8 @@ impl Consoles {
         self.version += 1;
     }
 
-    /// Some wish was uttered: who wants something else no longer plays for an answer.
-    pub(super) const fn note(&mut self, action: &Action) {
+    /// After another action the run no longer plays for an answer.
+    pub(super) const fn note_action(&mut self, action: &Action) {
         let of_consoles = matches!(
             action,
             Action::Enter(..)
@@ -161,7 +161,7 @@ impl Lab {
         Some(change(self.consoles.terminal(&client), &client))
     }
 
-    // --- wishes ---
+    // --- actions ---
 
     pub(super) fn interrupt(&mut self, id: ClientId) {
         self.at_console(id, |terminal, _| {
@@ -365,7 +365,7 @@ impl Lab {
 
     /// Every console takes what its client has heard up to the moment shown, and goes on with its
     /// command; when the last one is answered the run stands still again.
-    pub(super) fn hear(&mut self) {
+    pub(super) fn print_replies(&mut self) {
         while self.hear_once() {}
         if self.consoles.plays && !self.awaits() {
             self.consoles.plays = false;

@@ -33,10 +33,10 @@ use crate::model::{TxnBody, Zxid};
 use crate::scenario::Images;
 use crate::view::followed::{self, Follow, Followed};
 use crate::view::frame::Lamp;
-use crate::view::ledger::{has_won, in_column};
+use crate::view::ledger::in_column;
 use crate::view::{Frame, FrameInput, LogIndex, Text};
 
-/// Steps of a run, see the product contract.
+/// Steps of a run at most.
 const STEPS_MAX: u64 = 1_000_000;
 /// Lines of the list of events.
 const EVENTS: usize = 40;
@@ -229,7 +229,7 @@ impl Lab {
             // Who goes elsewhere waits no longer for what the head would bring.
             self.job.take_if(|job| matches!(job, Job::Grow { .. }));
         }
-        self.consoles.note(&action);
+        self.consoles.note_action(&action);
         match action {
             Action::Play => self.play(),
             Action::Pause => self.playing = false,
@@ -303,7 +303,7 @@ impl Lab {
             Action::SwitchBranch(_) | Action::Dismiss => {}
         }
         self.hits();
-        self.hear();
+        self.print_replies();
         self.stand_still();
     }
 
@@ -392,7 +392,6 @@ impl Lab {
                     .collect(),
             },
             reads: followed::reads(&moment.world, &named),
-            record: &record,
             told: {
                 // What a restore left out is in no ledger any more.
                 let ended = monitor.declared().into_iter();
@@ -403,9 +402,7 @@ impl Lab {
             world: &moment.world,
             step: moment.step.as_ref(),
             is_committed: &|zxid: Zxid| index.is_committed(zxid, at),
-            has_won: &|zxid: Zxid| has_won(&moment.world, monitor, zxid),
-            leads_to: &|zxid, end| monitor.leads_to(zxid, end),
-            overruled: &|zxid: Zxid| monitor.overruled(zxid, at),
+            monitor,
             committed: index.committed(at),
             behind: &|zxid: Zxid| index.writes_after(zxid, at),
             recall: index.recall(at),
@@ -462,7 +459,7 @@ impl Lab {
         self.unit.unwrap_or(usual)
     }
 
-    // --- wishes ---
+    // --- actions ---
 
     fn step(&mut self, by: i64) {
         self.playing = false;

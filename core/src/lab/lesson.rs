@@ -4,6 +4,7 @@
 //!   [write]       whose write to which node it is about, and what it is called; [write.2] another one
 //!   [people]      names of clients; without them the one that writes is "you"
 //!   [backups]     names of backups that stand in the picture
+//!   [values]      what data that is read is called
 //!   [next.BEAT]   what the main button says there
 //!   [question.N]  at which beat, the answers; the truth that makes one of them right is for the check
 //!   [end]         a challenge, where it begins, and what the reader can do there
@@ -39,6 +40,8 @@ pub(super) struct Lesson {
     pub(super) people: Vec<(String, Text)>,
     /// Backups, likewise.
     pub(super) backups: Vec<(String, Text)>,
+    /// Data that clients read, likewise.
+    pub(super) values: Vec<(String, Text)>,
     /// What clients read there; the name of the node when nothing is said.
     pub(super) read: Option<Text>,
     /// What the reader may try at the end.
@@ -168,6 +171,7 @@ impl Lesson {
                 .collect(),
             people,
             backups: named("backups"),
+            values: named("values"),
             read: entries.text("read"),
             challenge: entries.text("end.challenge"),
             from: entries.get("end.from").map(str::to_owned),

@@ -13,7 +13,7 @@ const KEYS: &str = "
     write.client write.path write.data write.name.@ write.head.@ write.label.@
     write.#.client write.#.path write.#.data write.#.name.@ write.#.head.@ write.#.label.@
     write.#.after write.#.with
-    people.*.@ backups.*.@
+    people.*.@ backups.*.@ values.*.@
     beside.rules beside.corrected beside.here.@ beside.there.@
     beats.*.@ captions.*.@ next.*.@ spotlight.*.show
     question.#.@ question.#.hint.@ question.#.head.@ question.#.at question.#.then question.#.quiet

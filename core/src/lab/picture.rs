@@ -157,6 +157,12 @@ fn compared(frame: &Frame) -> Vec<Column> {
         return Vec::new();
     }
     all.sort_by_key(|(zxid, ..)| *zxid);
+    if let [(first, _, head), (last, ..)] = all.as_mut_slice()
+        && (first.epoch == last.epoch && first.counter + 1 < last.counter)
+    {
+        // There are writes between the two.
+        *head = text!("{head} …", "{head} …"; head = *head);
+    }
     let column = |(_, write, head): (Zx, usize, Text)| Column {
         write,
         head,
@@ -235,11 +241,14 @@ fn read_it(lesson: &Lesson, read: &ReadView) -> Does {
     let last = read.path.rsplit('/').next().unwrap_or_default();
     let what = lesson.read.clone().unwrap_or_else(|| Text::same(last));
     // What somebody of the lesson wrote is called as in the cells.
-    let mut labels = lesson.writes.iter().map(|write| &write.label);
-    let value = match &read.data {
-        Some(data) => labels.find(|label| label.en == *data).cloned(),
-        None => Some(text!("nothing", "没有")),
+    let labels = lesson.writes.iter().map(|it| (&*it.label.en, &it.label));
+    let values = lesson.values.iter().map(|(data, name)| (&**data, name));
+    let value = match read.data.as_deref() {
+        Some(data) => match values.chain(labels).find(|(it, _)| *it == data) {
+            Some((_, name)) => name.clone(),
+            None => Text::same(data),
+        },
+        None => text!("nothing", "没有"),
     };
-    let value = value.unwrap_or_else(|| Text::same(read.data.as_deref().unwrap_or_default()));
     Does::Read(what, value, read.server)
 }

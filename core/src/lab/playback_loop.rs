@@ -52,7 +52,7 @@ impl Lab {
         if shown != self.at {
             self.version += 1;
             self.show(shown);
-            self.hear();
+            self.print_replies();
         }
         if !self.playing {
             self.stand_still();

@@ -60,8 +60,7 @@ impl Lab {
         let index = &self.branch_state().index;
         let between = |after: Zxid, to: Zxid| index.committed_between(after, to, self.at);
         let monitor = self.branch_state().timeline.monitor();
-        let leads_to = |zxid, end| monitor.leads_to(zxid, end);
-        TreeDifference::of(self.now()?, [left, right], between, leads_to)
+        TreeDifference::of(self.now()?, [left, right], between, monitor)
     }
 
     /// What clients were told of their writes, and where those are at the moment shown.
@@ -141,7 +140,6 @@ fn books<'a>(branch: &'a BranchState, world: &'a World) -> Books<'a> {
         world,
         monitor: branch.timeline.monitor(),
         recall: branch.index.recall(world.steps()),
-        leads_to: Box::new(|zxid, end| branch.timeline.monitor().leads_to(zxid, end)),
         is_committed: Box::new(|zxid| branch.index.is_committed(zxid, world.steps())),
     }
 }

@@ -213,7 +213,7 @@ impl Lab {
             Job::WhatIf(replay) => self.work_on_what_if(replay, steps),
             Job::Grow { to, search } => self.grow(to, search, steps),
         }
-        self.hear();
+        self.print_replies();
         if self.job.is_none() {
             self.hits();
             self.stand_still();

@@ -60,7 +60,7 @@ impl Ensemble {
         }
     }
 
-    /// True when the voters among `set` form a quorum.
+    /// True when the voters among `set` form a quorum. With `strict-quorum` off, servers ask for less: `Peer::is_quorum`.
     pub fn is_quorum(&self, set: impl IntoIterator<Item = ServerId>) -> bool {
         match &self.quorum {
             Quorum::Majority => {

@@ -35,7 +35,6 @@ pub fn password(session: SessionId) -> Password {
 mod tests {
     use super::*;
 
-    /// Reference, section 10.1.
     #[test]
     fn passwords_are_those_of_a_real_server() {
         let hex = |session| -> String {

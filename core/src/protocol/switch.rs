@@ -36,7 +36,7 @@ macro_rules! switches {
 pub struct Card {
     /// Its name in scripts.
     pub name: &'static str,
-    /// The issue it corrects, or "classic" for a breakage that no release had.
+    /// The issue it corrects, "own" where no release corrects it, or "classic" for a breakage that no release had.
     pub issue: &'static str,
     /// The property that breaks without it.
     pub property: &'static str,
@@ -73,15 +73,15 @@ switches! {
         "A learner that leaves in the middle of SNAP forgets the received tree.";
     RolloverGuard, "rollover-guard", "ZOOKEEPER-1277", "S3",
         "A leader whose counter is used up steps down instead of carrying into the epoch.";
-    SyncDirectory, "sync-directory", "10.2", "S2",
+    SyncDirectory, "sync-directory", "own", "S2",
         "The directory is forced to disk after a file is created or renamed.";
-    FsyncSnapshot, "fsync-snapshot", "10.2", "S9",
+    FsyncSnapshot, "fsync-snapshot", "own", "S9",
         "A snapshot is forced to disk before recovery or purge may rely on it.";
-    FsyncRecovered, "fsync-recovered", "10.2", "S9",
+    FsyncRecovered, "fsync-recovered", "own", "S9",
         "After a restart, recovered bytes that were never forced are forced before the first vote.";
     ResumeSync, "resume-sync", "ZOOKEEPER-2354", "L6",
         "A server that crashed between forcing the synchronised history and writing currentEpoch starts again.";
-    RefuseGap, "refuse-gap", "10.2", "S13",
+    RefuseGap, "refuse-gap", "own", "S13",
         "Recovery refuses a log with a hole, also right after the snapshot.";
     ReattachChild, "reattach-child", "ZOOKEEPER-4846", "S14",
         "Replay asks the parent's child list whether a node exists, and attaches it again.";
@@ -155,7 +155,7 @@ impl fmt::Debug for Switches {
 /// Which release a server behaves as.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Profile {
-    /// 3.9 with the corrections of the reference, section 10.2.
+    /// 3.9 with every correction: no [`Switch`] is off.
     Zablab,
     /// Release 3.8.0 with its defects.
     V3_8_0,

@@ -10,7 +10,7 @@
 //!    └──────print───────┘  └── generate: a seed;  shrink: the smallest that still fails
 //!                               record: what a user did, each at its place
 //! ```
-//! Grammar and limits are fixed in the product contract; [`parser`] is the code for it.
+//! Grammar and limits are described in `docs/scripts.md`; [`parser`] is the code for them.
 
 pub mod ast;
 pub mod book;

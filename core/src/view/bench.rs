@@ -7,11 +7,13 @@ use super::followed::{Followed, FollowedView, ReadView};
 use super::frame::{
     ByteScale, Cell, CellState, Columns, EnsembleView, Fate, Fold, Frame, Lamp, ServerRow, Zx,
 };
+use super::ledger::{has_won, in_column, overruled};
 use super::log_index::LogIndex;
 use super::past_decisions::Recall;
 use super::rows::Source;
 use super::{backup_transfers, clients, cover, own_logs, phase, quorum, rows, said, verdict, wire};
 use crate::base::{Gather, Order, ServerId};
+use crate::check::Monitor;
 use crate::model::{Epoch, ErrorCode, Record, Zxid};
 use crate::protocol::zab::state::{Phase, Role};
 use crate::world::{Cause, Message, Outcome, RequestOutcome, Step, World};
@@ -31,12 +33,8 @@ pub struct FrameInput<'a> {
     pub step: Option<&'a Step>,
     /// Says whether the ensemble has committed a transaction.
     pub is_committed: &'a dyn Fn(Zxid) -> bool,
-    /// See [`super::ledger::has_won`].
-    pub has_won: &'a dyn Fn(Zxid) -> Option<bool>,
-    /// Is the first transaction part of the history that ends with the second?
-    pub leads_to: &'a dyn Fn(Zxid, Zxid) -> bool,
-    /// Who leads now, if it began without that transaction of an earlier epoch.
-    pub overruled: &'a dyn Fn(Zxid) -> Option<(Epoch, ServerId)>,
+    /// The checks, at that moment or later.
+    pub monitor: &'a Monitor,
     /// The newest transaction that is committed.
     pub committed: Zxid,
     /// How many writes behind this one are committed; sessions are not counted.
@@ -49,8 +47,6 @@ pub struct FrameInput<'a> {
     pub named: Vec<Option<Followed>>,
     /// What its clients read.
     pub reads: Vec<ReadView>,
-    /// A transaction that was seen by then.
-    pub record: &'a dyn Fn(Zxid) -> Option<Arc<Record>>,
     /// The newest writes that clients were told of.
     pub told: Vec<Zxid>,
     /// The newest transaction to be shown as a column; the newest there is when the reader did not
@@ -58,6 +54,16 @@ pub struct FrameInput<'a> {
     pub until: Option<Zxid>,
     /// I1 to I6.
     pub lamps: Vec<Lamp>,
+}
+
+impl FrameInput<'_> {
+    fn record(&self, zxid: Zxid) -> Option<Arc<Record>> {
+        in_column(self.world, self.monitor, zxid)
+    }
+
+    fn overruled(&self, zxid: Zxid) -> Option<(Epoch, ServerId)> {
+        overruled(self.world, self.monitor, zxid)
+    }
 }
 
 impl Frame {
@@ -70,7 +76,7 @@ impl Frame {
             .iter()
             .map(|host| {
                 let tail = logs.tail(host.id, &host.disk, COLUMNS, until);
-                Source::of(host, tail, (input.recall, input.leads_to))
+                Source::of(host, tail, input.recall, input.monitor)
             })
             .collect();
         note_told(world, &mut sources);
@@ -79,8 +85,11 @@ impl Frame {
         let mut columns = columns(&input, &sources, &zxids);
         let column = |zxid: &Zxid| zxids.binary_search(zxid).ok();
         // That a session began or ended is nothing to lose.
-        let is_write =
-            |zxid: &&Zxid| (input.record)(**zxid).is_none_or(|it| !it.txn.body.is_of_session());
+        let is_write = |zxid: &&Zxid| {
+            input
+                .record(**zxid)
+                .is_none_or(|it| !it.txn.body.is_of_session())
+        };
         columns.lost = gone.iter().filter(is_write).filter_map(column).collect();
         let named = input.followed.and_then(|followed| column(&followed.zxid?));
         // The highlight and the line below are about one write.
@@ -100,7 +109,7 @@ impl Frame {
         let followed = input.followed.or_else(|| {
             let at = columns.lens.or(zxids.len().checked_sub(1))?;
             // That a session was opened is only told where a text speaks of it.
-            let newest = Followed::by_record(world, &*(input.record)(zxids[at])?);
+            let newest = Followed::by_record(world, &*input.record(zxids[at])?);
             newest.filter(|it| !it.opens)
         });
         let follow = |it: Followed| follow(it, &input, &sources, &servers, &zxids);
@@ -199,13 +208,15 @@ fn follow(
     let column = zxid.and_then(|zxid| zxids.binary_search(&zxid).ok());
     // What servers hold of the older ones says nothing of a write that a later leader did not have.
     let is_older = |zxid: Zxid| zxids.first().is_some_and(|first| zxid < *first);
-    let folded = zxid.is_some_and(|zxid| is_older(zxid) && (input.overruled)(zxid).is_none());
+    let folded = zxid.is_some_and(|zxid| is_older(zxid) && input.overruled(zxid).is_none());
     followed.view(
         input.world,
         (column, folded),
         rows,
-        zxid.is_some_and(|zxid| (input.is_committed)(zxid) && (input.has_won)(zxid) != Some(false)),
-        zxid.is_some_and(|zxid| (input.overruled)(zxid).is_some()),
+        zxid.is_some_and(|zxid| {
+            (input.is_committed)(zxid) && has_won(input.world, input.monitor, zxid) != Some(false)
+        }),
+        zxid.is_some_and(|zxid| input.overruled(zxid).is_some()),
         sources.iter().filter(deletes).map(|s| s.host.id).collect(),
     )
 }
@@ -234,7 +245,7 @@ fn newest(input: &FrameInput<'_>, sources: &[Source<'_>], until: Zxid) -> (Vec<Z
     let named = input.named.iter().flatten().filter_map(|it| it.zxid);
     // What a server cut from its log may still be in its data.
     let shows = |zxid: &Zxid| {
-        let record = (input.record)(*zxid);
+        let record = input.record(*zxid);
         let mut shown = sources.iter().map(|it| it.shown(*zxid, record.as_deref()));
         shown.any(|shown| shown == Some(true))
     };
@@ -258,9 +269,9 @@ fn is_lost(input: &FrameInput<'_>, sources: &[Source<'_>], zxid: Zxid) -> bool {
         // What lies outside the records that are looked at is not lost only for that.
         let older = tail.first.is_some() && tail.records.first().is_some_and(|r| zxid < r.zxid);
         let newer = tail.next.is_some_and(|next| zxid >= next);
-        older || newer || source.has(zxid, (input.record)(zxid).as_deref())
+        older || newer || source.has(zxid, input.record(zxid).as_deref())
     };
-    (input.overruled)(zxid).is_some() || !sources.iter().any(holds)
+    input.overruled(zxid).is_some() || !sources.iter().any(holds)
 }
 
 /// An epoch begins at counter 0; a file or a history may end there, but no transaction has that number.
@@ -271,9 +282,9 @@ fn is_transaction(zxid: &Zxid) -> bool {
 fn fate(input: &FrameInput<'_>, zxid: Zxid) -> rows::Fate {
     rows::Fate {
         committed: (input.is_committed)(zxid),
-        won: (input.has_won)(zxid),
-        overruled: (input.overruled)(zxid),
-        record: (input.record)(zxid),
+        won: has_won(input.world, input.monitor, zxid),
+        overruled: input.overruled(zxid),
+        record: input.record(zxid),
     }
 }
 
@@ -315,7 +326,7 @@ fn folded(source: &Source<'_>, last: Zxid, at_next: CellState) -> CellState {
 }
 
 fn columns(input: &FrameInput<'_>, sources: &[Source<'_>], zxids: &[Zxid]) -> Columns {
-    let is_open = |z: &Zxid| *z > input.committed && (input.overruled)(*z).is_none();
+    let is_open = |z: &Zxid| *z > input.committed && input.overruled(*z).is_none();
     let open = (0..zxids.len()).filter(|at| is_open(&zxids[*at])).collect();
     let later = input.until.and_then(|until| later(sources, until));
     let lens = zxids.last().is_some_and(|last| *last > input.committed) && later.is_none();

@@ -119,8 +119,8 @@ pub fn what(what: &BreachDetail, world: &World) -> Text {
             confirmed,
         } => {
             text!(
-                "{leader} leads epoch {epoch} but lacks {zxid}{more}. Committed data is lost.{told}",
-                "{leader} 是纪元 {epoch} 的领导者，却没有已提交的 {zxid}{more}，数据丢失。{told}";
+                "{leader} leads epoch {epoch} but lacks the committed write {zxid}{more}.{told}",
+                "{leader} 是纪元 {epoch} 的领导者，却没有已提交的 {zxid}{more}。{told}";
                 leader, epoch, zxid = z(*zxid), more = others(*count), told = got_ok(*confirmed)
             )
         }
@@ -303,10 +303,12 @@ pub fn assumption(assumption: &BrokenAssumption) -> Text {
     match assumption {
         BrokenAssumption::SwitchOff(switch) => {
             let card = switch.card();
+            let issue = match card.issue.starts_with("ZOOKEEPER-") {
+                true => text!(" ({issue})", "（{issue}）"; issue = card.issue),
+                false => Text::new("", " "),
+            };
             text!(
-                "The correction {name} ({issue}) is turned off.",
-                "修正 {name}（{issue}）被关闭。";
-                name = card.name, issue = card.issue
+                "The correction {name}{issue} is turned off.", "修正 {name}{issue}被关闭。"; name = card.name, issue
             )
         }
         BrokenAssumption::ForceSyncOff => text!(
@@ -461,8 +463,8 @@ mod tests {
         assert_eq!(
             [text.en, text.zh],
             [
-                "S2 leads epoch 2 but lacks e1·7 and 2 more. Committed data is lost. A client had got OK for it.",
-                "S2 是纪元 2 的领导者，却没有已提交的 e1·7（另有 2 个），数据丢失。此前已向客户端返回成功。"
+                "S2 leads epoch 2 but lacks the committed write e1·7 and 2 more. A client had got OK for it.",
+                "S2 是纪元 2 的领导者，却没有已提交的 e1·7（另有 2 个）。此前已向客户端返回成功。"
             ]
         );
     }

@@ -428,8 +428,8 @@ fn standing(running: &Running, session_over: bool) -> Text {
             text!("last saw {n} in {path}", "所见 {path} 有 {n} 个成员"; n, path)
         }
         (RecipeState::Leaving, _) => text!("about to leave {path}", "准备离开 {path}"; path),
-        (RecipeState::Done, _) => text!("done with {path}", "{path} 已结束"; path),
-        (RecipeState::Lost, _) => text!("out of {path}", "已退出 {path}"; path),
+        (RecipeState::Done, _) => text!("done with {path}", "已用完 {path}"; path),
+        (RecipeState::Lost, _) => text!("out of {path}", "已失去 {path}"; path),
         (RecipeState::Failed, _) => text!("gave up {path}", "放弃 {path}"; path),
     }
 }

@@ -14,6 +14,7 @@
 use super::frame::Zx;
 use super::znode::{self, DataView, acl_line, preview, process};
 use crate::base::ServerId;
+use crate::check::Monitor;
 use crate::model::Zxid;
 use crate::tree::{DataTree, Znode};
 use crate::world::World;
@@ -89,13 +90,12 @@ pub struct ValuePair {
 
 impl TreeDifference {
     /// Compares two servers; `None` when the memory of either is gone. `between` counts the
-    /// committed transactions after the first zxid, up to and including the second; `leads_to` says
-    /// whether the first is part of the history that ends at the second.
+    /// committed transactions after the first zxid, up to and including the second.
     pub fn of(
         world: &World,
         servers: [ServerId; 2],
         between: impl Fn(Zxid, Zxid) -> u64,
-        leads_to: impl Fn(Zxid, Zxid) -> bool,
+        monitor: &Monitor,
     ) -> Option<Self> {
         let [left, right] = servers.map(|server| process(world, server));
         let databases = [left?.db(), right?.db()];
@@ -111,7 +111,7 @@ impl TreeDifference {
         Some(Self {
             sides: [side(0), side(1)],
             behind: (by > 0).then_some(Behind { side: late, by }),
-            forked: !leads_to(late_at, early_at),
+            forked: !monitor.leads_to(late_at, early_at),
             rows,
             more,
         })

@@ -106,7 +106,7 @@ pub(super) fn votes((count, whom): (usize, ServerId), all: usize, majority: usiz
     }
     text!(
         "{count} of {all} vote for {whom}; {majority} are a majority",
-        "{all} 票中 {count} 票投给 {whom}；{majority} 票过半";
+        "{all} 票中 {count} 票投给 {whom}；要 {majority} 票才过半";
         count, all, whom, majority
     )
 }

@@ -30,7 +30,7 @@ guarantees! {
     S9: "commits are safe", "已提交的写入安全" => "A committed write stays on enough servers, unless a restore announces its loss.", "已提交的写入始终在足够多的服务器上，除非还原时声明放弃。";
     S10: "disk before ACK", "先落盘再回 ACK" => "A server sends its ACK only when the write is on its disk.", "服务器落盘之后才回 ACK。";
     S11: "disk before joining", "先落盘再加入" => "A server joins a new epoch only with the whole log of the leader on its disk.", "服务器把领导者的全部日志落盘之后，才加入新纪元。";
-    S12: "commits in order", "按顺序提交" => "A leader commits in order, and only what a majority has on disk.", "领导者按顺序提交，而且只提交过半的服务器已落盘的写入。";
+    S12: "commits by the rules", "提交合乎规则" => "A leader commits in order, and only what a majority has on disk.", "领导者按顺序提交，而且只提交过半的服务器已落盘的写入。";
     S13: "no gap in a log", "日志没有缺口" => "The log on a disk has no gap.", "磁盘上的日志没有缺口。";
     S14: "recovery is exact", "恢复结果正确" => "Snapshot and log never give back wrong data.", "用快照和日志不会恢复出错误的数据。";
     S15: "same checksum", "摘要一致" => "After a write, the checksum of the data is the one that the leader calculated.", "每个写入之后，数据的摘要与领导者算出的一致。";

@@ -25,12 +25,14 @@ use serde::Serialize;
 use super::caption;
 use super::frame::{Cell, CellState, OwnPlace, Slot, Zx};
 use super::log_index::LogIndex;
-use super::own_logs;
 use super::past_decisions::Recall;
 use super::rows::{self, Source};
+use super::{own_logs, quorum};
 use crate::base::{ClientId, Gather, Instant, Order, ServerId, SessionId};
 use crate::check::Monitor;
-use crate::model::{ErrorCode, Record, Request, Zxid};
+use crate::model::{Epoch, ErrorCode, Record, Request, Zxid};
+use crate::protocol::zab::Peer;
+use crate::protocol::zab::state::{Phase, Role};
 use crate::world::{Client, Host, Invocation, RequestOutcome, World};
 
 /// Rows of a view at most.
@@ -129,8 +131,6 @@ pub struct Books<'a> {
     pub monitor: &'a Monitor,
     /// What was noted before.
     pub recall: Recall<'a>,
-    /// See [`Monitor::leads_to`].
-    pub leads_to: Box<dyn Fn(Zxid, Zxid) -> bool + 'a>,
     /// Says whether the ensemble has committed a transaction by then.
     pub is_committed: Box<dyn Fn(Zxid) -> bool + 'a>,
 }
@@ -265,6 +265,20 @@ pub fn has_won(world: &World, monitor: &Monitor, zxid: Zxid) -> Option<bool> {
     Some(*winner(world, monitor, zxid)? == in_column(world, monitor, zxid)?)
 }
 
+/// Who leads now, if it began without that transaction. Where two leaders commit at a time, each keeps its own.
+pub fn overruled(world: &World, monitor: &Monitor, zxid: Zxid) -> Option<(Epoch, ServerId)> {
+    let keeps = |host: &Host| {
+        let status = host.process.as_ref().map(Peer::status);
+        status.is_some_and(|it| {
+            (it.role, it.phase, it.current) == (Role::Leading, Phase::Broadcast, zxid.epoch())
+                && it.applied >= zxid
+                && quorum::is_followed(world, host.id)
+        })
+    };
+    let newest = monitor.overruled(zxid, world.steps());
+    newest.filter(|_| !world.hosts().iter().any(keeps))
+}
+
 /// Is a write in the data of a running server, and not another with its number?
 fn has(host: &Host, zxid: Zxid, record: &Record) -> bool {
     let peer = host.process.as_ref();
@@ -293,7 +307,7 @@ impl<'a> Places<'a> {
     fn of(books: &'a Books<'a>, logs: &mut LogIndex) -> Self {
         let servers = books.world.hosts().iter().map(|host| {
             let tail = logs.tail(host.id, &host.disk, usize::MAX, Zxid(i64::MAX));
-            Source::of(host, tail, (books.recall, &*books.leads_to))
+            Source::of(host, tail, books.recall, books.monitor)
         });
         let servers = servers.collect();
         Self { books, servers }
@@ -427,7 +441,7 @@ impl<'a> Places<'a> {
         }
         let Books { world, monitor, .. } = self.books;
         let declared = monitor.is_declared(zxid, world.steps());
-        if let Some((epoch, leader)) = monitor.overruled(zxid, world.steps()) {
+        if let Some((epoch, leader)) = overruled(world, monitor, zxid) {
             if declared {
                 return Some(Gone::Declared);
             }
@@ -448,11 +462,11 @@ impl<'a> Places<'a> {
 
     /// What the bench shows of it; nothing when no number is its own.
     fn slots(&self, write: &Write<'_>, zxid: Option<Zxid>, committed: bool) -> Vec<Slot> {
-        let (monitor, now) = (self.books.monitor, self.books.world.steps());
+        let Books { world, monitor, .. } = self.books;
         let fate = zxid.map_or_else(Default::default, |zxid| rows::Fate {
             committed,
             won: None,
-            overruled: monitor.overruled(zxid, now),
+            overruled: overruled(world, monitor, zxid),
             record: self.record(write, zxid),
         });
         let slots = self.servers.iter().map(|server| {

@@ -10,6 +10,7 @@ use super::server_row::{
 };
 use super::{Text, cover, findings, phase, quorum};
 use crate::base::{Gather, ServerId};
+use crate::check::Monitor;
 use crate::model::{Epoch, Record, TxnBody, Zxid};
 use crate::protocol::machine::HaltReason;
 use crate::protocol::zab::Peer;
@@ -45,16 +46,11 @@ pub(super) struct Source<'a> {
     pub(super) told: BTreeSet<Zxid>,
     /// What was noted before.
     recall: Recall<'a>,
-    /// See [`super::FrameInput::leads_to`].
-    leads_to: &'a dyn Fn(Zxid, Zxid) -> bool,
+    monitor: &'a Monitor,
 }
 
 impl<'a> Source<'a> {
-    pub(super) fn of(
-        host: &'a Host,
-        tail: Tail,
-        (recall, leads_to): (Recall<'a>, &'a dyn Fn(Zxid, Zxid) -> bool),
-    ) -> Self {
+    pub(super) fn of(host: &'a Host, tail: Tail, recall: Recall<'a>, monitor: &'a Monitor) -> Self {
         let memory = host.process.as_ref().map(in_memory).unwrap_or_default();
         Self {
             host,
@@ -63,7 +59,7 @@ impl<'a> Source<'a> {
             cut: recall.ghosts(host.id),
             told: BTreeSet::new(),
             recall,
-            leads_to,
+            monitor,
         }
     }
 
@@ -215,7 +211,7 @@ impl<'a> Source<'a> {
 
     /// Is it in a snapshot? A server that took another course has a higher number, and not this write.
     fn covers(&self, snapshot: Option<Zxid>, zxid: Zxid) -> bool {
-        snapshot.is_some_and(|end| (self.leads_to)(zxid, end))
+        snapshot.is_some_and(|end| self.monitor.leads_to(zxid, end))
     }
 
     /// A power loss would leave it here.

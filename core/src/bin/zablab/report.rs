@@ -1,4 +1,4 @@
-//! A finished run as JSON, in the shape that the contract fixes.
+//! A finished run as JSON, in the shape that `docs/cli.md` describes.
 
 use serde::{Serialize, Serializer};
 use zablab_core::check::Verdict;

@@ -37,13 +37,13 @@
 //! - Access control lists are not read back, only their version.
 
 mod clients;
-mod fault;
+mod contradiction;
 pub mod model;
 mod order;
 mod sequence;
 mod watches;
 
-pub use fault::{Fault, Kind, Named};
+pub use contradiction::{Fault, Kind, Named};
 pub use order::{Entry, Order};
 
 use crate::model::{Reply, Zxid};

@@ -331,7 +331,9 @@ fn what_clients_can_read_is_not_called_without_effect() {
 #[test]
 fn half_of_the_voters_are_never_called_a_majority() {
     let mut lab = super::gallery::unveiled("half-elects");
-    for step in 0..=lab.transport().total {
+    // Before the network is cut, three of the four are a majority.
+    lab.dispatch(Action::SeekBeat("one".to_owned()));
+    for step in lab.transport().step..=lab.transport().total {
         lab.dispatch(Action::Seek(step));
         let frame = lab.frame();
         let said = format!("{:?}", (&frame.caption, &frame.phase, &frame.verdict));
@@ -341,4 +343,7 @@ fn half_of_the_voters_are_never_called_a_majority() {
     let leaders = frame.servers.iter().filter(|row| row.quorum.is_some());
     let claims: Vec<bool> = leaders.map(|row| row.claims).collect();
     assert_eq!(claims, [false, false], "both commit writes");
+    let fates: Vec<Fate> = lab.ledger().rows.iter().map(|row| row.fate).collect();
+    assert_eq!(fates, [Fate::AtRisk; 2], "each half serves its own");
+    assert!(frame.columns.lost.is_empty());
 }

@@ -366,7 +366,7 @@ impl Peer {
             Timer::InitLimit => self.leave(cx, LeaveReason::InitLimit),
             Timer::SnapshotWalk => self.on_walk_timer(cx),
             Timer::Reaper => self.on_reaper(cx),
-            Timer::SessionBucket => self.on_session_bucket(cx),
+            Timer::SessionBucket => self.expire_sessions(cx),
             Timer::Turn => self.on_turn(cx),
         }
     }

@@ -186,7 +186,7 @@ impl Peer {
     }
 
     /// As leader: closes the sessions whose bucket is over. A close is a transaction like any other.
-    pub(super) fn on_session_bucket(&mut self, cx: &mut Cx<'_>) {
+    pub(super) fn expire_sessions(&mut self, cx: &mut Cx<'_>) {
         let Part::Leading(leading) = &self.part else {
             return;
         };

@@ -190,7 +190,7 @@ pub(super) fn sentence(s: ServerId, decision: &Decision, quorum: &Text) -> Text 
             text!("{s} deletes {files} old files.", "{s} 清理了 {files} 个旧文件。"; s, files)
         }
         Decision::DiskRefused => {
-            text!("The disk of {s} refuses a write.", "{s} 的磁盘拒绝写入。"; s)
+            text!("{s} cannot go on without that write.", "写不进去，{s} 无法继续。"; s)
         }
         Decision::Restored {
             zxid,

@@ -92,7 +92,7 @@ pub(super) fn sentence(caption: &Caption) -> Text {
             leader, zxid, what, ..
         } => text!(
             "{leader} numbers the write {zxid} ({what}) and sends PROPOSAL to all voters.",
-            "{leader} 将写入编号为 {zxid}（{what}），向所有投票服务器发送提案（PROPOSAL）。";
+            "{leader} 把写入编号为 {zxid}（{what}），向所有投票服务器发送提案（PROPOSAL）。";
             leader, zxid = z(*zxid), what
         ),
         Caption::Appended(s, run) => text!(

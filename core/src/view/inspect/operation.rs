@@ -1,4 +1,4 @@
-//! What can be done about something that is looked at: wishes as data.
+//! What can be done about something that is looked at: operations as data.
 //!
 //! An operation is not done here. The lab does it, says why it cannot be done, and writes its line of
 //! script.

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-/// One measured number with the limits of the product contract.
+/// One measured number with its budget and its goal.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Figure {
