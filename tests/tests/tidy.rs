@@ -221,6 +221,20 @@ fn nothing_is_left_for_later() {
 }
 
 #[test]
+fn no_file_cites_a_text_that_is_not_here() {
+    // Written in pieces: this file is read as well.
+    let marks = [concat!("(refer", "ence "), concat!("product con", "tract")];
+    let mut wrong = Vec::new();
+    for file in files() {
+        for mark in marks {
+            let found = places(&file.text, mark).into_iter();
+            wrong.extend(found.map(|(offset, _)| file.at(offset)));
+        }
+    }
+    none(&wrong);
+}
+
+#[test]
 fn no_file_names_a_machine() {
     // Written in pieces: this file is read as well.
     let roots = ["home", "root", "tmp", "work", "Users", "mnt"].map(|name| format!("/{name}/"));
