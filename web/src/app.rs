@@ -9,7 +9,7 @@
 
 mod deferred_render;
 mod framed;
-mod keyed;
+mod keyboard;
 mod looks;
 mod screen;
 mod story_state;
@@ -48,7 +48,7 @@ const TALL: u32 = 640;
 
 /// What can happen to the page.
 pub enum Msg {
-    /// A wish for the lab.
+    /// An action for the lab.
     Act(Action),
     /// The clock has shown another step, or playback has ended.
     Stepped,
@@ -104,7 +104,7 @@ pub struct App {
     host: RefCell<host::Told>,
     notes: Notes,
     kept: Kept,
-    wishes: Wishes,
+    callbacks: Callbacks,
     root: NodeRef,
     /// Heard as long as the page is there.
     _listeners: Vec<EventListener>,
@@ -168,7 +168,7 @@ struct Kept {
 }
 
 /// The page's callbacks, made once: a component that gets the same ones is not drawn again.
-struct Wishes {
+struct Callbacks {
     act: Callback<Action>,
     select: Callback<ServerId>,
     inspect: Callback<Option<Target>>,
@@ -184,7 +184,7 @@ struct Wishes {
     address: Callback<Wanted, String>,
 }
 
-impl Wishes {
+impl Callbacks {
     fn new(link: &Scope<App>, lab: &Rc<RefCell<Lab>>) -> Self {
         let lab = Rc::clone(lab);
         Self {
@@ -231,7 +231,7 @@ impl Component for App {
         let edition = lab.edition();
         let lab = Rc::new(RefCell::new(lab));
         let mut app = Self {
-            wishes: Wishes::new(ctx.link(), &lab),
+            callbacks: Callbacks::new(ctx.link(), &lab),
             time: Time::new(ctx, &lab),
             _listeners: listeners(ctx.link()),
             kept: Kept {
@@ -253,10 +253,10 @@ impl Component for App {
         if let Some(carried) = carried {
             app.follow(carried);
         } else if let Some(kept) = kept.filter(|_| with_disks.is_some()) {
-            upload::bring_back(&app.lab, kept, app.wishes.brought.clone());
+            upload::bring_back(&app.lab, kept, app.callbacks.brought.clone());
             app.kept.disks = with_disks;
         } else if comes_back {
-            app.go_on();
+            app.begin_work();
         } else if let Some(at) = app.place.at.clone() {
             app.go_to(at);
         }
@@ -324,9 +324,9 @@ impl Component for App {
             Msg::Take(picked) => {
                 self.notes.dragged = false;
                 self.looks.panel = Panel::Files;
-                upload::read(&self.lab, picked, self.wishes.brought.clone());
+                upload::read(&self.lab, picked, self.callbacks.brought.clone());
             }
-            Msg::Brought => self.go_on(),
+            Msg::Brought => self.begin_work(),
         }
         true
     }
@@ -342,11 +342,11 @@ impl Component for App {
             width: self.room.width,
             still: is_still(),
             asks: lab.is_asking(),
-            act: self.wishes.act.clone(),
+            act: self.callbacks.act.clone(),
             selected: self.looks.selected,
-            select: self.wishes.select.clone(),
+            select: self.callbacks.select.clone(),
             inspected: self.looks.inspected.clone(),
-            inspect: self.wishes.inspect.clone(),
+            inspect: self.callbacks.inspect.clone(),
         };
         let inside = match self.place.ui {
             Ui::Story | Ui::Present | Ui::Embed => self.tale(&lab, &frame),
@@ -393,7 +393,7 @@ impl App {
         self.notes.forget();
         self.time.clock.catch_up();
         self.lab.borrow_mut().dispatch(action);
-        self.go_on();
+        self.begin_work();
         if opens && matches!(self.room.layout, Layout::Embed | Layout::Phone) {
             let fine = self.lab.borrow().notice().is_none();
             self.looks.panel = if fine { Panel::Caption } else { Panel::Script };
@@ -407,7 +407,7 @@ impl App {
     }
 
     /// Begins what the lab has to do: a first slice now, the rest frame by frame.
-    fn go_on(&mut self) {
+    fn begin_work(&mut self) {
         let working = progress::slice(&mut self.lab.borrow_mut());
         if working || self.lab.borrow().is_playing() {
             self.time.clock.start();
@@ -426,7 +426,7 @@ impl App {
             return;
         }
         self.kept.edition = lab.edition();
-        place::note(lab.scenario().as_deref(), self.place.ui);
+        place::write_address(lab.scenario().as_deref(), self.place.ui);
         let saved = lab.saved();
         saved_run::write(saved.as_deref());
         let disks = saved.as_deref().and_then(saved_run::place_of_disks);
@@ -447,7 +447,7 @@ impl App {
     fn go_to(&mut self, anchor: String) {
         self.time.clock.catch_up();
         self.lab.borrow_mut().dispatch(Action::Go(anchor));
-        self.go_on();
+        self.begin_work();
     }
 
     fn copy_link(&mut self, ctx: &Context<Self>) {

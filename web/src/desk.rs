@@ -1,4 +1,4 @@
-//! What every component of the page needs: the language, the size, and where wishes go.
+//! What every component of the page needs: the language, the size, and where actions go.
 
 use yew::prelude::*;
 use zablab_core::lab::{Action, ServerId};
@@ -53,7 +53,7 @@ pub(crate) struct Desk {
     pub(crate) still: bool,
     /// A question waits for its answer: nothing may tell how the run ends.
     pub(crate) asks: bool,
-    /// Wishes for the lab.
+    /// Actions for the lab.
     pub(crate) act: Callback<Action>,
     /// The server that the actions are about.
     pub(crate) selected: ServerId,
@@ -71,10 +71,13 @@ impl Desk {
         word.get(self.lang)
     }
 
-    /// A callback that turns a picked value into a wish.
-    pub(crate) fn pick(&self, wish: impl Fn(&str) -> Option<Action> + 'static) -> Callback<String> {
+    /// A callback that turns a picked value into an action.
+    pub(crate) fn pick(
+        &self,
+        action_for: impl Fn(&str) -> Option<Action> + 'static,
+    ) -> Callback<String> {
         callback!([self.act], move |value: String| {
-            if let Some(action) = wish(&value) {
+            if let Some(action) = action_for(&value) {
                 act.emit(action);
             }
         })

@@ -1,15 +1,15 @@
 //! The ZabLab page.
 //!
 //! A library, so that tests can import the components; `main.rs` only mounts [`App`]. The page holds no
-//! state of the run: wishes go to `zablab_core::lab`, frames come back, and everything drawn is a frame.
+//! state of the run: actions go to `zablab_core::lab`, frames come back, and everything drawn is a frame.
 //!
 //! ```text
 //! app        the page: lab, clock, keys          bench      one row per server
-//! desk       language, layout, wishes            panels     caption, events, disk, script, tree, console
+//! desk       language, layout, actions           panels     caption, events, disk, script, tree, console
 //! motion     the clock, marks that move             transport  play, step, slider, branches
 //! place      address and memory                  words      the page's own words, en and zh-CN
 //! session    the run over a reload               progress   long work, slice by slice
-//! listen     keys, window, address, drops         keys       which key does what
+//! listen     keys, window, address, drops         shortcuts  which key does what
 //! popover    a button and the box that it opens
 //! live_region  what a screen reader hears
 //! gallery    every scenario on a sheet            help, hints  what the page explains of itself
@@ -40,7 +40,6 @@ mod hints;
 mod host;
 mod icon;
 mod inspect;
-mod keys;
 mod lab_handle;
 mod lamps;
 mod listen;
@@ -59,6 +58,7 @@ mod scorm;
 mod share;
 mod share_sheet;
 mod sheet;
+mod shortcuts;
 mod single;
 mod space_time;
 mod still;

@@ -256,7 +256,7 @@ fn asked<T>(
 }
 
 /// Writes scenario and view into the address, so that a reload shows them again; a frame may forbid it.
-pub(crate) fn note(id: Option<&str>, ui: Ui) {
+pub(crate) fn write_address(id: Option<&str>, ui: Ui) {
     let window = gloo_utils::window();
     let search = window.location().search().unwrap_or_default();
     let (Some(query), Ok(history)) = (params(&search), window.history()) else {

@@ -44,7 +44,7 @@ impl App {
         }
         match self.place.at.clone() {
             Some(at) => self.go_to(at),
-            None => self.go_on(),
+            None => self.begin_work(),
         }
     }
 }

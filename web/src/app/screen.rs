@@ -42,8 +42,8 @@ impl App {
         let to_ask = LabHandle::new(&self.lab, Lab::version);
         html! {
             <div class={classes!("app", self.room.layout.class(), lab.is_asking().then_some("asking"))} ref={self.root.clone()}>
-                <Top on_files={self.wishes.files.clone()} lamps={lab.lamps()} help={self.notes.help} scenario={lab.scenario()} title={lab.title()} address={self.wishes.address.clone()}
-                    on_lang={self.wishes.lang.clone()} on_theme={self.wishes.theme.clone()} on_story={self.wishes.tell.reform(|_: MouseEvent| Tell::View(Ui::Story))} />
+                <Top on_files={self.callbacks.files.clone()} lamps={lab.lamps()} help={self.notes.help} scenario={lab.scenario()} title={lab.title()} address={self.callbacks.address.clone()}
+                    on_lang={self.callbacks.lang.clone()} on_theme={self.callbacks.theme.clone()} on_story={self.callbacks.tell.reform(|_: MouseEvent| Tell::View(Ui::Story))} />
                 { body }
                 { self.notice(lab) }
                 <Hints />
@@ -60,7 +60,7 @@ impl App {
     pub(super) fn notice(&self, lab: &Lab) -> Html {
         let lang = self.place.lang;
         if let Some(work) = lab.working() {
-            let on_stop = self.wishes.act.reform(|_| Action::Stop);
+            let on_stop = self.callbacks.act.reform(|_| Action::Stop);
             return progress(lang, work, on_stop);
         }
         let script_is_shown = match self.room.layout {
@@ -77,7 +77,7 @@ impl App {
             said.extend(place.map(|(line, column)| words::position(lang, line, column)));
             said.push(notice.text.get(lang).to_owned());
             let bad = !matches!(notice.kind, NoticeKind::Done | NoticeKind::Branched);
-            let act = &self.wishes.act;
+            let act = &self.callbacks.act;
             let undo = (notice.kind == NoticeKind::Branched).then(|| act.reform(|_| Action::Undo));
             let on_close = act.reform(|_| Action::Dismiss);
             return toast(lang, said.join(" "), bad, undo, on_close);
@@ -90,7 +90,7 @@ impl App {
             None => said.join(" "),
         };
         let bad = self.notes.poor_link || self.notes.copied != Some(Ok(()));
-        toast(lang, text, bad, None, self.wishes.understood.clone())
+        toast(lang, text, bad, None, self.callbacks.understood.clone())
     }
 
     /// The panel at the side of the cockpit. Until the reader has chosen one, it is what the scenario is about.
@@ -111,6 +111,8 @@ impl App {
         let ensemble = &frame.ensemble;
         let shown = self.side_panel(lab);
         let beside = lab.beside();
+        // Of two runs, lamps and panels are about the first.
+        let whose = beside.as_ref().map(|it| it.here.get(lang).to_owned());
         html! {
             <main class="main">
                 <div class={classes!("leftcol", beside.is_some().then_some("paired"), (frame.servers.len() > 5).then_some("crowded"))}>
@@ -127,9 +129,10 @@ impl App {
                 </div>
                 <aside class="side">
                     { self.caption(desk, lab, frame) }
+                    if let Some(name) = whose { <h3 class="runname">{ name }</h3> }
                     { breaches(lab, frame) }
                     <div class="pane">
-                        <Tabs {shown} on_show={&self.wishes.show} />
+                        <Tabs {shown} on_show={&self.callbacks.show} />
                         { self.panel(shown, lab, frame) }
                     </div>
                 </aside>
@@ -161,7 +164,7 @@ impl App {
             <main class="estage">
                 { runs(lab, frame, self.place.lang, beside) }
                 <section class="epanel">
-                    <Tabs {shown} on_show={&self.wishes.show} />
+                    <Tabs {shown} on_show={&self.callbacks.show} />
                     { inside }
                 </section>
             </main>
@@ -175,7 +178,7 @@ impl App {
             return caption(desk, lab, frame, &told);
         }
         let chosen = self.story.chosen();
-        html! { <LessonCard {told} {chosen} playing={lab.is_playing()} tell={self.wishes.tell.clone()} /> }
+        html! { <LessonCard {told} {chosen} playing={lab.is_playing()} tell={self.callbacks.tell.clone()} /> }
     }
 
     /// The lab, for what changes with the moment shown.
@@ -198,7 +201,7 @@ impl App {
             Panel::Script => {
                 html! {
                    <ScriptBox script={lab.script().to_string()} line={lab.script_line()} notice={lab.notice()}
-                       lab={self.moment()} on_link={self.wishes.link.clone()} />
+                       lab={self.moment()} on_link={self.callbacks.link.clone()} />
                 }
             }
             Panel::Time => self.space_time(frame),
@@ -218,7 +221,7 @@ impl App {
             Panel::Inspect => html! { <InspectPanel lab={self.moment()} step={frame.step} /> },
             Panel::Files => {
                 html! {
-                    <FilesPanel lab={self.moment()} view={lab.imported()} step={frame.step} on_pick={self.wishes.take.clone()} />
+                    <FilesPanel lab={self.moment()} view={lab.imported()} step={frame.step} on_pick={self.callbacks.take.clone()} />
                 }
             }
         }
@@ -241,7 +244,7 @@ impl App {
             &place::moment(&lab.anchor()),
         );
         html! {<>
-            <TransportBar {transport} lab={to_ask} {sentence} {servers} summons={self.notes.summons} on_link={self.wishes.link.clone()} />
+            <TransportBar {transport} lab={to_ask} {sentence} {servers} summons={self.notes.summons} on_link={self.callbacks.link.clone()} />
             <p class="printed" aria-hidden="true">{ address }</p>
         </>}
     }

@@ -72,7 +72,7 @@ pub(super) struct StoryState {
     moved: bool,
     /// The button that had the focus goes: the main button gets it.
     refocus: Cell<bool>,
-    /// The room is getting larger: the next wish that changes it is to be carried out.
+    /// The room is getting larger: the next press that changes it is to be carried out.
     grows: Cell<bool>,
 }
 
@@ -114,7 +114,7 @@ impl App {
         if grows && !self.story.grows.replace(false) {
             // The browser looks at the page first, then asks for the same again.
             self.story.grows.set(true);
-            let again = self.wishes.tell.clone();
+            let again = self.callbacks.tell.clone();
             grow(move || again.emit(tell));
             return false;
         }
@@ -151,7 +151,7 @@ impl App {
                 self.time.clock.catch_up();
                 self.lab.borrow_mut().ask_questions(ui.view() == "story");
                 place::remember("view", ui.view());
-                place::note(self.lab.borrow().scenario().as_deref(), ui);
+                place::write_address(self.lab.borrow().scenario().as_deref(), ui);
                 self.room = super::Room::measure(ui);
             }
             Tell::Home => {
@@ -189,7 +189,7 @@ impl App {
     /// The story view.
     pub(super) fn tale(&self, lab: &Lab, frame: &Arc<Frame>) -> Html {
         let (told, lang) = (lab.telling(), self.place.lang);
-        let tell = self.wishes.tell.clone();
+        let tell = self.callbacks.tell.clone();
         let embedded = self.place.ui == Ui::Embed;
         let size = if embedded {
             Size::framed(self.room.width, self.room.height)
@@ -228,8 +228,8 @@ impl App {
         let aside = more == More::Timeline && self.room.width >= 1_200 && self.room.height >= 640;
         html! {
             <div class={classes!("app", "storied", embedded.then_some("reader"), size.class(), more.class(), aside.then_some("aside"), story::state(&told))} ref={self.root.clone()}>
-                if !embedded { <Top scenario={lab.scenario()} {size} help={self.notes.help} title={told.title.clone()} address={self.wishes.address.clone()}
-                    on_lang={self.wishes.lang.clone()} on_theme={self.wishes.theme.clone()}
+                if !embedded { <Top scenario={lab.scenario()} {size} help={self.notes.help} title={told.title.clone()} address={self.callbacks.address.clone()}
+                    on_lang={self.callbacks.lang.clone()} on_theme={self.callbacks.theme.clone()}
                     on_present={tell.reform(|_: MouseEvent| Tell::View(Ui::Present))} /> }
                 <Story told={told.clone()} frame={Arc::clone(frame)} {beside} {size} {more} {aside} {chosen} playing={lab.is_playing()} tell={tell.clone()} {timeline} {whole} />
                 { self.notice(lab) }

@@ -67,6 +67,7 @@ impl Time {
         }
         let stands_ms = self.clock.stands_ms().filter(|_| self.seen.get());
         self.marks.borrow_mut().follow(lab, stands_ms);
+        self.deferred.end();
     }
 }
 
@@ -131,7 +132,8 @@ fn clock(
         match lab.wait_us() {
             _ if works => Next::Frame,
             Some(wait_us) if watching.get() => {
-                Next::After(wait_us.min(waiting.due_us().unwrap_or(u64::MAX)))
+                let due_us = wait_us.min(waiting.due_us().unwrap_or(u64::MAX));
+                Next::After(due_us.max(waiting.rest_us()))
             }
             _ => Next::Rest,
         }

@@ -4,13 +4,13 @@ use yew::prelude::*;
 use zablab_core::lab::{Card, Group, Search};
 
 use super::gallery_words::{Word, nothing, scenarios};
+use super::group::ScenarioGroup;
 use super::lessons::lesson_list;
 use super::sandbox::Sandbox;
-use super::theme::Theme;
 use super::walk;
 use crate::desk::Desk;
 
-/// Cards of one theme, and what is done with them: the properties of [`Theme`].
+/// Cards of one theme, and what is done with them: the properties of [`ScenarioGroup`].
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct Listed {
     pub(super) group: Group,
@@ -84,7 +84,7 @@ pub(super) fn list(
             if !themes.is_empty() {
                 <section class="gthemes">
                     <div class="ghead"><h3>{ Word::Themes.get(lang) }</h3><span>{ scenarios(lang, number) }</span></div>
-                    <div class="gtheme">{ for themes.into_iter().map(|it| html! { <Theme key={it.group.id()} ..it.clone() /> }) }</div>
+                    <div class="gtheme">{ for themes.into_iter().map(|it| html! { <ScenarioGroup key={it.group.id()} ..it.clone() /> }) }</div>
                 </section>
             }
         </div>

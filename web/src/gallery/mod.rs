@@ -4,10 +4,10 @@
 //! the arrows walk through the list, Escape closes.
 
 mod gallery_words;
+mod group;
 mod lessons;
 mod list;
 mod sandbox;
-mod theme;
 
 use std::rc::Rc;
 

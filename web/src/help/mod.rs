@@ -10,8 +10,8 @@ use zablab_core::lab::glossary;
 
 use crate::desk::{set_to, use_desk};
 use crate::icon::Icon;
-use crate::keys::keys;
 use crate::sheet::{Sheet, use_sheet};
+use crate::shortcuts::keys;
 use help_words::{ABOUT, Word};
 
 /// Properties of [`Help`].

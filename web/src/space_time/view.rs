@@ -392,7 +392,7 @@ impl SpaceTimeView {
     }
 }
 
-// --- wishes ---
+// --- input ---
 
 impl SpaceTimeView {
     /// Goes to an event; from the event that is shown, picks its causes and effects out.

@@ -1,4 +1,4 @@
-//! What the page does when a key is pressed; which key asks what stands in [`crate::keys`].
+//! What the page does when a key is pressed; which key asks what stands in [`crate::shortcuts`].
 
 use web_sys::{Element, HtmlElement, KeyboardEvent};
 
@@ -11,8 +11,8 @@ use zablab_core::view::frame::Power;
 
 use super::{App, Msg, Tell};
 use crate::focus::focus_on;
-use crate::keys::{self, Wish};
 use crate::place::Ui;
+use crate::shortcuts::{self, Shortcut};
 use crate::story::asks;
 use crate::top;
 
@@ -24,73 +24,75 @@ impl App {
             return false;
         }
         let ctrl = event.ctrl_key() || event.meta_key();
-        let Some(wish) = keys::wish(self.place.ui, &event.key(), event.shift_key(), ctrl) else {
+        let Some(shortcut) =
+            shortcuts::shortcut(self.place.ui, &event.key(), event.shift_key(), ctrl)
+        else {
             return false;
         };
-        if wish == Wish::Leave {
+        if shortcut == Shortcut::Leave {
             return self.leave();
         }
-        if self.place.ui == Ui::Embed && self.is_past_an_end(wish) {
+        if self.place.ui == Ui::Embed && self.is_past_an_end(shortcut) {
             give_keys_back();
             return false;
         }
         event.prevent_default();
-        match wish {
-            Wish::Help => {
+        match shortcut {
+            Shortcut::Help => {
                 self.notes.help += 1;
                 return true;
             }
-            Wish::FullScreen => top::toggle_full_screen(),
-            Wish::Filter => focus_on("[data-kind='filter'][data-id='events']"),
+            Shortcut::FullScreen => top::toggle_full_screen(),
+            Shortcut::Filter => focus_on("[data-kind='filter'][data-id='events']"),
             _ => {}
         }
-        let message = self.message(wish, event);
+        let message = self.message(shortcut, event);
         message.is_some_and(|message| Component::update(self, ctx, message))
     }
 
     /// What a key asks of the page or the lab; nothing when there is nothing of the kind.
-    fn message(&self, wish: Wish, event: &KeyboardEvent) -> Option<Msg> {
+    fn message(&self, shortcut: Shortcut, event: &KeyboardEvent) -> Option<Msg> {
         let in_story = self.place.ui.view() == "story";
-        Some(match wish {
-            Wish::Link => Msg::Link,
-            Wish::Go => Msg::Go,
-            Wish::Lang => Msg::Lang,
-            Wish::Theme => Msg::Theme,
-            Wish::Tell(tell) => Msg::Tell(tell),
-            Wish::Chapter(number) if in_story => Msg::Tell(Tell::Chapter(number)),
-            Wish::Crash if in_story => Msg::Tell(Tell::Do(server_at(event)?, Tool::Power)),
-            wish => {
+        Some(match shortcut {
+            Shortcut::Link => Msg::Link,
+            Shortcut::Go => Msg::Go,
+            Shortcut::Lang => Msg::Lang,
+            Shortcut::Theme => Msg::Theme,
+            Shortcut::Tell(tell) => Msg::Tell(tell),
+            Shortcut::Chapter(number) if in_story => Msg::Tell(Tell::Chapter(number)),
+            Shortcut::Crash if in_story => Msg::Tell(Tell::Do(server_at(event)?, Tool::Power)),
+            shortcut => {
                 let transport = self.lab.borrow().transport();
-                Msg::Act(action(wish, &transport).or_else(|| self.fault(wish, event))?)
+                Msg::Act(action(shortcut, &transport).or_else(|| self.fault(shortcut, event))?)
             }
         })
     }
 
     /// Is a chapter asked for that the run does not have?
-    fn is_past_an_end(&self, wish: Wish) -> bool {
+    fn is_past_an_end(&self, shortcut: Shortcut) -> bool {
         let told = self.lab.borrow().telling();
-        match wish {
-            Wish::Tell(Tell::Next) => {
+        match shortcut {
+            Shortcut::Tell(Tell::Next) => {
                 !told.own && !asks(&told) && told.here && told.number == told.chapters.len()
             }
-            Wish::Tell(Tell::Back) => !told.own && told.number <= 1,
+            Shortcut::Tell(Tell::Back) => !told.own && told.number <= 1,
             _ => false,
         }
     }
 
     /// What a key does to the server on whose row it is pressed.
-    fn fault(&self, wish: Wish, event: &KeyboardEvent) -> Option<Action> {
+    fn fault(&self, shortcut: Shortcut, event: &KeyboardEvent) -> Option<Action> {
         let server = server_at(event)?;
         let frame = self.lab.borrow().frame();
         let row = frame.servers.iter().find(|row| row.id == server)?;
-        let command = match wish {
-            Wish::Crash if row.power.has_memory() => Command::Crash {
+        let command = match shortcut {
+            Shortcut::Crash if row.power.has_memory() => Command::Crash {
                 server,
                 kind: CrashKind::Power,
             },
-            Wish::Restart if !row.power.has_memory() => Command::Restart(server),
-            Wish::Freeze if row.power == Power::Paused => Command::Resume(server),
-            Wish::Freeze if row.power == Power::Up => Command::Pause(server),
+            Shortcut::Restart if !row.power.has_memory() => Command::Restart(server),
+            Shortcut::Freeze if row.power == Power::Paused => Command::Resume(server),
+            Shortcut::Freeze if row.power == Power::Up => Command::Pause(server),
             _ => return None,
         };
         Some(Action::Perform(command))
@@ -146,27 +148,27 @@ fn server_at(event: &KeyboardEvent) -> Option<ServerId> {
 }
 
 /// What is asked of the lab; nothing when there is no such place.
-fn action(wish: Wish, transport: &Transport) -> Option<Action> {
-    Some(match wish {
-        Wish::Play if transport.playing => Action::Pause,
-        Wish::Play => Action::Play,
-        Wish::Step(direction) => Action::StepUnit(direction),
-        Wish::Micro(direction) => Action::StepBy(Unit::Micro, direction),
-        Wish::Notable(direction) => Action::StepBy(Unit::Notable, direction),
-        Wish::Beat(direction) => Action::StepBy(Unit::Beat, direction),
-        Wish::Start => Action::Seek(0),
-        Wish::End => Action::Seek(transport.total),
-        Wish::Speed(direction) => Action::SetSpeed(transport.speed.toward(direction)),
-        Wish::Chapter(number) => {
+fn action(shortcut: Shortcut, transport: &Transport) -> Option<Action> {
+    Some(match shortcut {
+        Shortcut::Play if transport.playing => Action::Pause,
+        Shortcut::Play => Action::Play,
+        Shortcut::Step(direction) => Action::StepUnit(direction),
+        Shortcut::Micro(direction) => Action::StepBy(Unit::Micro, direction),
+        Shortcut::Notable(direction) => Action::StepBy(Unit::Notable, direction),
+        Shortcut::Beat(direction) => Action::StepBy(Unit::Beat, direction),
+        Shortcut::Start => Action::Seek(0),
+        Shortcut::End => Action::Seek(transport.total),
+        Shortcut::Speed(direction) => Action::SetSpeed(transport.speed.toward(direction)),
+        Shortcut::Chapter(number) => {
             let marks = transport.marks.iter();
             let mut chapters = marks.filter(|mark| mark.kind == MarkKind::Beat);
             Action::Seek(chapters.nth(number - 1)?.step)
         }
-        Wish::Unit => Action::SetUnit(transport.unit.next()),
-        Wish::Bookmark => Action::Bookmark,
-        Wish::NextBookmark => Action::StepBookmark(Direction::Forward),
-        Wish::Undo => Action::Undo,
-        Wish::Redo => Action::Redo,
+        Shortcut::Unit => Action::SetUnit(transport.unit.next()),
+        Shortcut::Bookmark => Action::Bookmark,
+        Shortcut::NextBookmark => Action::StepBookmark(Direction::Forward),
+        Shortcut::Undo => Action::Undo,
+        Shortcut::Redo => Action::Redo,
         _ => return None,
     })
 }

@@ -1,4 +1,4 @@
-//! A theme and its scenarios: the first few, then all of them.
+//! A group of scenarios: the first few, then all of them.
 
 use yew::prelude::*;
 use zablab_core::lab::{Badge, Card};
@@ -13,7 +13,7 @@ const FIRST: usize = 3;
 
 /// The theme. What was searched for is shown whole.
 #[component]
-pub(super) fn Theme(props: &Listed) -> Html {
+pub(super) fn ScenarioGroup(props: &Listed) -> Html {
     let desk = use_desk();
     let lang = desk.lang;
     let open = use_state(|| false);
