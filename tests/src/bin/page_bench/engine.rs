@@ -14,8 +14,8 @@ use super::{Bench, LONG};
 /// Runs in the page and here, in turns. The first ones warm up; the median of the others counts.
 const RUNS: usize = 7;
 const WARM_UP: usize = 2;
-/// Something else between two runs.
-const SHORT: &str = "zablab 1\nensemble servers=3 seed=1\nrun 1s\n";
+/// The beginning of the same run. It is drawn as the long one is, so what that takes more is the engine's.
+const SHORT: &str = "zablab 1\nensemble servers=5 seed=3\nrun 10s\n";
 /// Steps of a slice, as the page does them.
 const SLICE: u64 = 64;
 
@@ -48,18 +48,10 @@ pub(crate) async fn against_native(bench: &Bench) -> Vec<Figure> {
     let page = bench.open("ui=full").await;
     let mut runs = Vec::new();
     for _ in 0..RUNS {
-        let before = Counters::read(&page).await;
-        run_in(&page, LONG).await;
-        let after = Counters::read(&page).await;
-        let spent = |name: &str| after.of(name) - before.of(name);
-        let (steps, here) = native();
-        runs.push([
-            spent("TaskDuration"),
-            spent("ScriptDuration"),
-            here,
-            steps as f64,
-        ]);
-        run_in(&page, SHORT).await;
+        let [whole, long] = spent_on(&page, LONG).await;
+        let [_, short] = spent_on(&page, SHORT).await;
+        let [(many, slow), (few, quick)] = [LONG, SHORT].map(native);
+        runs.push([whole, long - short, slow - quick, (many - few) as f64]);
     }
     // Until the browser has compiled it a second time, code runs slowly: that is a figure of its own.
     let first = 1_000.0 * runs[0][0];
@@ -71,6 +63,14 @@ pub(crate) async fn against_native(bench: &Bench) -> Vec<Figure> {
         Figure::new("native: the same run, in thousands", rate(here), "k"),
         Figure::new("wasm against native, times slower", in_page / here, "x").within(1.6, 1.2),
     ]
+}
+
+/// Seconds of the page's main thread for a script, and those of them that our code takes.
+async fn spent_on(page: &Page, script: &str) -> [f64; 2] {
+    let before = Counters::read(page).await;
+    run_in(page, script).await;
+    let after = Counters::read(page).await;
+    ["TaskDuration", "ScriptDuration"].map(|name| after.of(name) - before.of(name))
 }
 
 /// Seconds that a processor has spent on this thread, where the system tells; else those of the clock.
@@ -85,11 +85,11 @@ fn spent() -> f64 {
     )
 }
 
-/// Steps of the long run, and the seconds that it takes here.
-fn native() -> (u64, f64) {
+/// Steps of a run, and the seconds that it takes here.
+fn native(script: &str) -> (u64, f64) {
     let mut lab = Lab::open(None);
     let start = spent();
-    lab.dispatch(Action::Load(LONG.to_owned()));
+    lab.dispatch(Action::Load(script.to_owned()));
     while lab.work(SLICE) {}
     (lab.transport().total, spent() - start)
 }
