@@ -73,7 +73,7 @@ words! {
     PowerLost: "power lost", "断电";
     ProcessDead: "process died", "进程已退出";
     Halted: "halted", "自行停止";
-    Paused: "paused", "暂停";
+    Paused: "frozen", "已冻结";
     ClaimsToLead: "claims to lead", "自认领导者";
     OnItsOwn: "on its own", "独自工作";
     Leading: "leading", "领导";

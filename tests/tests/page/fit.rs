@@ -140,7 +140,8 @@ fn five_and_nine_servers_can_be_read_and_pressed_in_every_window() {
     });
 }
 
-/// Every chapter of every scenario in one size, the next scenario in the next size, language and colours.
+/// Every chapter of every scenario in one size, the next scenario in the next size, language and colours. With
+/// `ZABLAB_EVERY_SIZE` each has the first four sizes, in both languages.
 #[test]
 fn at_no_named_moment_a_text_is_cut_or_a_control_is_covered() {
     in_browser(async |site, browser| {
@@ -162,8 +163,14 @@ fn at_no_named_moment_a_text_is_cut_or_a_control_is_covered() {
         let mut wrong = Vec::new();
         for (at, scenario) in SCENARIOS.iter().enumerate() {
             let id = scenario.id;
-            let ((width, height), (lang, theme)) = (sizes[at % sizes.len()], looks[at % 4]);
-            for ui in ["full", "story"] {
+            let windows = match std::env::var_os("ZABLAB_EVERY_SIZE") {
+                Some(_) => (0..8).map(|n| (sizes[n / 2], looks[n % 2])).collect(),
+                None => vec![(sizes[at % sizes.len()], looks[at % 4])],
+            };
+            let both = windows
+                .iter()
+                .flat_map(|it| [("full", *it), ("story", *it)]);
+            for (ui, ((width, height), (lang, theme))) in both {
                 let view = View::sized(width, height).lang(lang).theme(theme);
                 let query = format!("s={id}&ui={ui}");
                 let page = browser.open(&site.page(), &query, "", &view).await;

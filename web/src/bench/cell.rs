@@ -80,7 +80,15 @@ pub(super) fn draw(shape: Shape, cell: Cell, number: &str) -> Html {
 
 /// The class of a number that needs a smaller font.
 pub(super) fn is_long(number: &str) -> Option<&'static str> {
-    (number.chars().count() > 4).then_some("longl")
+    // A Chinese character takes the room of two digits.
+    let wide = number
+        .chars()
+        .filter(|it| it.is_alphabetic() && !it.is_ascii());
+    match number.chars().count() + wide.count() {
+        ..=4 => None,
+        5 | 6 => Some("longl"),
+        _ => Some("longl longest"),
+    }
 }
 
 /// A record of which only a part reached the disk, as a story draws it: the rest is not there.

@@ -38,7 +38,7 @@ pub(super) fn outcome(desk: &Desk, request: &RequestView) -> String {
 pub(super) fn waited(lang: Lang, request: &RequestView, now_us: u64) -> String {
     let ended_us = request.ended_us.unwrap_or(now_us);
     let waited = seconds(ended_us.saturating_sub(request.since_us));
-    say!(lang, "no answer, {waited}", "{waited} 没有响应"; waited)
+    say!(lang, "waited {waited}", "等了 {waited}"; waited)
 }
 
 /// What stands in a client's way, if anything does.
@@ -159,11 +159,11 @@ pub(super) fn store(lang: Lang, store: &StoreView) -> String {
             .to_owned();
     }
     match refused {
-        0 => say!(lang, "Store: {accepted} accepted", "存储：接受 {accepted}"; accepted),
+        0 => say!(lang, "Store: {accepted} accepted", "存储：接受 {accepted} 次"; accepted),
         _ => say!(
             lang,
             "Store: {accepted} accepted, {refused} refused",
-            "存储：接受 {accepted}，拒绝 {refused}";
+            "存储：接受 {accepted} 次，拒绝 {refused} 次";
             accepted, refused
         ),
     }
@@ -177,7 +177,7 @@ pub(super) fn about_store(lang: Lang, store: &StoreView) -> String {
     let mut said = say!(
         lang,
         "External store: {accepted} accepted, {refused} refused",
-        "外部存储：接受 {accepted}，拒绝 {refused}";
+        "外部存储：接受 {accepted} 次，拒绝 {refused} 次";
         accepted, refused
     );
     said += if store.fencing {

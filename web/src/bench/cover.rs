@@ -102,8 +102,8 @@ pub(super) fn backups(desk: &Desk, frame: &Frame, strip: &Strip, metrics: Metric
         .count();
     let height = 2 + TIER * shown.len() as u32;
     let taken = shown.last().map_or(0, |tier| ends(tier, strip, metrics).1);
-    let gap = Gap::new(frame, strip, metrics, desk.lang, taken);
     let room = room(desk, metrics);
+    let gap = Gap::new(frame, strip, metrics, desk.lang, (taken, room));
     html! {
         <div class="bvault">
             <div class="bvl">{ say::Word::Coverage.get(desk.lang) }if more > 0 { { say::more(desk.lang, more) } }</div>
@@ -272,16 +272,29 @@ struct Gap {
 }
 
 impl Gap {
-    fn new(frame: &Frame, strip: &Strip, m: Metrics, lang: Lang, taken: u32) -> Option<Self> {
+    fn new(
+        frame: &Frame,
+        strip: &Strip,
+        m: Metrics,
+        lang: Lang,
+        (taken, room): (u32, u32),
+    ) -> Option<Self> {
         let gap = frame.gap?;
         let x1 = end(strip, m, gap.after).unwrap_or(start(m)) + 3;
         let x2 = end(strip, m, gap.to).unwrap_or(x1).max(x1 + 8);
-        let text = say::gap(lang, gap.count);
+        let free = taken.clamp(x1, x2);
+        // Few words in it or behind it are better than many over the name of a backup.
+        let space = (x2 - free).max(room.saturating_sub(x2 + 6));
+        let mut text = say::gap(lang, gap.count);
+        let short = format!("RPO {}", gap.count);
+        if log::text_width(&text) > space && log::text_width(&short) <= space {
+            text = short;
+        }
         let width = log::text_width(&text);
         Some(Self {
             x1,
             x2,
-            free: taken.clamp(x1, x2),
+            free,
             text,
             width,
         })

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use yew::prelude::*;
-use zablab_core::lab::{Does, Picture, ServerId, Tool, ToolButton};
+use zablab_core::lab::{Does, Person, Picture, ServerId, Tool, ToolButton};
 use zablab_core::view::Lang;
 use zablab_core::view::frame::{
     Answer, CellState, ClientState, ClientView, FollowedView, Frame, Power, Role, ServerRow, Zx,
@@ -153,7 +153,7 @@ fn brief(lang: Lang, row: &ServerRow, words: &str) -> String {
     brief.to_owned()
 }
 
-/// Would the server turn a reader away, because he has seen newer data than it has?
+/// Would the server turn the reader away, because he has seen newer data than it has?
 fn refuses(row: &ServerRow, told: &[&FollowedView], frame: &Frame, picture: &Picture) -> bool {
     let lacks = |zx: &Zx| {
         let at = frame.columns.shown.binary_search(zx).ok();
@@ -161,7 +161,8 @@ fn refuses(row: &ServerRow, told: &[&FollowedView], frame: &Frame, picture: &Pic
         cell.is_none_or(|cell| cell.state < CellState::Applied && !cell.other)
     };
     let readers = picture.people.iter();
-    let readers = readers.filter(|person| matches!(person.does, Does::Read(..)));
+    let is_you = |person: &&Person| ["", Word::You.get(Lang::En)].contains(&&*person.name.en);
+    let readers = readers.filter(|it| is_you(it) && matches!(it.does, Does::Read(..)));
     let seen = readers.filter_map(|person| frame.clients.iter().find(|it| it.id == person.client));
     let seen = seen.map(|client| client.seen).max();
     // What is lost is no reason any more.

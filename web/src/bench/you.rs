@@ -122,7 +122,7 @@ pub(super) fn you(desk: &Desk, frame: &Frame, you: &You<'_>, asks: bool) -> Html
         <div class="you" data-kind="client" data-id={client.name.clone()}>
             { bubble(&who, person.is_some()) }
             <span class="ct"><span class="sr">{ who.clone() }{ " " }</span>
-                <b title={what.clone()}>{ node_name(&what) }if let Some(value) = value { <span class="rval">{ value }</span> }</b>
+                <b title={what.clone()}><span class="asked">{ node_name(&what) }</span>if let Some(value) = value { <span class="rval">{ value }</span> }</b>
                 <span data-kind="outcome" data-id={client.name.clone()}>if bad { <em class="bad">{ said }</em> } else { { said } }</span>
                 if others > 0 { <small>{ more_clients(lang, others) }</small> }</span>
             <div class="lead1" aria-hidden="true">
@@ -161,7 +161,7 @@ pub(super) fn backup_box(lang: Lang, kept: &Kept) -> Html {
             <svg class="bub me kbox" viewBox="-23 -16 46 34" aria-hidden="true">
                 <path class="kboxb" d="M-20 -8H20V15H-20Z" /><path class="kboxl" d="M-22 -14H22V-8H-22Z" />
                 <rect class="e com" x="-10" y="-4" width="20" height="15" rx="2" /><text class="cid" y="4">{ labels.join(" ") }</text></svg>
-            <span class="ct"><b>{ name.get(lang) }</b><span>{ with(lang, &heads.join(", ")) }</span></span>
+            <span class="ct"><b><span class="asked">{ name.get(lang) }</span></b><span>{ with(lang, &heads.join(", ")) }</span></span>
             if !to.is_empty() { <span class="putto">{ format!("→ {}", words::server_names(to)) }</span> }
         </div>
     }

@@ -350,7 +350,7 @@ fn applied(lang: Lang, row: &LedgerRow) -> String {
     // "Applied" is the word of the legend. A write can also come into the data by a restart, or be displaced there.
     let drawn = row.slots.iter().filter(|it| it.state == CellState::Applied);
     if have.is_empty() {
-        lang.pick("not applied", "没有服务器应用").to_owned()
+        lang.pick("not applied", "目前没有服务器应用").to_owned()
     } else if !drawn.map(|slot| &slot.server).eq(&row.applied) {
         say!(lang, "in the data of {have}", "在 {have} 的数据里"; have)
     } else if lack.is_empty() {

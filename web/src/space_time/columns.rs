@@ -62,7 +62,7 @@ fn button(props: &Props, column: &Column) -> Html {
     let text = column.text.get(props.lang);
     let name = format!("{number} · {} s: {text}", instant(column.at_us));
     let is = |step: Option<u64>| step == Some(column.step);
-    let tight = number >= 10_000 && props.axis.pitch < 40 && column.at & 2 != 0;
+    let tight = number >= 10_000 && props.axis.pitch < 48 && column.at & 2 != 0;
     let step = column.step;
     html! {
         <button key={column.at / 2} type="button" class={classes!("stc", tight.then_some("tight"), is(props.now).then_some("now"))}

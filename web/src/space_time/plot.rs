@@ -314,7 +314,9 @@ impl Props {
         let axis = self.axis;
         let is_above = |line: EndView| {
             let line = self.height(line);
-            line < height && height - line < CLOSE
+            // The words of the first line may stand below it.
+            let is_first = self.lanes.iter().all(|lane| line <= lane.at);
+            line < height && height - line < if is_first { 2 * CLOSE } else { CLOSE }
         };
         // What ends the tile before is not known here.
         let begins = axis.along(self.tile.index * TILE * 2);

@@ -18,8 +18,11 @@ pub(crate) fn Marked(props: &Props) -> Html {
     let mut parts: Vec<Html> = Vec::new();
     let mut rest: &str = &props.text;
     while let Some(at) = rest.find(['{', '[']) {
-        parts.push(with_issues(&rest[..at]));
         let is_server = rest[at..].starts_with('[');
+        // Signs stay with their word: a bracket must not end a line, nor a comma begin one.
+        let plain = rest[..at].trim_end_matches(|c| !is_server && "(（".contains(c));
+        let before = rest[plain.len()..at].to_owned();
+        parts.push(with_issues(plain));
         let Some(end) = rest[at..].find(if is_server { ']' } else { '}' }) else {
             break;
         };
@@ -29,14 +32,10 @@ pub(crate) fn Marked(props: &Props) -> Html {
             parts.push(html! { <span class="sref">{ word }</span> });
             continue;
         }
-        // A sign stays with its word: it must not begin the next line.
-        let sign = rest
-            .chars()
-            .next()
-            .filter(|c| "，。：；、,.:;".contains(*c));
-        let behind = sign.map(String::from).unwrap_or_default();
-        rest = &rest[behind.len()..];
-        parts.push(html! { <Explained word={word.to_owned()} {behind} /> });
+        let after = rest.trim_start_matches(|c| "，。：；、）,.:;)".contains(c));
+        let behind = rest[..rest.len() - after.len()].to_owned();
+        rest = after;
+        parts.push(html! { <Explained word={word.to_owned()} {before} {behind} /> });
     }
     parts.push(with_issues(rest));
     parts.into_iter().collect()
@@ -65,6 +64,7 @@ fn with_issues(text: &str) -> Html {
 #[derive(PartialEq, Properties)]
 struct ExplainedProps {
     word: AttrValue,
+    before: AttrValue,
     behind: AttrValue,
 }
 
@@ -74,7 +74,7 @@ fn Explained(props: &ExplainedProps) -> Html {
     let desk = use_desk();
     let open = use_state(|| false);
     let Some(line) = glossary::explained(&props.word, desk.lang) else {
-        return html! {<>{ &props.word }{ &props.behind }</>};
+        return html! {<>{ &props.before }{ &props.word }{ &props.behind }</>};
     };
     let onkeydown = callback!([open], move |event: KeyboardEvent| {
         if event.key() == "Escape" && *open {
@@ -83,7 +83,7 @@ fn Explained(props: &ExplainedProps) -> Html {
         }
     });
     html! {
-        <span class="tw">
+        <span class="tw">{ &props.before }
             <button type="button" class="term" aria-expanded={open.to_string()} onclick={toggle(&open)} onblur={set_to(&open, false)} {onkeydown}
                 data-kind="term" data-id={props.word.clone()}>{ &props.word }</button>
             <span class="tip" role="status">if *open { <span>{ line }</span> }</span>{ &props.behind }

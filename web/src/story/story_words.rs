@@ -121,7 +121,7 @@ pub(crate) const fn plain_role(lang: Lang, row: &ServerRow, led: bool) -> &'stat
         (Power::Paused, _) => lang.pick("frozen", "已冻结"),
         (Power::Up, Some(_)) if row.alone => lang.pick("works on its own", "独自工作"),
         (Power::Up, Some(Role::Leading)) if row.claims => {
-            lang.pick("believes it leads", "自以为是领导者")
+            lang.pick("thinks it leads", "自以为是领导者")
         }
         // It leads once a majority has joined it.
         (Power::Up, Some(Role::Leading)) if !matches!(row.phase, Some(Phase::Broadcast)) => {
@@ -135,7 +135,7 @@ pub(crate) const fn plain_role(lang: Lang, row: &ServerRow, led: bool) -> &'stat
         }
         (Power::Up, Some(Role::Following)) => lang.pick("follower", "跟随者"),
         (Power::Up, Some(Role::Observing)) => lang.pick("observer", "观察者"),
-        (Power::Up, _) if row.observer || led => lang.pick("seeks the leader", "寻找领导者"),
+        (Power::Up, _) if row.observer || led => lang.pick("seeks leader", "寻找领导者"),
         (Power::Up, Some(Role::Looking) | None) => lang.pick("electing a leader", "选举中"),
     }
 }
@@ -143,34 +143,41 @@ pub(crate) const fn plain_role(lang: Lang, row: &ServerRow, led: bool) -> &'stat
 /// What a server has of the writes that are told about, in words. Before one was sent there is nothing to say.
 pub(crate) fn row_words(lang: Lang, row: &ServerRow, writes: &[&FollowedView]) -> String {
     let sent = writes.iter().copied();
-    let sent = sent.filter(|write| write.answer != Answer::NotSent);
-    let held = |write: &&FollowedView| cell(row, write) != CellState::Missing;
-    let (some, none): (Vec<_>, Vec<_>) = sent.partition(held);
+    let sent: Vec<_> = sent.filter(|it| it.answer != Answer::NotSent).collect();
+    let held = |write| cell(row, write) != CellState::Missing;
     if let Some(why) = &row.refusal {
         return why.get(lang).to_owned();
     }
-    let says: Vec<&str> = match (some.as_slice(), none.as_slice()) {
-        ([], []) => Vec::new(),
-        ([], [one]) => vec![words(lang, row, one)],
-        ([], _) => vec![lang.pick("has neither", "两个都没有")],
-        (some, _) => some.iter().map(|write| words(lang, row, write)).collect(),
-    };
-    match says.as_slice() {
-        [one, other] if one == other => said_of(one, "both"),
-        [one, other] => {
-            let (one, other) = (said_of(one, "the first"), said_of(other, "the second"));
-            say!(lang, "{one}; {other}", "前一个{one}，后一个{other}"; one, other)
+    let says = |write| words(lang, row, write);
+    let first = |write| say!(lang, "{it}", "前一个{it}"; it = said_of(says(write), "the first"));
+    let second = |write| say!(lang, "{it}", "后一个{it}"; it = said_of(says(write), "the second"));
+    match sent.as_slice() {
+        [one, other] => match (held(one), held(other)) {
+            (false, false) => lang.pick("has neither", "两个都没有").to_owned(),
+            (true, false) => first(one),
+            (false, true) => second(other),
+            _ if says(one) == says(other) => said_of(says(one), "both").replace('它', "它们"),
+            _ => [first(one), second(other)].join(lang.pick("; ", "，")),
+        },
+        all => {
+            let each: Vec<&str> = all.iter().map(|write| says(write)).collect();
+            each.join(lang.pick(", ", "，"))
         }
-        _ => says.join(lang.pick(", ", "，")),
     }
 }
 
-/// `has it, final` of two writes: `has both, final`. Chinese needs no other word.
+/// `has it, final` of two writes: `has both, final`.
 fn said_of(says: &str, which: &str) -> String {
+    let (again, znode) = match which {
+        "both" => ("them", "both znodes are".to_owned()),
+        _ => ("it", format!("{which} znode is")),
+    };
+    let mut name = which;
     let word = |word: &str| match word {
-        "it" | "it," => word.replace("it", which),
+        "it" | "it," => word.replace("it", std::mem::replace(&mut name, again)),
         _ => word.to_owned(),
     };
+    let says = says.replace("the znode is", &znode);
     says.split(' ').map(word).collect::<Vec<_>>().join(" ")
 }
 
@@ -205,7 +212,7 @@ fn words(lang: Lang, row: &ServerRow, write: &FollowedView) -> &'static str {
         _ if cell.other => lang.pick("has other data there", "这里的数据却不同"),
         // It has joined a leader without it, and nobody cut it away.
         _ if write.is_gone && write.zxid.is_some_and(|zx| zx.epoch < row.current) => {
-            lang.pick("has it, but should not", "本不该有，却还有它")
+            lang.pick("has it, unlike the leader", "还有它，领导者却没有")
         }
         _ if write.is_gone && row.role != Some(Role::Leading) => {
             lang.pick("has it, but must drop it", "还有它，但必须丢弃")

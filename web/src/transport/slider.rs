@@ -105,7 +105,7 @@ fn named<'a>(desk: &Desk, t: &'a Transport) -> Vec<(&'a Mark, bool)> {
     let track = track(desk);
     let at = |mark: &Mark| mark.step * track / t.total.max(1);
     let span = |mark: &Mark| {
-        let width = page::label_width(mark.name.get(desk.lang)) + 16;
+        let width = page::label_width(mark.name.get(desk.lang)) * 9 / 8 + 16;
         match near_end(mark, t.total) {
             true => (at(mark).saturating_sub(width), at(mark) + 10),
             false => (at(mark), at(mark) + width),
