@@ -163,19 +163,21 @@ fn at_no_named_moment_a_text_is_cut_or_a_control_is_covered() {
         let mut wrong = Vec::new();
         for (at, scenario) in SCENARIOS.iter().enumerate() {
             let id = scenario.id;
-            let windows = match std::env::var_os("ZABLAB_EVERY_SIZE") {
-                Some(_) => (0..8).map(|n| (sizes[n / 2], looks[n % 2])).collect(),
-                None => vec![(sizes[at % sizes.len()], looks[at % 4])],
+            let (sizes, looks) = match std::env::var_os("ZABLAB_EVERY_SIZE") {
+                Some(_) => (&sizes[..4], &looks[..2]),
+                None => (&sizes[at % sizes.len()..][..1], &looks[at % 4..][..1]),
             };
-            let both = windows
-                .iter()
-                .flat_map(|it| [("full", *it), ("story", *it)]);
-            for (ui, ((width, height), (lang, theme))) in both {
-                let view = View::sized(width, height).lang(lang).theme(theme);
+            for (ui, (lang, theme)) in looks.iter().flat_map(|it| [("full", it), ("story", it)]) {
+                let view = |&(width, height)| View::sized(width, height).lang(lang).theme(theme);
                 let query = format!("s={id}&ui={ui}");
-                let page = browser.open(&site.page(), &query, "", &view).await;
-                let place = format!("{id} {ui} {width}x{height} {lang}");
-                wrong.extend(flaws(&page, scenario.script(), &place).await);
+                let page = browser
+                    .open(&site.page(), &query, "", &view(&sizes[0]))
+                    .await;
+                for size in sizes {
+                    page.look(&view(size)).await;
+                    let place = format!("{id} {ui} {size:?} {lang}");
+                    wrong.extend(flaws(&page, scenario.script(), &place).await);
+                }
             }
         }
         assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
