@@ -309,26 +309,31 @@ impl Props {
         ends > tile || later.any(|c| axis.along(c.at) < ends)
     }
 
-    /// Words over this event would stand on those of an event on the line above.
-    fn is_below_words(&self, column: &Column, height: u32) -> bool {
-        let axis = self.axis;
-        let is_above = |line: EndView| {
-            let line = self.height(line);
-            // The words of the first line may stand below it.
-            let is_first = self.lanes.iter().all(|lane| line <= lane.at);
-            line < height && height - line < if is_first { 2 * CLOSE } else { CLOSE }
+    /// Its words have no room behind it, nor over it: above the first line stands who leads, and above another one may
+    /// stand the words of an event on the line before.
+    fn has_words_below(&self, column: &Column) -> bool {
+        let Some(who) = column.who.filter(|_| self.is_followed_closely(column)) else {
+            return false;
         };
+        let (axis, height) = (self.axis, self.height(who));
+        let is_first = |line: u32| self.lanes.iter().all(|lane| line <= lane.at);
+        let is_above = |line: u32, room: u32| line < height && height - line < room;
+        // Words below their line reach further down.
+        let room = |below: bool| if below { 2 * CLOSE } else { CLOSE };
         // What ends the tile before is not known here.
         let begins = axis.along(self.tile.index * TILE * 2);
         if axis.along(column.at) < begins + WORDS {
-            return self.lanes.iter().any(|lane| is_above(lane.who));
+            let mut lines = self.lanes.iter().map(|lane| self.height(lane.who));
+            return is_first(height) || lines.any(|line| is_above(line, room(is_first(line))));
         }
-        let mut others = self.tile.columns.iter();
-        others.any(|other| {
+        let in_the_way = |other: &Column| {
             let (starts, ends) = (axis.along(other.at), self.ends(other));
             let across = ends > axis.along(column.at) && starts < self.ends(column);
-            across && other.label.is_some() && other.who.is_some_and(is_above)
-        })
+            let line = other.who.map(|who| self.height(who));
+            let line = line.filter(|line| across && other.label.is_some() && *line < height);
+            line.is_some_and(|line| is_above(line, room(self.has_words_below(other))))
+        };
+        is_first(height) || self.tile.columns.iter().any(in_the_way)
     }
 
     /// What happened to the whole ensemble has its words in [`super::fences`].
@@ -341,9 +346,7 @@ impl Props {
             let (x, y) = match axis.down {
                 true => ("12", "-12"),
                 false if !self.is_followed_closely(column) => ("13", ".5"),
-                // Above the first line stands who leads.
-                false if self.lanes.iter().all(|lane| point.1 <= lane.at) => ("9", "14"),
-                false if self.is_below_words(column, point.1) => ("9", "14"),
+                false if self.has_words_below(column) => ("9", "14"),
                 false => ("9", "-13"),
             };
             let label = label.get(self.lang);
