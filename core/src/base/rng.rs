@@ -5,6 +5,9 @@
 //! stream, and so has each link, disk and timer: one more draw of one re-rolls no other. The generator
 //! is PCG-XSH-RR 64/32, whose stream is fixed by its definition; the golden test below pins it together with our
 //! own range reduction, so recordings outlive upgrades of the `rand` family.
+//!
+//! How numbers are drawn is part of script format 1, because a script's expectations hold only for the draws that its
+//! seed gave. So never add, remove or reorder a draw on an existing stream: give a new feature a new [`Subject`].
 
 use rand::Rng;
 use rand_pcg::Pcg32;
@@ -12,21 +15,21 @@ use rand_pcg::Pcg32;
 use super::Mix;
 use super::time::Duration;
 
-/// A subject that draws from its own stream.
+/// A subject that draws from its own stream. The number selects the stream, so it must never change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Subject {
     /// Time-outs and back-offs.
-    Timers,
+    Timers = 0,
     /// Message latencies.
-    Network,
+    Network = 1,
     /// fsync latencies and torn prefixes.
-    Disk,
+    Disk = 2,
     /// Client behaviour.
-    Clients,
+    Clients = 3,
     /// The random scenario generator.
-    Generator,
+    Generator = 4,
     /// The operator of a vault in a random scenario.
-    Operator,
+    Operator = 5,
 }
 
 /// One stream of random numbers.

@@ -189,6 +189,8 @@ pub enum Effect {
 }
 
 /// A server's timers. At most one of each runs.
+///
+/// A timer's position selects its stream of random numbers, which is part of script format 1. New timers go at the end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
     /// Election: nothing heard, say it again.

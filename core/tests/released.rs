@@ -1,0 +1,213 @@
+//! What earlier releases offered still works: scripts, lessons, links, saved runs, backups, command lines and programs.
+//!
+//! The files come from the archives in `tests/released/`, whose README says what to do when a test here fails. No
+//! digest or step number is compared, because a corrected engine may change those.
+
+#[path = "../../tests/released/program_59eb76c.rs"]
+mod program_59eb76c;
+#[path = "../../tests/released/program_8cb0ab2d.rs"]
+mod program_8cb0ab2d;
+
+use std::fs::{self, File};
+use std::io::Read;
+use std::process::Command;
+use std::sync::Arc;
+
+use flate2::read::GzDecoder;
+use sha2::{Digest, Sha256};
+use zablab_core::history::Keep;
+use zablab_core::lab::{Action, Anchor, Lab, NoticeKind, Shared};
+use zablab_core::scenario::{Options, Progress, Runner, parse};
+use zablab_tests::released::{self, RELEASES, Release};
+
+/// A line of `scripts.txt`: the path of a script, then the named moments that its run had.
+struct Script {
+    path: String,
+    moments: Vec<String>,
+}
+
+impl AsRef<str> for Script {
+    fn as_ref(&self) -> &str {
+        &self.path
+    }
+}
+
+fn scripts(release: &Release) -> Vec<Script> {
+    let script = |line: &String| {
+        let mut words = line.split(' ').map(str::to_owned);
+        let path = words.next().expect("a line is not empty");
+        let moments = words.collect();
+        Script { path, moments }
+    };
+    release.lines("scripts.txt").iter().map(script).collect()
+}
+
+#[test]
+fn nobody_has_edited_an_archive_or_a_program() {
+    for (name, sum) in RELEASES {
+        let bytes = fs::read(released::archive(name)).expect("the archive is committed");
+        let found = data_encoding::HEXLOWER.encode(&Sha256::digest(bytes));
+        assert_eq!(found, sum, "the archive of {name} was edited");
+        let program = released::folder().join(format!("program_{name}.rs"));
+        let program = fs::read_to_string(program).expect("the program is committed");
+        let archived = Release::unpack(name).text("program.rs");
+        assert!(program.lines().eq(archived.lines()), "{name}: its program");
+    }
+}
+
+#[test]
+fn scripts_meet_their_expectations_and_reach_their_named_moments() {
+    for release in Release::all() {
+        release.assert_each(&scripts(&release), |script| {
+            let text = release.text(&script.path);
+            passes(&text)?;
+            if script.moments.is_empty() {
+                return Ok(());
+            }
+            let mut lab = Lab::new(&text).map_err(|error| error.to_string())?;
+            script.moments.iter().try_for_each(|it| go(&mut lab, it))
+        });
+    }
+}
+
+/// An address such as `?s=ID#at=beat:NAME` opens today's scenario of that id, so that one must keep the name.
+#[test]
+fn built_in_scenarios_keep_their_ids_and_chapters() {
+    for release in Release::all() {
+        let mut addresses = Vec::new();
+        for Script { path, moments } in scripts(&release) {
+            let id = path.strip_prefix("static/scenarios/");
+            let Some(id) = id.and_then(|it| it.strip_suffix("/scenario.zab")) else {
+                continue;
+            };
+            let chapters = moments.iter().filter(|it| it.starts_with("beat:"));
+            addresses.push(format!("?s={id}"));
+            addresses.extend(chapters.map(|chapter| format!("?s={id}#at={chapter}")));
+        }
+        release.assert_each(&addresses, |address| follow(address));
+    }
+}
+
+#[test]
+fn links_open() {
+    let release = Release::unpack("8cb0ab2d");
+    release.assert_each(&release.lines("links.txt"), |link| follow(link));
+}
+
+#[test]
+fn a_saved_run_comes_back_with_its_branches_bookmarks_and_breakpoints() {
+    let saved = Release::unpack("8cb0ab2d").text("runs/saved.txt");
+    let mut lab = Lab::open(None);
+    lab.dispatch(Action::Restore(saved));
+    finish(&mut lab);
+    assert_eq!(lab.scenario().as_deref(), Some("leader-power-loss"));
+    let transport = lab.transport();
+    let names: Vec<&str> = transport.branches.iter().map(|it| &*it.name).collect();
+    assert_eq!((names, transport.branch), (vec!["main", "b2"], 1));
+    assert_eq!(transport.branches[1].title.zh, "断电 first");
+    assert_eq!(transport.breakpoints, 1);
+    assert_eq!(lab.bookmarks()[0].name, "the writes");
+    assert!(lab.script().contains("crash 1 power"), "{}", lab.script());
+}
+
+#[test]
+fn a_run_file_opens_with_its_disks() {
+    let release = Release::unpack("8cb0ab2d");
+    let file = File::open(release.root().join("runs/zablab-run.tar.gz")).expect("it is there");
+    let mut bytes = Vec::new();
+    let unpacked = GzDecoder::new(file).read_to_end(&mut bytes);
+    let mut lab = Lab::open(None);
+    let import = lab.begin_import(unpacked.expect("it is gzip") as u64);
+    lab.import_archive(import, "zablab-run.tar.gz");
+    lab.import_unpacked(import, &bytes);
+    lab.end_import(import);
+    finish(&mut lab);
+    assert!(lab.has_disks(), "{:?}", lab.notice());
+    assert!(lab.script().contains("crash 2 power"), "{}", lab.script());
+}
+
+/// The lines run in order, in one folder: later ones read what earlier ones wrote. They also open the lesson folders
+/// and the vaults.
+#[test]
+fn command_lines_end_with_the_same_exit_codes() {
+    for release in Release::all() {
+        release.assert_each(&release.lines("commands.txt"), |line| {
+            let (code, arguments) = line.split_once(" zablab ").expect("code, command");
+            let output = Command::new(env!("CARGO_BIN_EXE_zablab"))
+                .args(arguments.split(' '))
+                .current_dir(release.root())
+                .output()
+                .map_err(|error| error.to_string())?;
+            if output.status.code() != code.parse().ok() {
+                let said = String::from_utf8_lossy(&output.stderr);
+                return Err(format!("{}: {said}", output.status));
+            }
+            if code != "2" && arguments.contains("--json") {
+                let json = serde_json::from_slice::<serde_json::Value>(&output.stdout);
+                json.map_err(|error| format!("its output is not JSON: {error}"))?;
+            }
+            Ok(())
+        });
+    }
+}
+
+/// Judges a script as `zablab run` does.
+fn passes(script: &str) -> Result<(), String> {
+    let program = parse(script).map_err(|error| error.to_string())?;
+    let options = Options {
+        keep: Keep::NoHistory,
+        ..Options::default()
+    };
+    let mut runner = Runner::new(Arc::new(program), options);
+    if let Progress::Failed(error) = runner.finish_with(&mut ()) {
+        return Err(error.to_string());
+    }
+    if let Some(check) = runner.checks().iter().find(|check| !check.ok) {
+        let saw = check.saw.as_deref().unwrap_or_default();
+        return Err(format!("line {}: {}: {saw}", check.at.line, check.text));
+    }
+    match runner.unforeseen().first() {
+        Some(property) => Err(format!("{} is broken", property.name())),
+        None => Ok(()),
+    }
+}
+
+/// Does with an address what the page does with it.
+fn follow(address: &str) -> Result<(), String> {
+    let (query, fragment) = address.split_once('#').unwrap_or((address, ""));
+    let scenario = query.split(['?', '&']).find_map(|it| it.strip_prefix("s="));
+    let mut lab = Lab::open(scenario);
+    if scenario.is_some() && lab.scenario().as_deref() != scenario {
+        return Err("there is no such scenario".to_owned());
+    }
+    let Some(shared) = Shared::read(fragment, scenario.map(str::to_owned)) else {
+        let moment = fragment.strip_prefix("at=");
+        return moment.map_or(Ok(()), |it| go(&mut lab, &it.replace("%23", "#")));
+    };
+    let shared = shared.map_err(|_| "the run in the link cannot be read")?;
+    lab.dispatch(Action::Follow(shared.clone()));
+    finish(&mut lab);
+    // A notice of the kind `Limit` says that the digest differs, which a corrected engine may cause.
+    if let Some(notice) = lab.notice().filter(|it| it.kind != NoticeKind::Limit) {
+        return Err(notice.text.en.to_string());
+    }
+    if lab.shared().script != shared.script {
+        return Err("the run in the link is not the one that is shown".to_owned());
+    }
+    passes(&shared.script)
+}
+
+fn go(lab: &mut Lab, moment: &str) -> Result<(), String> {
+    let anchor = Anchor::parse(moment).ok_or_else(|| format!("{moment} is not a moment"))?;
+    lab.dispatch(Action::Go(moment.to_owned()));
+    finish(lab);
+    match lab.find(&anchor) {
+        Ok(step) if step == lab.transport().step => Ok(()),
+        Ok(step) => Err(format!("{moment} is at step {step}, which is not shown")),
+        Err(why) => Err(why.en.to_string()),
+    }
+}
+
+fn finish(lab: &mut Lab) {
+    while lab.work(1_000) {}
+}

@@ -1,0 +1,136 @@
+//! The archives in `tests/released/`: files that were made with a release and must keep working.
+
+use std::collections::BTreeSet;
+use std::fs::{self, File};
+use std::path::{Path, PathBuf};
+
+use flate2::read::GzDecoder;
+use tempfile::TempDir;
+
+/// The commit of each release, and the SHA-256 of its archive. An archive is never edited, so neither is a line here.
+pub const RELEASES: [(&str, &str); 2] = [
+    (
+        "59eb76c",
+        "424a5d8c538942500314330297442c7384b01965cbaf8be870fec589f48263fb",
+    ),
+    (
+        "8cb0ab2d",
+        "1966b8e455139295c09471f30cfe758a386a878fbf311e2f3d78556eb03b3e48",
+    ),
+];
+
+/// The folder with the archives.
+pub fn folder() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("released")
+}
+
+/// The archive of a release.
+pub fn archive(release: &str) -> PathBuf {
+    folder().join(format!("{release}.tar.gz"))
+}
+
+/// An unpacked copy of an archive, which a test may write to. It is deleted when it is dropped.
+#[derive(Debug)]
+pub struct Release {
+    name: &'static str,
+    copy: TempDir,
+}
+
+impl Release {
+    /// Unpacks the archive of the release with this commit.
+    pub fn unpack(name: &'static str) -> Self {
+        let copy = TempDir::new().expect("there is room for a temporary folder");
+        let file = File::open(archive(name)).expect("the archive is committed");
+        let unpacked = tar::Archive::new(GzDecoder::new(file)).unpack(copy.path());
+        unpacked.unwrap_or_else(|error| panic!("the archive of {name}: {error}"));
+        Self { name, copy }
+    }
+
+    /// Unpacks every release, oldest first.
+    pub fn all() -> impl Iterator<Item = Self> {
+        RELEASES.into_iter().map(|(name, _)| Self::unpack(name))
+    }
+
+    /// The folder that holds the files.
+    pub fn root(&self) -> &Path {
+        self.copy.path()
+    }
+
+    /// The text of a file that must be in the archive.
+    pub fn text(&self, path: &str) -> String {
+        let text = fs::read_to_string(self.root().join(path));
+        text.unwrap_or_else(|error| panic!("{path} of {}: {error}", self.name))
+    }
+
+    /// The lines of a list in the archive, without comments.
+    pub fn lines(&self, path: &str) -> Vec<String> {
+        let text = self.text(path);
+        let lines = text
+            .lines()
+            .filter(|l| !l.is_empty() && !l.starts_with('#'));
+        lines.map(str::to_owned).collect()
+    }
+
+    /// Checks each item, and panics unless exactly those fail that `corrected.md` excuses. An excuse for an item that
+    /// passes is an error too, because it would hide a later break.
+    pub fn assert_each<T: AsRef<str>>(
+        &self,
+        items: &[T],
+        check: impl Fn(&T) -> Result<(), String>,
+    ) {
+        assert!(!items.is_empty(), "{} has nothing to check", self.name);
+        let list = fs::read_to_string(folder().join("corrected.md")).expect("it is committed");
+        let excused = excused(&list, self.name);
+        let problems: Vec<String> = items
+            .iter()
+            .filter_map(|item| {
+                let name = item.as_ref();
+                match (check(item), excused.contains(name)) {
+                    (Err(why), false) => Some(format!("{name}: {why}")),
+                    (Ok(()), true) => Some(format!("{name}: passes; take it off corrected.md")),
+                    _ => None,
+                }
+            })
+            .collect();
+        assert!(
+            problems.is_empty(),
+            "{} of {} released with {} no longer work; see tests/released/README.md\n{}",
+            problems.len(),
+            items.len(),
+            self.name,
+            problems.join("\n")
+        );
+    }
+}
+
+/// The items of a release that the table of corrected results lists. A row counts only with a reason and a source.
+fn excused(table: &str, release: &str) -> BTreeSet<String> {
+    let item = |row: &str| {
+        let cells: Vec<&str> = row
+            .split('|')
+            .map(|it| it.trim().trim_matches('`'))
+            .collect();
+        match cells[..] {
+            ["", of, item, reason, source, ""] if of == release => {
+                let explained = !reason.is_empty() && !source.is_empty();
+                explained.then(|| item.to_owned())
+            }
+            _ => None,
+        }
+    };
+    table.lines().filter_map(item).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_a_row_with_a_reason_and_a_source_excuses_its_item() {
+        let table = "| Release | Item | Reason | Source |\n\
+                     | r1 | `a.zab` | It sent a DIFF. | `LearnerHandler.java` |\n\
+                     | r1 | `b.zab` | It is flaky. | |\n\
+                     | r2 | `c.zab` | It sent a DIFF. | `LearnerHandler.java` |\n";
+        assert_eq!(excused(table, "r1"), BTreeSet::from(["a.zab".to_owned()]));
+    }
+}
