@@ -78,18 +78,16 @@
 //! assert!(runner.timeline().monitor().verdicts().violations().next().is_none());
 //! ```
 
-#[macro_use]
-pub mod base;
-pub mod check;
-pub mod console;
-pub mod history;
-pub mod lab;
-pub mod model;
-pub mod protocol;
 #[cfg(feature = "cli")]
 pub mod replay;
-pub mod scenario;
-pub mod storage;
-pub mod tree;
-pub mod view;
-pub mod world;
+
+#[doc(inline)]
+pub use zablab_lab as lab;
+#[doc(inline)]
+pub use zablab_script::{console, scenario};
+#[doc(inline)]
+pub use zablab_sim::{check, history, protocol, world};
+#[doc(inline)]
+pub use zablab_store::{base, model, said, say, sentence, storage, text, tree};
+#[doc(inline)]
+pub use zablab_view as view;

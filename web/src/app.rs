@@ -23,8 +23,8 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, KeyboardEvent};
 use yew::html::Scope;
 use yew::prelude::*;
-use zablab_core::lab::{Action, Lab, ServerId, Shared, glossary};
-use zablab_core::view::{Frame, Lang, Target};
+use zablab_lab::{Action, Lab, ServerId, Shared, glossary};
+use zablab_view::{Frame, Lang, Target};
 
 use self::looks::Looks;
 use self::story_state::StoryState;

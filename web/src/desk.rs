@@ -1,8 +1,8 @@
 //! What every component of the page needs: the language, the size, and where actions go.
 
 use yew::prelude::*;
-use zablab_core::lab::{Action, ServerId};
-use zablab_core::view::{Lang, Target};
+use zablab_lab::{Action, ServerId};
+use zablab_view::{Lang, Target};
 
 use crate::place::Ui;
 use crate::words::Word;

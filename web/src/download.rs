@@ -4,7 +4,7 @@ use js_sys::{Array, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{Blob, HtmlElement, Response, Url};
-use zablab_core::lab::Download;
+use zablab_lab::Download;
 
 use crate::upload::gzip;
 

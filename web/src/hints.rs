@@ -6,7 +6,7 @@
 //! they come back with the next visit.
 
 use yew::prelude::*;
-use zablab_core::view::Lang;
+use zablab_view::Lang;
 
 use crate::desk::{Layout, use_desk};
 use crate::host;

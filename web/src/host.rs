@@ -13,7 +13,7 @@
 use js_sys::{Object, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{MessageEvent, Window};
-use zablab_core::lab::{Lab, Telling};
+use zablab_lab::{Lab, Telling};
 
 /// Longer words than these name nothing.
 const WORD_MAX: usize = 200;

@@ -6,7 +6,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use zablab_core::lab::{Lab, Shown};
+use zablab_lab::{Lab, Shown};
 
 /// The lab, to be asked. Two handles are equal as long as their keys are: the key is what the answers depend on, by
 /// default the moment that is shown.

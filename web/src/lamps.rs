@@ -1,8 +1,8 @@
 //! The six invariants as lamps. Shape says it, colour repeats it.
 
 use yew::prelude::*;
-use zablab_core::view::Target;
-use zablab_core::view::frame::Lamp;
+use zablab_view::Target;
+use zablab_view::frame::Lamp;
 
 use crate::desk::{Desk, Layout};
 use crate::words::Word;

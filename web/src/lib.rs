@@ -1,7 +1,7 @@
 //! The ZabLab page.
 //!
 //! A library, so that tests can import the components; `main.rs` only mounts [`App`]. The page holds no
-//! state of the run: actions go to `zablab_core::lab`, frames come back, and everything drawn is a frame.
+//! state of the run: actions go to `zablab_lab`, frames come back, and everything drawn is a frame.
 //!
 //! ```text
 //! app        the page: lab, clock, keys          bench      one row per server
@@ -24,7 +24,7 @@
 //! ```
 
 #[macro_use]
-extern crate zablab_core;
+extern crate zablab_view;
 
 #[macro_use]
 mod callback;

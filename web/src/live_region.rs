@@ -5,7 +5,7 @@
 //! invariant is said by its own card, at once. No timer is needed: the region changes with the page.
 
 use yew::prelude::*;
-use zablab_core::view::Lang;
+use zablab_view::Lang;
 
 use crate::progress::now_ms;
 

@@ -2,13 +2,13 @@
 //!
 //! `?s=` scenario · `?lang=` · `?theme=` · `?ui=` story, present, full, embed or min · `?keys=off` · `?density=projector` ·
 //! `?beside=on` the corrected run beside one with a defect · `#at=` a moment by its name:
-//! `beat:quorum`, `commit:1.3`, `crash:S1#1`, `14`, `3.2s` · `#run=` a whole run, see [`zablab_core::lab::Shared`].
+//! `beat:quorum`, `commit:1.3`, `crash:S1#1`, `14`, `3.2s` · `#run=` a whole run, see [`zablab_lab::Shared`].
 //! Unknown keys are ignored; a bad value falls back and is a [`Complaint`]. Memory is optional: in a
 //! sandboxed frame it throws, and the page goes on without.
 
 use web_sys::{Storage, UrlSearchParams};
-use zablab_core::lab::{Anchor, Lab};
-use zablab_core::view::Lang;
+use zablab_lab::{Anchor, Lab};
+use zablab_view::Lang;
 
 /// Light, dark, or as the system says.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -124,7 +124,7 @@ pub(crate) struct Place {
     pub(crate) ui: Ui,
     /// Keys do something; a host may want them all for itself.
     pub(crate) keys: bool,
-    /// The name of a moment, see [`zablab_core::lab::Anchor`].
+    /// The name of a moment, see [`zablab_lab::Anchor`].
     pub(crate) at: Option<String>,
 }
 

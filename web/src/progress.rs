@@ -3,8 +3,8 @@
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::Closure;
 use yew::prelude::*;
-use zablab_core::lab::{Lab, Work, WorkKind};
-use zablab_core::view::Lang;
+use zablab_lab::{Lab, Work, WorkKind};
+use zablab_view::Lang;
 
 use crate::words::{self, Word};
 

@@ -9,7 +9,7 @@
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{Blob, Cache, Response, Storage};
-use zablab_core::lab::Download;
+use zablab_lab::Download;
 
 use crate::download;
 

@@ -4,8 +4,8 @@
 //! link whole, as long as the link stays short enough for every program that passes links on.
 
 use wasm_bindgen_futures::JsFuture;
-use zablab_core::lab::{LINK_MAX, Lab, Shared};
-use zablab_core::view::Lang;
+use zablab_lab::{LINK_MAX, Lab, Shared};
+use zablab_view::Lang;
 
 use crate::place;
 

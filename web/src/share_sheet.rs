@@ -4,8 +4,8 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
-use zablab_core::lab::LINK_MAX;
-use zablab_core::view::{Lang, Text};
+use zablab_lab::LINK_MAX;
+use zablab_view::{Lang, Text};
 
 use crate::desk::use_desk;
 use crate::download::offer_bytes;

@@ -4,8 +4,8 @@
 //! table has one line per deed, in the order in which it is explained. Keys belong to a view: the story has a table of
 //! its own.
 
-use zablab_core::lab::Direction;
-use zablab_core::view::Lang;
+use zablab_lab::Direction;
+use zablab_view::Lang;
 
 use crate::app::Tell;
 use crate::place::Ui;

@@ -13,7 +13,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Element, Response};
-use zablab_core::view::Lang;
+use zablab_view::Lang;
 
 use crate::still::still;
 use crate::upload::gzip;

@@ -2,7 +2,7 @@
 //! that says where files may be dropped.
 
 use yew::prelude::*;
-use zablab_core::view::Lang;
+use zablab_view::Lang;
 
 use crate::icon::{Icon, icon_button};
 use crate::words::Word;

@@ -1,8 +1,8 @@
 //! The bar at the top: name, scenario, invariants, language and theme.
 
 use yew::prelude::*;
-use zablab_core::view::Text;
-use zablab_core::view::frame::Lamp;
+use zablab_view::Text;
+use zablab_view::frame::Lamp;
 
 use crate::desk::{Layout, use_desk};
 use crate::gallery::Gallery;

@@ -18,7 +18,7 @@ use web_sys::{
     FileSystemFileEntry, ReadableStream, ReadableStreamDefaultReader, WritableStream,
 };
 use yew::Callback;
-use zablab_core::lab::{Action, ImportId, Lab, Unread};
+use zablab_lab::{Action, ImportId, Lab, Unread};
 
 use crate::progress::now_ms;
 use crate::saved_run;

@@ -1,12 +1,12 @@
 //! The words of the page, both languages side by side.
 //!
-//! What the *engine* says (captions, verdicts, messages) comes from `zablab_core::view`; here are the
+//! What the *engine* says (captions, verdicts, messages) comes from `zablab_view`; here are the
 //! names of buttons, panels and states. A word without its other language does not compile.
 
-use zablab_core::lab::{LINK_MAX, ServerId, Work, WorkKind};
-use zablab_core::view::Lang;
-use zablab_core::view::frame::{Cell, CellState, EnsembleView, Phase, Power, Role, ServerRow, Zx};
-use zablab_core::view::strip::Part;
+use zablab_lab::{LINK_MAX, ServerId, Work, WorkKind};
+use zablab_view::Lang;
+use zablab_view::frame::{Cell, CellState, EnsembleView, Phase, Power, Role, ServerRow, Zx};
+use zablab_view::strip::Part;
 
 use crate::place::Complaint;
 

@@ -1,6 +1,6 @@
 //! In a frame of another page: what the host asks for, and the way back to the moment that its author chose.
 
-use zablab_core::lab::Action;
+use zablab_lab::Action;
 
 use super::{App, Tell};
 use crate::host::Asked;

@@ -4,10 +4,10 @@ use web_sys::{Element, HtmlElement, KeyboardEvent};
 
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
-use zablab_core::lab::{
+use zablab_lab::{
     Action, Command, CrashKind, Direction, MarkKind, ServerId, Tool, Transport, Unit,
 };
-use zablab_core::view::frame::Power;
+use zablab_view::frame::Power;
 
 use super::{App, Msg, Tell};
 use crate::focus::focus_on;

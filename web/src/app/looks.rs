@@ -3,8 +3,8 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use zablab_core::lab::{Lab, ServerId};
-use zablab_core::view::Target;
+use zablab_lab::{Lab, ServerId};
+use zablab_view::Target;
 
 use crate::panels::{DiskChoice, Panel, TreeChoice};
 

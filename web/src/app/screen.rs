@@ -6,9 +6,9 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use yew::prelude::*;
-use zablab_core::lab::{Action, Beside, Group, Lab, NoticeKind, Transport};
-use zablab_core::view::frame::{EnsembleView, Frame, Zx};
-use zablab_core::view::{Lang, Target};
+use zablab_lab::{Action, Beside, Group, Lab, NoticeKind, Transport};
+use zablab_view::frame::{EnsembleView, Frame, Zx};
+use zablab_view::{Lang, Target};
 
 use super::story_state::Tell;
 use super::{App, TALL, spoken};

@@ -4,8 +4,8 @@ use std::cell::Cell;
 use std::sync::Arc;
 
 use yew::prelude::*;
-use zablab_core::lab::{Action, Given, Lab, ServerId, Telling, Tool};
-use zablab_core::view::Frame;
+use zablab_lab::{Action, Given, Lab, ServerId, Telling, Tool};
+use zablab_view::Frame;
 
 use super::App;
 use crate::desk::Layout;

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use web_sys::Element;
 use yew::prelude::*;
-use zablab_core::lab::Lab;
+use zablab_lab::Lab;
 
 use super::deferred_render::DeferredRender;
 use super::{App, Msg};

@@ -2,8 +2,8 @@
 //! it, and why the last thing happened. It takes the legend's place as long as it has something to say.
 
 use yew::prelude::*;
-use zablab_core::view::Lang;
-use zablab_core::view::frame::{Phase, PhaseView, Say};
+use zablab_view::Lang;
+use zablab_view::frame::{Phase, PhaseView, Say};
 
 use super::bench_words as say;
 use crate::desk::use_desk;

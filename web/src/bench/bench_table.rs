@@ -4,10 +4,10 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use yew::prelude::*;
-use zablab_core::lab::ServerId;
-use zablab_core::view::Target;
-use zablab_core::view::frame::{ClientView, EndView, Frame, MessageView};
-use zablab_core::view::strip::Strip;
+use zablab_lab::ServerId;
+use zablab_view::Target;
+use zablab_view::frame::{ClientView, EndView, Frame, MessageView};
+use zablab_view::strip::Strip;
 
 use super::band::PhaseBand;
 use super::client::{self, client_line};

@@ -1,8 +1,8 @@
 //! The words of the bench that are its own, both languages side by side.
 
-use zablab_core::lab::ServerId;
-use zablab_core::view::Lang;
-use zablab_core::view::frame::{
+use zablab_lab::ServerId;
+use zablab_view::Lang;
+use zablab_view::frame::{
     BackupView, Cell, CellState, Damage, InLog, Say, ServerRow, SpanView, Zx,
 };
 

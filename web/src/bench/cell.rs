@@ -9,7 +9,7 @@
 //! ```
 
 use yew::prelude::*;
-use zablab_core::view::frame::{Cell, CellState, Damage, InLog};
+use zablab_view::frame::{Cell, CellState, Damage, InLog};
 
 /// Where a cell is drawn, around the middle of its height.
 #[derive(Clone, Copy, PartialEq)]

@@ -9,9 +9,9 @@
 //! A frozen client is hatched. Its title says everything.
 
 use yew::prelude::*;
-use zablab_core::lab::Order;
-use zablab_core::view::frame::{ClientState, ClientView, ClockView, OutcomeView, RequestView};
-use zablab_core::view::{Lang, Target};
+use zablab_lab::Order;
+use zablab_view::frame::{ClientState, ClientView, ClockView, OutcomeView, RequestView};
+use zablab_view::{Lang, Target};
 
 use super::client_words as say;
 use crate::desk::Desk;

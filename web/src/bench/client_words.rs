@@ -1,7 +1,7 @@
 //! What the chips of clients and the line of the store say.
 
-use zablab_core::view::Lang;
-use zablab_core::view::frame::{
+use zablab_view::Lang;
+use zablab_view::frame::{
     BellView, ClientState, ClientView, ClockView, OutcomeView, RequestView, SessionView, StoreView,
 };
 

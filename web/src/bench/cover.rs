@@ -8,11 +8,11 @@
 //! ```
 
 use yew::prelude::*;
-use zablab_core::lab::Order;
-use zablab_core::view::Lang;
-use zablab_core::view::Target;
-use zablab_core::view::frame::{BackupView, Frame, ServerRow, SpanView, Zx};
-use zablab_core::view::strip::{Reach, Strip};
+use zablab_lab::Order;
+use zablab_view::Lang;
+use zablab_view::Target;
+use zablab_view::frame::{BackupView, Frame, ServerRow, SpanView, Zx};
+use zablab_view::strip::{Reach, Strip};
 
 use super::{Metrics, bench_words as say, log};
 use crate::desk::{Desk, Layout};

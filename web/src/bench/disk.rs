@@ -4,8 +4,8 @@
 use std::sync::Arc;
 
 use yew::prelude::*;
-use zablab_core::view::Target;
-use zablab_core::view::frame::{ByteScale, DiskRow, Frame, InLog, Phase, ServerRow};
+use zablab_view::Target;
+use zablab_view::frame::{ByteScale, DiskRow, Frame, InLog, Phase, ServerRow};
 
 use crate::desk::use_desk;
 use crate::motion::percent;

@@ -4,8 +4,8 @@
 //! say it too.
 
 use yew::prelude::*;
-use zablab_core::view::Target;
-use zablab_core::view::frame::{Fate, Glyph, MessageView};
+use zablab_view::Target;
+use zablab_view::frame::{Fate, Glyph, MessageView};
 
 use crate::desk::Desk;
 use crate::motion::Way;

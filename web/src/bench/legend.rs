@@ -1,9 +1,9 @@
 //! What the cells on the bench mean: those that occur, and those that always may.
 
 use yew::prelude::*;
-use zablab_core::view::Lang;
-use zablab_core::view::frame::{Cell, CellState, Damage, Frame, InLog};
-use zablab_core::view::strip::Strip;
+use zablab_view::Lang;
+use zablab_view::frame::{Cell, CellState, Damage, Frame, InLog};
+use zablab_view::strip::Strip;
 
 use super::bench_words as say;
 use super::cell::{self, Shape};

@@ -13,10 +13,10 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use yew::prelude::*;
-use zablab_core::lab::{Action, ServerId};
-use zablab_core::view::frame::{Cell, CellState, Fold, Frame, InLog, ServerRow, Zx};
-use zablab_core::view::strip::{Bracket, Part, Strip};
-use zablab_core::view::{Lang, Target};
+use zablab_lab::{Action, ServerId};
+use zablab_view::frame::{Cell, CellState, Fold, Frame, InLog, ServerRow, Zx};
+use zablab_view::strip::{Bracket, Part, Strip};
+use zablab_view::{Lang, Target};
 
 use super::cell::{self, Shape};
 use super::roving::use_roving;

@@ -10,7 +10,7 @@
 //! columns when it goes into the memory of a server.
 
 use yew::prelude::*;
-use zablab_core::view::frame::{CargoView, Course, Frame};
+use zablab_view::frame::{CargoView, Course, Frame};
 
 use super::cover;
 use crate::desk::{Desk, Layout};

@@ -7,9 +7,9 @@
 //! One bench, two plans: the parts draw the same frame and do not know which view they stand in.
 
 use yew::Callback;
-use zablab_core::lab::{ServerId, Telling};
-use zablab_core::view::Frame;
-use zablab_core::view::strip::Strip;
+use zablab_lab::{ServerId, Telling};
+use zablab_view::Frame;
+use zablab_view::strip::Strip;
 
 use super::cell::Shape;
 use crate::app::Tell;

@@ -4,8 +4,8 @@
 use std::sync::Arc;
 
 use yew::prelude::*;
-use zablab_core::view::frame::{Damage, Frame, InLog, Phase, Power, Role, ServerRow, SnapshotView};
-use zablab_core::view::{Lang, Target};
+use zablab_view::frame::{Damage, Frame, InLog, Phase, Power, Role, ServerRow, SnapshotView};
+use zablab_view::{Lang, Target};
 
 use super::bench_words as say;
 use super::{Metrics, token};

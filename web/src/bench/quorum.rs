@@ -4,7 +4,7 @@
 //! is open. A slot's outline says how far a transaction has come there, a hatch that the voter is down.
 
 use yew::prelude::*;
-use zablab_core::view::frame::{Cell, CellState, ServerRow, Slot};
+use zablab_view::frame::{Cell, CellState, ServerRow, Slot};
 
 /// The slots of one column.
 pub(super) fn slots(rows: &[ServerRow], cell: impl Fn(&ServerRow) -> Cell) -> Vec<Slot> {

@@ -3,9 +3,9 @@
 //!
 //! Without one, nothing is marked, and nothing is while the run plays: the style sheet sees to that.
 
-use zablab_core::lab::ServerId;
-use zablab_core::view::Target;
-use zablab_core::view::frame::{Frame, Zx};
+use zablab_lab::ServerId;
+use zablab_view::Target;
+use zablab_view::frame::{Frame, Zx};
 
 use crate::desk::Desk;
 

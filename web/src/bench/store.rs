@@ -1,7 +1,7 @@
 //! The store outside of the ensemble, in one line.
 
 use yew::prelude::*;
-use zablab_core::view::frame::StoreView;
+use zablab_view::frame::StoreView;
 
 use super::client_words as say;
 use crate::desk::use_desk;

@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use yew::prelude::*;
-use zablab_core::lab::{Does, Person, Picture, ServerId, Tool, ToolButton};
-use zablab_core::view::Lang;
-use zablab_core::view::frame::{
+use zablab_lab::{Does, Person, Picture, ServerId, Tool, ToolButton};
+use zablab_view::Lang;
+use zablab_view::frame::{
     Answer, CellState, ClientState, ClientView, FollowedView, Frame, Power, Role, ServerRow, Zx,
 };
 

@@ -8,12 +8,12 @@
 //! Nothing can be pressed here: the words of a row say it too. The columns of the full view are in [`super::log`].
 
 use yew::prelude::*;
-use zablab_core::lab::{Column, Picture};
-use zablab_core::view::Lang;
-use zablab_core::view::frame::{
+use zablab_lab::{Column, Picture};
+use zablab_view::Lang;
+use zablab_view::frame::{
     Answer, Cell, CellState, Damage, Fold, FollowedView, Frame, InLog, OutcomeView, ServerRow, Zx,
 };
-use zablab_core::view::strip::Strip;
+use zablab_view::strip::Strip;
 
 use super::bench_words as say;
 use super::cell;

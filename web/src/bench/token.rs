@@ -1,7 +1,7 @@
 //! The mark of a server. Shape says role, ring and hatch say state.
 
 use yew::prelude::*;
-use zablab_core::view::frame::{Power, Role, ServerRow};
+use zablab_view::frame::{Power, Role, ServerRow};
 
 /// Draws the mark at `size` pixels. A small one fills its box, and its name is larger.
 pub(crate) fn token(row: &ServerRow, size: u32) -> Html {

@@ -1,8 +1,8 @@
 //! The line under the lens: which zxid, who holds it, one bold fact, one reason.
 
 use yew::prelude::*;
-use zablab_core::view::Target;
-use zablab_core::view::frame::{CellState, Slot, Verdict};
+use zablab_view::Target;
+use zablab_view::frame::{CellState, Slot, Verdict};
 
 use super::{bench_words as say, quorum};
 use crate::desk::{Desk, use_desk};

@@ -10,10 +10,10 @@
 use std::sync::Arc;
 
 use yew::prelude::*;
-use zablab_core::lab::{Order, ServerId};
-use zablab_core::view::Target;
-use zablab_core::view::frame::{EndView, Fate, Frame, Glyph, MessageView, ServerRow};
-use zablab_core::view::lanes::{self, Bracket, Lanes, ROW};
+use zablab_lab::{Order, ServerId};
+use zablab_view::Target;
+use zablab_view::frame::{EndView, Fate, Frame, Glyph, MessageView, ServerRow};
+use zablab_view::lanes::{self, Bracket, Lanes, ROW};
 
 use super::plan::apart;
 use super::roving::use_roving;

@@ -2,9 +2,9 @@
 //! stands there in the same way.
 
 use yew::prelude::*;
-use zablab_core::lab::{Does, Kept, Person};
-use zablab_core::view::Lang;
-use zablab_core::view::frame::{
+use zablab_lab::{Does, Kept, Person};
+use zablab_view::Lang;
+use zablab_view::frame::{
     Answer, ClientState, ClientView, EndView, FollowedView, Frame, Glyph, OutcomeView, RequestView,
 };
 

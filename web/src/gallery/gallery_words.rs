@@ -1,6 +1,6 @@
 //! The words of the gallery, both languages side by side.
 
-use zablab_core::view::Lang;
+use zablab_view::Lang;
 
 crate::words::words! {
     Gallery: "What do you want to understand?", "你想弄懂什么？";

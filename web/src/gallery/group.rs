@@ -1,8 +1,8 @@
 //! A group of scenarios: the first few, then all of them.
 
 use yew::prelude::*;
-use zablab_core::lab::{Badge, Card};
-use zablab_core::view::Lang;
+use zablab_lab::{Badge, Card};
+use zablab_view::Lang;
 
 use super::gallery_words::{Word, all};
 use super::list::Listed;

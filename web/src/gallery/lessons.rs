@@ -1,7 +1,7 @@
 //! The lessons, one after the other, and which of them were done.
 
 use yew::prelude::*;
-use zablab_core::lab::{Card, Group};
+use zablab_lab::{Card, Group};
 
 use super::gallery_words::{Word, lessons, long};
 use super::list::Listed;

@@ -1,7 +1,7 @@
 //! What the sheet lists: all there is, or what was found of it.
 
 use yew::prelude::*;
-use zablab_core::lab::{Card, Group, Search};
+use zablab_lab::{Card, Group, Search};
 
 use super::gallery_words::{Word, nothing, scenarios};
 use super::group::ScenarioGroup;

@@ -13,8 +13,8 @@ use std::rc::Rc;
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
-use zablab_core::lab::{Action, Card, Lab, Search};
-use zablab_core::view::Lang;
+use zablab_lab::{Action, Card, Lab, Search};
+use zablab_view::Lang;
 
 use crate::desk::{Layout, use_desk};
 use crate::focus::{find_all, focus};

@@ -1,7 +1,7 @@
 //! A cluster of one's own: how many servers, under which rules. It writes the first lines of a script.
 
 use yew::prelude::*;
-use zablab_core::lab::{Action, Group, sandbox};
+use zablab_lab::{Action, Group, sandbox};
 
 use super::gallery_words::Word;
 use crate::desk::use_desk;

@@ -1,6 +1,6 @@
 //! The words of the help sheet, both languages side by side.
 
-use zablab_core::view::Lang;
+use zablab_view::Lang;
 
 crate::words::words! {
     Help: "Help", "帮助";

@@ -1,9 +1,9 @@
 //! The marks of the bench with their meaning, drawn by the bench.
 
 use yew::prelude::*;
-use zablab_core::lab::ServerId;
-use zablab_core::view::Lang;
-use zablab_core::view::frame::{Glyph, Phase, Power, Role, ServerRow};
+use zablab_lab::ServerId;
+use zablab_view::Lang;
+use zablab_view::frame::{Glyph, Phase, Power, Role, ServerRow};
 
 use super::help_words::Word;
 use crate::bench::{mark, token};

@@ -6,7 +6,7 @@ mod help_words;
 mod legend;
 
 use yew::prelude::*;
-use zablab_core::lab::glossary;
+use zablab_lab::glossary;
 
 use crate::desk::{set_to, use_desk};
 use crate::icon::Icon;

@@ -7,9 +7,9 @@ use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent as Key, MouseEvent as Mouse, Node};
 use yew::prelude::*;
-use zablab_core::lab::Lab;
-use zablab_core::view::Target;
-use zablab_core::view::inspect::Inspection;
+use zablab_lab::Lab;
+use zablab_view::Target;
+use zablab_view::inspect::Inspection;
 
 use super::named;
 use super::operations::operations;

@@ -3,9 +3,9 @@
 use std::iter::successors;
 
 use web_sys::Element;
-use zablab_core::lab::ServerId;
-use zablab_core::view::Target;
-use zablab_core::view::frame::{Frame, Zx};
+use zablab_lab::ServerId;
+use zablab_view::Target;
+use zablab_view::frame::{Frame, Zx};
 
 /// The nearest element at or around this one that stands for something, and what.
 pub(super) fn target(element: &Element, frame: &Frame) -> Option<(Element, Target)> {

@@ -1,9 +1,9 @@
 //! A list of operations in groups: the first stands open, the others unfold.
 
 use yew::prelude::*;
-use zablab_core::lab::Action;
-use zablab_core::view::Target;
-use zablab_core::view::inspect::{Offer, Offers};
+use zablab_lab::Action;
+use zablab_view::Target;
+use zablab_view::inspect::{Offer, Offers};
 
 use super::words::Word;
 use crate::desk::{Desk, use_desk};

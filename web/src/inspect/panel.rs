@@ -1,9 +1,9 @@
 //! The panel of what is looked at closely.
 
 use yew::prelude::*;
-use zablab_core::lab::Action;
-use zablab_core::view::Target;
-use zablab_core::view::inspect::{Inspection, PastStep, Reason, Row, Source};
+use zablab_lab::Action;
+use zablab_view::Target;
+use zablab_view::inspect::{Inspection, PastStep, Reason, Row, Source};
 
 use super::operations::operations;
 use super::words::{self, Word};
@@ -130,7 +130,7 @@ fn history(desk: &Desk, found: &Inspection, step: u64) -> Html {
 }
 
 fn near(desk: &Desk, found: &Inspection) -> Html {
-    let one = |near: &zablab_core::view::inspect::Near| {
+    let one = |near: &zablab_view::inspect::Near| {
         let onclick = desk.look_at(near.target.clone());
         html! {
             <button type="button" class="btn chip" {onclick} data-kind="near" data-id={kind(&near.target)}>{ near.name.get(desk.lang) }</button>

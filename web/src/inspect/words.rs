@@ -1,6 +1,6 @@
 //! The words of this part, in both languages.
 
-use zablab_core::view::Lang;
+use zablab_view::Lang;
 
 crate::words::words! {
     Nothing: "Click a server, a message, a log entry, a file, a client, a guarantee or an event. Here you see its state, the reason, its history and possible actions. Right click or Shift+F10 opens the actions as a menu.",

@@ -8,7 +8,7 @@ use std::cell::RefCell;
 use js_sys::{Array, Object, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Animation, Element, FillMode, KeyframeEffect, KeyframeEffectOptions};
-use zablab_core::lab::{Flight, Lab};
+use zablab_lab::{Flight, Lab};
 
 use super::{is_still, way};
 

@@ -3,9 +3,9 @@
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
-use zablab_core::lab::{Action, Command, CrashKind, Transport};
-use zablab_core::view::Target;
-use zablab_core::view::frame::{Power, ServerRow};
+use zablab_lab::{Action, Command, CrashKind, Transport};
+use zablab_view::Target;
+use zablab_view::frame::{Power, ServerRow};
 
 use crate::desk::{Desk, use_desk};
 use crate::icon::Icon;

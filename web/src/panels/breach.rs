@@ -1,8 +1,8 @@
 //! What is broken: the sentence, the assumption that did not hold, and the steps that show it.
 
 use yew::prelude::*;
-use zablab_core::lab::{Action, Breach};
-use zablab_core::view::Lang;
+use zablab_lab::{Action, Breach};
+use zablab_view::Lang;
 
 use crate::desk::{set_to, use_desk};
 use crate::words::{self, Word};

@@ -1,9 +1,9 @@
 //! What just happened, in sentences; and at a named moment, what its author says of it.
 
 use yew::prelude::*;
-use zablab_core::lab::{Action, Lab, Story, Telling};
-use zablab_core::view::frame::{CaptionView, Frame};
-use zablab_core::view::{Lang, Target};
+use zablab_lab::{Action, Lab, Story, Telling};
+use zablab_view::frame::{CaptionView, Frame};
+use zablab_view::{Lang, Target};
 
 use crate::desk::Desk;
 use crate::story::{Marked, Word as Tale};

@@ -6,8 +6,8 @@
 
 use web_sys::{Element, HtmlInputElement};
 use yew::prelude::*;
-use zablab_core::lab::{Action, ClientId, ConsoleLine, ConsoleView, Lab, LineKind};
-use zablab_core::view::frame::ClientView;
+use zablab_lab::{Action, ClientId, ConsoleLine, ConsoleView, Lab, LineKind};
+use zablab_view::frame::ClientView;
 
 use super::console_words::{self as words, Word};
 use super::piece::line;

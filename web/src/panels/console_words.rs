@@ -1,7 +1,7 @@
 //! The words of the console panel, both languages side by side. What zkCli.sh says stays in its English.
 
-use zablab_core::lab::ServerId;
-use zablab_core::view::Lang;
+use zablab_lab::ServerId;
+use zablab_view::Lang;
 
 crate::words::words! {
     Client: "Client", "客户端";

@@ -2,7 +2,7 @@
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
-use zablab_core::lab::{Action, EventFilter, EventKind};
+use zablab_lab::{Action, EventFilter, EventKind};
 
 use super::events_words::{Word, kind};
 use crate::desk::use_desk;

@@ -5,8 +5,8 @@ use gloo_timers::callback::Timeout;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
-use zablab_core::lab::{Action, EventFilter, EventLine, EventPage};
-use zablab_core::view::Target;
+use zablab_lab::{Action, EventFilter, EventLine, EventPage};
+use zablab_view::Target;
 
 use super::event_filter::FilterBar;
 use super::events_words::{Word as Said, now};

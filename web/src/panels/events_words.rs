@@ -1,7 +1,7 @@
 //! Words of the list of events.
 
-use zablab_core::lab::EventKind;
-use zablab_core::view::Lang;
+use zablab_lab::EventKind;
+use zablab_view::Lang;
 
 crate::words::words! {
     Kind: "Kind of event", "事件种类";

@@ -9,8 +9,8 @@ use std::sync::Arc;
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
-use zablab_core::lab::{Action, ImportView, Lab, Profile, ServerId};
-use zablab_core::view::import::{DiskView, VerdictView};
+use zablab_lab::{Action, ImportView, Lab, Profile, ServerId};
+use zablab_view::import::{DiskView, VerdictView};
 
 use super::files_words::{self as words, Word};
 use super::piece::{line, piece, pressing};

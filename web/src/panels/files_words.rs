@@ -1,8 +1,8 @@
 //! The words of the files panel, both languages side by side.
 
-use zablab_core::lab::{ImportView, ServerId};
-use zablab_core::view::Lang;
-use zablab_core::view::import::{DiskView, VerdictView};
+use zablab_lab::{ImportView, ServerId};
+use zablab_view::Lang;
+use zablab_view::import::{DiskView, VerdictView};
 
 crate::words::words! {
     Bring: "Disks of real servers", "真实服务器的磁盘";

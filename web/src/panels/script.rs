@@ -5,8 +5,8 @@ use js_sys::Uint8Array;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{HtmlElement, HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
-use zablab_core::lab::{Action, Lab, Notice, NoticeKind};
-use zablab_core::scenario::decode_any;
+use zablab_lab::{Action, Lab, Notice, NoticeKind};
+use zablab_script::scenario::decode_any;
 
 use super::piece::pressing;
 use super::script_words::{self, Word as Said};

@@ -1,6 +1,6 @@
 //! The words of the script panel, in both languages.
 
-use zablab_core::view::Lang;
+use zablab_view::Lang;
 
 crate::words::words! {
     Copy: "Copy", "复制";

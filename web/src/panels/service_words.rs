@@ -1,12 +1,12 @@
 //! The words of the tree and the ledger, both languages side by side.
 
-use zablab_core::lab::ServerId;
-use zablab_core::view::Lang;
-use zablab_core::view::difference::{Side, TreeDifference};
-use zablab_core::view::frame::{CellState, Power, ServerRow, Slot};
-use zablab_core::view::ledger::{Fate, Gone, LedgerRow, LedgerView};
-use zablab_core::view::tree::{Touch, TreeView};
-use zablab_core::view::znode::{DataView, NodeKind};
+use zablab_lab::ServerId;
+use zablab_view::Lang;
+use zablab_view::difference::{Side, TreeDifference};
+use zablab_view::frame::{CellState, Power, ServerRow, Slot};
+use zablab_view::ledger::{Fate, Gone, LedgerRow, LedgerView};
+use zablab_view::tree::{Touch, TreeView};
+use zablab_view::znode::{DataView, NodeKind};
 
 use crate::words;
 

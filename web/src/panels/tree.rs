@@ -8,10 +8,10 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use yew::prelude::*;
-use zablab_core::lab::ServerId;
-use zablab_core::view::frame::ServerRow;
-use zablab_core::view::tree::{TreeRow, TreeView};
-use zablab_core::view::znode::{DataView, NodeKind};
+use zablab_lab::ServerId;
+use zablab_view::frame::ServerRow;
+use zablab_view::tree::{TreeRow, TreeView};
+use zablab_view::znode::{DataView, NodeKind};
 
 use super::chosen::{Chosen, use_chosen};
 use super::piece::{bring_into_view, piece, span};

@@ -1,9 +1,9 @@
 //! In what the trees of two servers differ, side by side.
 
 use yew::prelude::*;
-use zablab_core::view::difference::{DifferenceRow, Differs, ValuePair};
-use zablab_core::view::frame::ServerRow;
-use zablab_core::view::znode::DataView;
+use zablab_view::difference::{DifferenceRow, Differs, ValuePair};
+use zablab_view::frame::ServerRow;
+use zablab_view::znode::DataView;
 
 use super::piece::{line, piece};
 use super::service_words::{self as words, Word};

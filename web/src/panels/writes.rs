@@ -3,9 +3,9 @@
 //! A row is a button: it leads to the step in which the client was told, or lost its connection.
 
 use yew::prelude::*;
-use zablab_core::lab::{Action, Lab};
-use zablab_core::view::frame::{CellState, Slot};
-use zablab_core::view::ledger::{Fate, LedgerRow, LedgerView};
+use zablab_lab::{Action, Lab};
+use zablab_view::frame::{CellState, Slot};
+use zablab_view::ledger::{Fate, LedgerRow, LedgerView};
 
 use super::piece::{line, piece, sign, span};
 use super::service_words::{self as words, Word};

@@ -1,8 +1,8 @@
 //! One znode in full: statistics in the words of `zkCli`, access control list, data.
 
 use yew::prelude::*;
-use zablab_core::lab::ServerId;
-use zablab_core::view::znode::{StatLine, ZnodeView};
+use zablab_lab::ServerId;
+use zablab_view::znode::{StatLine, ZnodeView};
 
 use super::piece::{line, piece};
 use super::service_words::{self as words, Word};

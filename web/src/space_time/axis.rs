@@ -4,8 +4,8 @@
 //! percent: so a picture gets higher or lower without being drawn anew.
 
 use yew::prelude::*;
-use zablab_core::view::frame::EndView;
-use zablab_core::view::space_time::{Lane, lanes};
+use zablab_view::frame::EndView;
+use zablab_view::space_time::{Lane, lanes};
 
 use crate::desk::{Desk, Layout};
 use crate::motion::percent;

@@ -3,9 +3,9 @@
 use std::ops::Range;
 
 use yew::prelude::*;
-use zablab_core::view::Lang;
-use zablab_core::view::frame::Phase;
-use zablab_core::view::space_time::{Band, Tile};
+use zablab_view::Lang;
+use zablab_view::frame::Phase;
+use zablab_view::space_time::{Band, Tile};
 
 use super::axis::Axis;
 use super::space_time_words as words;

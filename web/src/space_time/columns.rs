@@ -6,8 +6,8 @@
 use std::sync::Arc;
 
 use yew::prelude::*;
-use zablab_core::view::Lang;
-use zablab_core::view::space_time::{Column, TILE, Tile};
+use zablab_view::Lang;
+use zablab_view::space_time::{Column, TILE, Tile};
 
 use super::axis::Axis;
 use super::space_time_words as words;

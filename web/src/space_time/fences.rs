@@ -9,8 +9,8 @@
 //! over the cursor.
 
 use yew::prelude::*;
-use zablab_core::view::Lang;
-use zablab_core::view::space_time::{Column, SpaceTime};
+use zablab_view::Lang;
+use zablab_view::space_time::{Column, SpaceTime};
 
 use super::axis::Axis;
 use super::focus::Focus;

@@ -1,7 +1,7 @@
 //! What is picked out of the picture: causes and effects of a step, or the life of a write.
 
-use zablab_core::view::frame::EndView;
-use zablab_core::view::space_time::{Arrow, Column, ConeView, DiskSpan, DiskWork, Life};
+use zablab_view::frame::EndView;
+use zablab_view::space_time::{Arrow, Column, ConeView, DiskSpan, DiskWork, Life};
 
 /// What stays bright while the rest is dimmed.
 #[derive(Clone, Debug, PartialEq, Eq)]

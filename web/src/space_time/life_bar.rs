@@ -1,8 +1,8 @@
 //! The life of a write as a row of stations; pressing one goes there.
 
 use yew::prelude::*;
-use zablab_core::lab::Action;
-use zablab_core::view::space_time::{Life, Station, StationKind};
+use zablab_lab::Action;
+use zablab_view::space_time::{Life, Station, StationKind};
 
 use super::space_time_words as words;
 use crate::desk::Desk;

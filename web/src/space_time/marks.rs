@@ -1,8 +1,8 @@
 //! Small drawings that are used many times: the marks of messages, and of events.
 
 use yew::prelude::*;
-use zablab_core::view::frame::Glyph;
-use zablab_core::view::space_time::Mark;
+use zablab_view::frame::Glyph;
+use zablab_view::space_time::Mark;
 
 use crate::bench::mark;
 

@@ -4,7 +4,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use yew::prelude::*;
-use zablab_core::view::space_time::{Arrow, Column, Lane, TILE, Tile};
+use zablab_view::space_time::{Arrow, Column, Lane, TILE, Tile};
 
 use super::axis::height;
 use super::bands::bands;

@@ -7,10 +7,10 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use yew::prelude::*;
-use zablab_core::lab::ServerId;
-use zablab_core::view::Lang;
-use zablab_core::view::frame::{EndView, Phase};
-use zablab_core::view::space_time::{
+use zablab_lab::ServerId;
+use zablab_view::Lang;
+use zablab_view::frame::{EndView, Phase};
+use zablab_view::space_time::{
     Arrow, ArrowEnd, Band, Column, DiskSpan, DiskWork, Fold, Lane, Mark, Span, Standing, TILE,
     Tile, Written,
 };

@@ -4,9 +4,9 @@ use std::cell::RefCell;
 use std::ops::Range;
 use std::rc::Rc;
 
-use zablab_core::lab::{Lab, Shown};
-use zablab_core::view::frame::Zx;
-use zablab_core::view::space_time::{ConeView, Life, SpaceTime};
+use zablab_lab::{Lab, Shown};
+use zablab_view::frame::Zx;
+use zablab_view::space_time::{ConeView, Life, SpaceTime};
 
 use crate::lab_handle::LabHandle;
 

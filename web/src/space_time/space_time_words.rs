@@ -1,8 +1,8 @@
 //! The view's own words, in both languages.
 
-use zablab_core::view::Lang;
-use zablab_core::view::frame::{Phase, Zx};
-use zablab_core::view::space_time::Era;
+use zablab_view::Lang;
+use zablab_view::frame::{Phase, Zx};
+use zablab_view::space_time::Era;
 
 crate::words::words! {
     About: "one column per event; heartbeats and idle time are left out", "每列一个事件，略去心跳与空闲时间";

@@ -7,10 +7,10 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, FocusOptions, HtmlElement};
 use yew::context::ContextHandle;
 use yew::prelude::*;
-use zablab_core::lab::Action;
-use zablab_core::view::Target;
-use zablab_core::view::frame::Zx;
-use zablab_core::view::space_time::{Lane, SpaceTime, TILE, lanes};
+use zablab_lab::Action;
+use zablab_view::Target;
+use zablab_view::frame::Zx;
+use zablab_view::space_time::{Lane, SpaceTime, TILE, lanes};
 
 use super::axis::Axis;
 use super::focus::Focus;

@@ -1,8 +1,8 @@
 //! What is to be read, and what is to be done: a question, an explanation, or the main button.
 
 use yew::prelude::*;
-use zablab_core::lab::{Question, Telling};
-use zablab_core::view::{Lang, Text};
+use zablab_lab::{Question, Telling};
+use zablab_view::{Lang, Text};
 
 use super::Marked;
 use super::story_words::{Word, next_lesson, to_try};

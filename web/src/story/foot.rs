@@ -2,9 +2,9 @@
 //! the write.
 
 use yew::prelude::*;
-use zablab_core::lab::Telling;
-use zablab_core::view::Frame;
-use zablab_core::view::frame::Verdict;
+use zablab_lab::Telling;
+use zablab_view::Frame;
+use zablab_view::frame::Verdict;
 
 use super::story_words::{self as say};
 use super::{Marked, More, explained};

@@ -2,7 +2,7 @@
 //! of ZooKeeper leads to it.
 
 use yew::prelude::*;
-use zablab_core::lab::glossary;
+use zablab_lab::glossary;
 
 use crate::desk::{set_to, toggle, use_desk};
 

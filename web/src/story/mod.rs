@@ -26,8 +26,8 @@ mod twofold;
 use std::sync::Arc;
 
 use yew::prelude::*;
-use zablab_core::lab::{Beside, Question, Telling};
-use zablab_core::view::Frame;
+use zablab_lab::{Beside, Question, Telling};
+use zablab_view::Frame;
 
 use crate::app::Tell;
 use crate::desk::use_desk;

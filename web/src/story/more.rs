@@ -1,8 +1,8 @@
 //! "Show more": one part of the full view after the other joins the story.
 
 use yew::prelude::*;
-use zablab_core::view::Frame;
-use zablab_core::view::frame::{EndView, Glyph, MessageView};
+use zablab_view::Frame;
+use zablab_view::frame::{EndView, Glyph, MessageView};
 
 use super::Marked;
 use super::story_words::Word;

@@ -6,8 +6,8 @@
 use std::sync::Arc;
 
 use yew::prelude::*;
-use zablab_core::lab::{Beside, Question, Telling};
-use zablab_core::view::{Frame, Lang};
+use zablab_lab::{Beside, Question, Telling};
+use zablab_view::{Frame, Lang};
 
 use super::story_words::Word;
 use super::{Marked, Pictures, Size, asks, end};

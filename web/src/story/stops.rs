@@ -3,7 +3,7 @@
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
-use zablab_core::lab::{Chapter, Telling};
+use zablab_lab::{Chapter, Telling};
 
 use super::story_words::{self as say, Word};
 use super::{More, asks};

@@ -1,10 +1,10 @@
 //! The words of the story: plain ones, said of what the frame shows.
 
-use zablab_core::lab::ServerId;
-use zablab_core::view::frame::{
+use zablab_lab::ServerId;
+use zablab_view::frame::{
     Answer, CellState, Damage, FollowedView, InLog, OutcomeView, Phase, Power, Role, ServerRow,
 };
-use zablab_core::view::{Lang, Text};
+use zablab_view::{Lang, Text};
 
 crate::words::words! {
     Tag: "See how ZooKeeper keeps your data when servers die.", "看 ZooKeeper 在服务器宕机时怎样保住数据。";

@@ -1,7 +1,7 @@
 //! The bar at the top of the story: what this is, and the way to all lessons.
 
 use yew::prelude::*;
-use zablab_core::view::Text;
+use zablab_view::Text;
 
 use super::Size;
 use super::story_words::Word;

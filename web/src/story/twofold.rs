@@ -13,8 +13,8 @@
 use std::sync::Arc;
 
 use yew::prelude::*;
-use zablab_core::lab::{Beside, Telling};
-use zablab_core::view::Frame;
+use zablab_lab::{Beside, Telling};
+use zablab_view::Frame;
 
 use super::{More, Size, asks, foot, story_words as say};
 use crate::app::Tell;

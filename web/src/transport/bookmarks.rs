@@ -2,7 +2,7 @@
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
-use zablab_core::lab::{Action, Bookmark, Lab};
+use zablab_lab::{Action, Bookmark, Lab};
 
 use super::words::{self, Word};
 use crate::desk::{Desk, use_desk};

@@ -2,8 +2,8 @@
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
-use zablab_core::lab::{Action, Branch, Lab, Transport};
-use zablab_core::view::Lang;
+use zablab_lab::{Action, Branch, Lab, Transport};
+use zablab_view::Lang;
 
 use super::words::{self, Word};
 use crate::desk::{Desk, set_to, use_desk};

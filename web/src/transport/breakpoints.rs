@@ -2,7 +2,7 @@
 
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
-use zablab_core::lab::{Action, Breakpoint, Direction, Lab};
+use zablab_lab::{Action, Breakpoint, Direction, Lab};
 
 use super::words::{self, Word};
 use crate::desk::{Desk, use_desk};
@@ -68,7 +68,7 @@ fn own(desk: &Desk, servers: u8, zxid: NodeRef, wrong: &UseStateHandle<bool>) ->
         let wanted = field.value();
         let wanted = wanted.trim().trim_start_matches('e').replace('·', ".");
         let id = format!("commit:{wanted}");
-        let good = zablab_core::lab::Condition::parse(&id).is_some();
+        let good = zablab_lab::Condition::parse(&id).is_some();
         if good {
             field.set_value("");
             act.emit(Action::Break(id, true));

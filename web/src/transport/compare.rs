@@ -1,9 +1,9 @@
 //! Two branches side by side, from where they part to how they end.
 
 use yew::prelude::*;
-use zablab_core::lab::compare::{End, Row};
-use zablab_core::lab::{Action, EventLine};
-use zablab_core::view::Lang;
+use zablab_lab::compare::{End, Row};
+use zablab_lab::{Action, EventLine};
+use zablab_view::Lang;
 
 use super::words::{self, Word};
 use crate::desk::{Desk, use_desk};

@@ -7,7 +7,7 @@
 //! The vault panel says the same in words, so the picture is hidden from who hears the page.
 
 use yew::prelude::*;
-use zablab_core::lab::{Cover, Transport};
+use zablab_lab::{Cover, Transport};
 
 use super::slider::{CLOSE, place, track};
 use crate::bench::gap_words;

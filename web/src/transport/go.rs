@@ -3,8 +3,8 @@
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
-use zablab_core::lab::{Action, Lab};
-use zablab_core::view::Text;
+use zablab_lab::{Action, Lab};
+use zablab_view::Text;
 
 use super::words::Word;
 use crate::desk::use_desk;

@@ -20,8 +20,8 @@ mod slider;
 mod words;
 
 use yew::prelude::*;
-use zablab_core::lab::{Action, Direction, Speed, Transport, Unit};
-use zablab_core::view::Text;
+use zablab_lab::{Action, Direction, Speed, Transport, Unit};
+use zablab_view::Text;
 
 use self::bookmarks::BookmarkList;
 use self::branches::BranchTree;

@@ -1,7 +1,7 @@
 //! What a narrow bar has no room for: a page of choices, and a page for each.
 
 use yew::prelude::*;
-use zablab_core::lab::Transport;
+use zablab_lab::Transport;
 
 use super::words::{self, Word};
 use super::{BookmarkList, BranchTree, BreakpointList, GoField, branches, edits, unit_list};

@@ -8,7 +8,7 @@
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
-use zablab_core::lab::{Action, Mark, MarkKind, Transport};
+use zablab_lab::{Action, Mark, MarkKind, Transport};
 
 use super::branches;
 use super::cover::covers;

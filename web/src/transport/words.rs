@@ -1,7 +1,7 @@
 //! The words of the transport, both languages side by side.
 
-use zablab_core::lab::{Branch, Unit};
-use zablab_core::view::Lang;
+use zablab_lab::{Branch, Unit};
+use zablab_view::Lang;
 
 crate::words::words! {
     GoTo: "Go to", "跳转到";

@@ -1,7 +1,7 @@
 //! What the user has chosen in the disk panel. It is kept while another panel is shown.
 
-use zablab_core::view::Target;
-use zablab_core::view::disk::{Choice, Pick};
+use zablab_view::Target;
+use zablab_view::disk::{Choice, Pick};
 
 /// The file, the part, and how they are shown.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -1,7 +1,7 @@
 //! The files of a disk: name, how much of it is safe, sizes.
 
 use yew::prelude::*;
-use zablab_core::view::disk::{DiskView, FileRow, Pick};
+use zablab_view::disk::{DiskView, FileRow, Pick};
 
 use super::choice::DiskChoice;
 use super::parts::pager;

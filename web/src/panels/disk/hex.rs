@@ -4,7 +4,7 @@
 use std::ops::Range;
 
 use yew::prelude::*;
-use zablab_core::view::disk::{FieldView, FileView, Group, HexView, PartView, Safety, Tone};
+use zablab_view::disk::{FieldView, FileView, Group, HexView, PartView, Safety, Tone};
 
 use super::parts::safety_class;
 use super::record::{Pointer, pairs};

@@ -27,9 +27,9 @@ use std::rc::Rc;
 
 use web_sys::Element;
 use yew::prelude::*;
-use zablab_core::view::Target;
-use zablab_core::view::disk::{FileAsk, Outlook, OutlookView, Pick};
-use zablab_core::view::frame::{ServerRow, Zx};
+use zablab_view::Target;
+use zablab_view::disk::{FileAsk, Outlook, OutlookView, Pick};
+use zablab_view::frame::{ServerRow, Zx};
 
 pub(crate) use self::choice::DiskChoice;
 use self::files::files;
@@ -159,7 +159,7 @@ pub(crate) fn DiskPanel(props: &Props) -> Html {
 }
 
 /// What the disk itself is up to.
-fn state(desk: &Desk, view: &zablab_core::view::disk::DiskView) -> Html {
+fn state(desk: &Desk, view: &zablab_view::disk::DiskView) -> Html {
     let (class, word) = if view.full {
         ("dstate bad", Page::DiskFull.get(desk.lang))
     } else if view.lying {

@@ -2,7 +2,7 @@
 //! or a list; both are windows that are turned over, however many parts there are.
 
 use yew::prelude::*;
-use zablab_core::view::disk::{Choice, FileView, PartRow, Pick, Safety};
+use zablab_view::disk::{Choice, FileView, PartRow, Pick, Safety};
 
 use super::choice::DiskChoice;
 use super::room::Room;

@@ -4,10 +4,10 @@
 use std::rc::Rc;
 
 use yew::prelude::*;
-use zablab_core::lab::ServerId;
-use zablab_core::view::Lang;
-use zablab_core::view::disk::{FieldView, FileView, PartView, Safety, Tone};
-use zablab_core::view::frame::Zx;
+use zablab_lab::ServerId;
+use zablab_view::Lang;
+use zablab_view::disk::{FieldView, FileView, PartView, Safety, Tone};
+use zablab_view::frame::Zx;
 
 use super::hex::hex;
 use super::parts::pager;

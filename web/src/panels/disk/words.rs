@@ -1,7 +1,7 @@
 //! Words of the disk panel, in both languages.
 
-use zablab_core::view::Lang;
-use zablab_core::view::disk::{Cause, FileRow, FileView, Outlook, PartRow, Safety};
+use zablab_view::Lang;
+use zablab_view::disk::{Cause, FileRow, FileView, Outlook, PartRow, Safety};
 
 use crate::words::Word as Page;
 

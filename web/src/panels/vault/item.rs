@@ -1,8 +1,8 @@
 //! One backup: what is in it, how far it is, what it is worth, and what can be done with it.
 
 use yew::prelude::*;
-use zablab_core::view::Target;
-use zablab_core::view::vault::{VaultBackup, VaultState, VerdictView};
+use zablab_view::Target;
+use zablab_view::vault::{VaultBackup, VaultState, VerdictView};
 
 use super::sign;
 use super::vault_words::{self as words, Word};

@@ -14,10 +14,10 @@ mod vault_words;
 mod wizard;
 
 use yew::prelude::*;
-use zablab_core::lab::{DrillView, Lab};
-use zablab_core::view::Target;
-use zablab_core::view::frame::{ServerRow, Zx};
-use zablab_core::view::vault::{VaultState, VaultView};
+use zablab_lab::{DrillView, Lab};
+use zablab_view::Target;
+use zablab_view::frame::{ServerRow, Zx};
+use zablab_view::vault::{VaultState, VaultView};
 
 use self::item::item;
 use self::ruler::ruler;

@@ -4,8 +4,8 @@
 //! hears it.
 
 use yew::prelude::*;
-use zablab_core::view::Lang;
-use zablab_core::view::vault::{VaultBackup, VaultState, VaultView};
+use zablab_view::Lang;
+use zablab_view::vault::{VaultBackup, VaultState, VaultView};
 
 use crate::bench::gap_words;
 

@@ -1,10 +1,10 @@
 //! The words of the vault panel, both languages side by side.
 
-use zablab_core::lab::ServerId;
-use zablab_core::lab::drill::{Outcome, Plan, Standing, TreeChange, Variation};
-use zablab_core::view::Lang;
-use zablab_core::view::frame::{GapView, Role, Zx};
-use zablab_core::view::vault::{
+use zablab_lab::ServerId;
+use zablab_lab::drill::{Outcome, Plan, Standing, TreeChange, Variation};
+use zablab_view::Lang;
+use zablab_view::frame::{GapView, Role, Zx};
+use zablab_view::vault::{
     BackupKind, PolicyView, RecoveryView, RestoringView, ShipView, VaultBackup, VaultView,
 };
 

@@ -6,11 +6,11 @@ use std::collections::BTreeMap;
 
 use web_sys::Element;
 use yew::prelude::*;
-use zablab_core::lab::drill::{DrillView, Outcome, Plan, TreeChange, Variation};
-use zablab_core::lab::risk::Risk;
-use zablab_core::lab::{Action, Lab, ServerId};
-use zablab_core::view::frame::{ServerRow, Zx};
-use zablab_core::view::vault::VerdictView;
+use zablab_lab::drill::{DrillView, Outcome, Plan, TreeChange, Variation};
+use zablab_lab::risk::Risk;
+use zablab_lab::{Action, Lab, ServerId};
+use zablab_view::frame::{ServerRow, Zx};
+use zablab_view::vault::VerdictView;
 
 use super::item::badge;
 use super::sign;

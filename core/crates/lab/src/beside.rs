@@ -1,0 +1,310 @@
+//! The same run by other rules, beside the one that is shown.
+//!
+//! ```text
+//!   run        ──●──────●──────────┃ now    what somebody did is done there at the same time: clients, faults,
+//!   by rules   ──●──────●──────────┃        restores. What is impossible there is left out
+//!
+//!   run        ──▲───▲──────▲──────┃ now    a script of its own with the same chapters: both show the same time
+//!   corrected  ──▲─────▲──────▲────┃        since the last chapter that both have
+//! ```
+//! By other rules only the line `ensemble` differs. Until the first difference both have the same steps. That run is
+//! played as far as the reader has seen this one and no further, so an open question stays open. It suits scripts that
+//! do not depend on who is elected. A scenario with a defect has a script of its own for the corrected run, and is
+//! compared with it when the reader wants it.
+
+use std::sync::Arc;
+
+use super::Lab;
+use super::branch::BranchState;
+use super::branch_index::BranchIndex;
+use super::picture::Picture;
+use super::scenarios::Scenario;
+use zablab_script::scenario::{Action, ScriptError, parse, print};
+use zablab_sim::history::{Keep, Recorded, Timeline};
+use zablab_sim::protocol::Config;
+use zablab_sim::world::Actor;
+use zablab_store::base::{Instant, ServerId, StepLog, Text};
+use zablab_view::Frame;
+use zablab_view::ledger::has_won;
+
+/// What is shown of the other run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Beside {
+    /// What this run is called.
+    pub here: Text,
+    /// What the other one is called.
+    pub there: Text,
+    /// The other one at the same time.
+    pub frame: Arc<Frame>,
+    /// What a lesson shows there beside the servers.
+    pub picture: Picture,
+    /// Where the write that is told about has gone two ways.
+    pub parting: Option<Parting>,
+}
+
+/// The first difference that a reader can see.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Parting {
+    /// The server that committed the write in one run, and not yet in the other.
+    pub server: ServerId,
+    /// How long after the write was asked for, in microseconds.
+    pub after_us: u64,
+}
+
+/// The other run.
+#[derive(Clone, Debug)]
+pub(super) struct OtherRun {
+    way: Way,
+    names: [Text; 2],
+    /// A lab of its own, once something is shown.
+    lab: Option<Box<Lab>>,
+}
+
+/// How the other run comes about.
+#[derive(Clone, Debug)]
+enum Way {
+    /// These words of the line `ensemble` are different. With what was done in it so far, as it was done in the run.
+    Rules(String, Vec<Recorded>),
+    /// It has a script of its own.
+    Script(&'static Scenario),
+}
+
+impl OtherRun {
+    /// The one that the texts of a scenario ask for.
+    pub(super) fn of(scenario: &Scenario) -> Option<Self> {
+        let entries = scenario.entries();
+        let rules = entries.get("beside.rules")?.to_owned();
+        Some(Self {
+            way: Way::Rules(rules, Vec::new()),
+            names: ["here", "there"].map(|side| {
+                let name = entries.text(&format!("beside.{side}"));
+                name.unwrap_or_default()
+            }),
+            lab: None,
+        })
+    }
+
+    /// The corrected run of a scenario with a defect.
+    fn corrected(scenario: &'static Scenario) -> Self {
+        Self {
+            way: Way::Script(scenario),
+            names: [
+                text!("ZooKeeper 3.9.4, as released", "ZooKeeper 3.9.4 原版"),
+                text!("with the defect corrected", "缺陷修正后"),
+            ],
+            lab: None,
+        }
+    }
+
+    /// Shows of the other run what belongs to the moment that the run shows.
+    pub(super) fn follow(&mut self, run: &Lab) {
+        match &mut self.way {
+            Way::Rules(rules, done) => follow_by_rules(&mut self.lab, (rules, done), run),
+            Way::Script(scenario) => {
+                let lab = self.lab.get_or_insert_with(|| {
+                    let mut lab =
+                        Lab::new(scenario.script()).expect("built-in scenarios are tested");
+                    lab.set_scenario(Some(scenario));
+                    Box::new(lab)
+                });
+                lab.show(same_place(run, lab));
+            }
+        }
+    }
+}
+
+/// Plays the run by other rules to the moment that the run shows.
+fn follow_by_rules(
+    lab: &mut Option<Box<Lab>>,
+    (rules, done): (&str, &mut Vec<Recorded>),
+    run: &Lab,
+) {
+    let branch = run.branch_state();
+    let recording = branch.timeline.recording();
+    let goes_on = recording.commands.starts_with(done);
+    if !goes_on || lab.is_none() {
+        let Ok(config) = with_rules(&recording.config, rules) else {
+            return;
+        };
+        let timeline = Timeline::new(Arc::new(config), Keep::Everything);
+        let mut new = Lab::around(BranchState::main(timeline, BranchIndex::default()));
+        new.set_scenario(run.scenario);
+        new.beside = None;
+        *lab = Some(Box::new(new));
+        done.clear();
+    }
+    let Some(lab) = lab else {
+        return;
+    };
+    let other = Arc::make_mut(&mut lab.branches[0]);
+    let named = other.timeline.recording().beats.len();
+    let mut beats = recording.beats.iter().skip(named).peekable();
+    let seen = recording.commands_before(run.at).max(done.len());
+    for recorded in &recording.commands[done.len()..seen] {
+        while let Some(beat) = beats.next_if(|beat| beat.at_step <= recorded.at_step) {
+            other.go_with(branch, beat.at_step, None);
+            other.timeline.beat(&beat.name);
+        }
+        other.go_with(branch, recorded.at_step, Some(recorded.at));
+        // What is impossible there is left out.
+        let _ = other.perform((*recorded.command).clone());
+        done.push(recorded.clone());
+    }
+    while let Some(beat) = beats.next_if(|beat| beat.at_step <= run.at) {
+        other.go_with(branch, beat.at_step, None);
+        other.timeline.beat(&beat.name);
+    }
+    let now = Instant(run.frame.now_us);
+    other.go_with(branch, run.at, Some(now));
+    let shown = match other.is_as(branch, run.at) {
+        true => run.at,
+        false => other.timeline.briefs().first_at(Instant(now.0 + 1)),
+    };
+    lab.show(shown);
+}
+
+/// The place in a run with the same chapters: as long after the last one that both have, and before the next.
+fn same_place(run: &Lab, other: &Lab) -> u64 {
+    let (run, at, now) = (run.branch_state(), run.at, run.frame.now_us);
+    let other = other.branch_state();
+    let beats = run.timeline.recording().beats.iter();
+    let theirs = &other.timeline.recording().beats;
+    let both = beats.filter_map(|beat| {
+        let twin = theirs.iter().find(|twin| twin.name == beat.name)?;
+        Some((beat.at_step, twin.at_step))
+    });
+    let both: Vec<(u64, u64)> = both.collect();
+    let (here, there) = both.up_to(at).last().copied().unwrap_or((0, 0));
+    if here == at {
+        return there;
+    }
+    let next = both.beyond(at).first();
+    let end = next.map_or(other.timeline.len(), |(_, next)| *next);
+    let since = now.saturating_sub(run.time_after(here).0);
+    let until = Instant(other.time_after(there).0 + since + 1);
+    other.timeline.briefs().first_at(until).clamp(there, end)
+}
+
+/// The corrected run of a scenario with a defect, as its texts name it.
+pub(super) fn corrected(scenario: &'static Scenario) -> Option<(&'static Scenario, bool)> {
+    let entries = scenario.entries();
+    Some((Scenario::find(entries.get("beside.corrected")?)?, false))
+}
+
+impl BranchState {
+    /// When the last of so many steps happened.
+    fn time_after(&self, steps: u64) -> Instant {
+        let last = steps.checked_sub(1).and_then(|at| self.timeline.index(at));
+        last.map(|last| last.at).unwrap_or_default()
+    }
+
+    /// Were the first `steps` steps the same in both?
+    fn is_as(&self, run: &Self, steps: u64) -> bool {
+        self.index.traces.agrees_with(&run.index.traces, steps)
+    }
+
+    /// Goes on to the place behind `steps` steps of a run: while they are the same, step by step, else to its time.
+    fn go_with(&mut self, run: &Self, steps: u64, at: Option<Instant>) {
+        let at = at.unwrap_or_else(|| run.time_after(steps));
+        loop {
+            let len = self.timeline.len();
+            if len >= steps && self.is_as(run, steps) || !self.step_until(at) {
+                break;
+            }
+        }
+        if at > self.timeline.now() {
+            self.timeline.advance_to(at);
+        }
+    }
+}
+
+impl Lab {
+    /// Whether the corrected run stands beside this one; nothing, when there is none.
+    pub fn compares(&self) -> Option<bool> {
+        let own = self.branch_state().source.is_none();
+        self.corrected.filter(|_| !own).map(|(_, wanted)| wanted)
+    }
+
+    /// Shows the corrected run beside this one, or no longer.
+    pub(super) fn compare_with_corrected(&mut self, wanted: bool) {
+        if let Some((_, wants)) = &mut self.corrected {
+            *wants = wanted;
+        }
+        self.show(self.at);
+    }
+
+    /// Lets the other run follow to the moment shown.
+    pub(super) fn follow_beside(&mut self) {
+        let is_script = |other: &mut OtherRun| matches!(other.way, Way::Script(_));
+        match (self.compares(), self.corrected) {
+            (Some(true), Some((scenario, _))) if self.beside.is_none() => {
+                self.beside = Some(OtherRun::corrected(scenario));
+            }
+            (Some(true), _) => {}
+            // The reader has done something that the other run knows nothing of, or he wants no other.
+            _ => drop(self.beside.take_if(is_script)),
+        }
+        if let Some(mut other) = self.beside.take() {
+            other.follow(self);
+            self.beside = Some(other);
+        }
+    }
+
+    /// The same run by other rules at the same time, if the scenario has it stand beside this one.
+    pub fn beside(&self) -> Option<Beside> {
+        let other = self.beside.as_ref()?;
+        let lab = other.lab.as_ref()?;
+        let [here, there] = other.names.clone();
+        Some(Beside {
+            here,
+            there,
+            frame: lab.frame(),
+            picture: lab.picture(),
+            parting: self.parting(lab),
+        })
+    }
+
+    /// Where the write that is told about is committed in one run, and not in the other.
+    fn parting(&self, other: &Self) -> Option<Parting> {
+        let committed = |lab: &Self| {
+            let zxid = lab.frame.followed.as_ref()?.zxid?;
+            let branch = lab.branch_state();
+            let (zxid, now) = (zxid.into(), branch.timeline.here()?);
+            let step = branch.index.committed_in(zxid)?;
+            let by = branch.timeline.index(step.checked_sub(1)?)?;
+            let is_its = has_won(&now.world, branch.timeline.monitor(), zxid) != Some(false);
+            (step <= lab.at && is_its).then_some(by)
+        };
+        let (by, lab) = match (committed(self), committed(other)) {
+            (Some(by), None) => (by, self),
+            (None, Some(by)) => (by, other),
+            _ => return None,
+        };
+        let asked = lab.frame.followed.as_ref()?.asked_us?;
+        let Actor::Server(server) = by.actor else {
+            return None;
+        };
+        Some(Parting {
+            server,
+            after_us: by.at.0.saturating_sub(asked),
+        })
+    }
+}
+
+/// The same ensemble by other rules: words of the line `ensemble`. A key without a value takes the default again.
+fn with_rules(config: &Config, rules: &str) -> Result<Config, ScriptError> {
+    let key = |word: &str| word.split('=').next().unwrap_or_default().to_owned();
+    let set: Vec<String> = rules.split_whitespace().map(key).collect();
+    let line = print::ensemble(config);
+    let kept = line
+        .split_whitespace()
+        .filter(|word| !set.contains(&key(word)));
+    let new = rules.split_whitespace().filter(|word| !word.ends_with('='));
+    let line: Vec<&str> = kept.chain(new).collect();
+    let program = parse(&format!("zablab 1\n{}\n", line.join(" ")))?;
+    let config = program.actions().find_map(|action| match action {
+        Action::Ensemble(config) => Some((**config).clone()),
+        _ => None,
+    });
+    Ok(config.unwrap_or_default())
+}

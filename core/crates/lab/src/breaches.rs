@@ -1,0 +1,78 @@
+//! What is broken, with the steps that show it.
+
+use std::sync::Arc;
+
+use super::events::events;
+use super::transport::EventLine;
+use zablab_sim::check::verdict::LAMPS;
+use zablab_sim::check::{Property, Verdicts, Violation};
+use zablab_sim::history::Timeline;
+use zablab_store::base::{Order, StepId};
+use zablab_view::{Text, breach, guarantee};
+
+/// Witnesses that are listed; the last ones say most.
+const WITNESSES: usize = 12;
+
+/// A broken property.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Breach {
+    /// `S9`.
+    pub property: String,
+    /// The lamp that shows it, if one does: `I1`.
+    pub lamp: Option<String>,
+    /// What should hold, in a few words.
+    pub name: Text,
+    /// The same as a sentence.
+    pub title: Text,
+    /// What is wrong.
+    pub what: Text,
+    /// The assumption that did not hold; none means that the engine itself is wrong.
+    pub why: Option<Text>,
+    /// The step that broke it is the last of `at` steps.
+    pub at: u64,
+    /// When that was, in microseconds.
+    pub at_us: u64,
+    /// Steps to look at, in order.
+    pub witness: Vec<EventLine>,
+}
+
+/// The breaches of the moment that is shown, those with a lamp first. Witnesses are found by replay, so they are looked up only
+/// when another property breaks.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Cache {
+    key: Vec<(Property, StepId)>,
+    pub(super) shown: Arc<[Breach]>,
+}
+
+impl Cache {
+    /// Looks at the verdicts of another moment.
+    pub(super) fn look(&mut self, verdicts: &Verdicts, timeline: &Timeline) {
+        let key: Vec<_> = verdicts.violations().map(|v| (v.property, v.at)).collect();
+        if key != self.key {
+            let found = verdicts.violations().map(|v| described(v, timeline));
+            let mut found: Vec<Breach> = found.collect();
+            found.order_by_key(|breach| (breach.lamp.is_none(), breach.lamp.clone()));
+            self.shown = found.into();
+            self.key = key;
+        }
+    }
+}
+
+fn described(violation: &Violation, timeline: &Timeline) -> Breach {
+    let world = timeline.world();
+    let lamp = LAMPS.iter().find(|(_, p)| *p == violation.property);
+    let skipped = violation.witness.len().saturating_sub(WITNESSES);
+    let steps = violation.witness[skipped..].iter();
+    let witness = steps.flat_map(|step| events(timeline, step.0..step.0 + 1));
+    Breach {
+        property: violation.property.name().to_owned(),
+        lamp: lamp.map(|(name, _)| (*name).to_owned()),
+        name: guarantee::name(violation.property),
+        title: guarantee::sentence(violation.property),
+        what: breach::what(&violation.what, world),
+        why: violation.assumption.as_ref().map(breach::assumption),
+        at: violation.at.0 + 1,
+        at_us: timeline.index(violation.at.0).map_or(0, |brief| brief.at.0),
+        witness: witness.collect(),
+    }
+}

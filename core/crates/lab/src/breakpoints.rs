@@ -1,0 +1,282 @@
+//! Breakpoints: conditions that the engine's own steps meet or not.
+//!
+//! ```text
+//!   Condition ──► the steps of this branch that meet it ──► flags, counts, places to stop at
+//! ```
+//! A condition is text to the outside (`leader`, `commit:1.7`, `fsync:2`, `message:proposal`), so a set
+//! of them can be kept. Hits are taken from notes that were made when the steps happened, and counted
+//! on as the branch grows; nothing is replayed.
+
+use std::fmt;
+
+use self::Condition::Reached;
+use super::Lab;
+use super::branch::BranchState;
+use super::trace::words;
+use zablab_script::scenario::parse_zxid;
+use zablab_sim::history::StepKind;
+use zablab_sim::history::classify::Milestone;
+use zablab_sim::world::Actor;
+use zablab_store::base::{Order, ServerId, StepLog, Text};
+use zablab_store::model::Zxid;
+
+/// Breakpoints that can be set at a time.
+const MAX: usize = 32;
+
+/// When to stop.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Condition {
+    /// A turn of the run: a leader, a new epoch, a snapshot.
+    Reached(Milestone),
+    /// Any transaction is committed.
+    AnyCommit,
+    /// That transaction is committed.
+    Commit(Zxid),
+    /// A write that a client was told of is lost.
+    WriteLost,
+    /// An fsync of log records ends on that server.
+    Fsync(ServerId),
+    /// A message arrives that is called so.
+    Message(&'static str),
+    /// A lamp turns red.
+    LampRed,
+}
+
+/// Those without a parameter, in the order in which they are listed.
+const PLAIN: [(Condition, &str); 12] = [
+    (Reached(Milestone::Leader), "leader"),
+    (Reached(Milestone::Epoch), "epoch"),
+    (Reached(Milestone::QuorumLost), "quorum-lost"),
+    (Reached(Milestone::QuorumBack), "quorum-back"),
+    (Condition::AnyCommit, "commit"),
+    (Reached(Milestone::Truncated), "truncated"),
+    (Condition::WriteLost, "write-lost"),
+    (Reached(Milestone::Expired), "expired"),
+    (Reached(Milestone::SnapshotBegun), "snapshot-begun"),
+    (Reached(Milestone::SnapshotDone), "snapshot-done"),
+    (Reached(Milestone::Restored), "restored"),
+    (Condition::LampRed, "lamp-red"),
+];
+
+impl Condition {
+    /// Reads what [`fmt::Display`] wrote.
+    pub fn parse(text: &str) -> Option<Self> {
+        if let Some((plain, _)) = PLAIN.iter().find(|(_, word)| *word == text) {
+            return Some(plain.clone());
+        }
+        match text.split_once(':')? {
+            ("commit", zxid) => parse_zxid(zxid).map(Self::Commit),
+            ("fsync", server) => server.parse().ok().map(|id| Self::Fsync(ServerId(id))),
+            ("message", word) => words().find(|known| *known == word).map(Self::Message),
+            _ => None,
+        }
+    }
+
+    /// For a reader.
+    pub fn text(&self) -> Text {
+        match self {
+            Reached(Milestone::Leader) => text!("a leader is established", "领导者就位"),
+            Reached(Milestone::Epoch) => text!("a new epoch is agreed", "新纪元达成一致"),
+            Reached(Milestone::QuorumLost) => text!("the majority is lost", "不再过半"),
+            Reached(Milestone::QuorumBack) => text!("a majority serves again", "恢复过半"),
+            Self::AnyCommit => text!("any commit", "任一提交"),
+            Self::Commit(zxid) => text!(
+                "commit of {zxid}",
+                "提交 {zxid}";
+                zxid = zxid.on_page()
+            ),
+            Reached(Milestone::Truncated) => text!("a log is truncated", "日志被截断"),
+            Self::WriteLost => text!("a write with OK is lost", "已返回成功的写入丢失"),
+            Self::Fsync(server) => text!("fsync done on {server}", "{server} 完成 fsync"; server),
+            Self::Message(word) => {
+                text!("{word} arrives", "{word} 到达"; word = word.to_ascii_uppercase())
+            }
+            Reached(Milestone::Expired) => text!("a session expires", "会话过期"),
+            Reached(Milestone::SnapshotBegun) => text!("a snapshot begins", "快照开始"),
+            Reached(Milestone::SnapshotDone) => text!("a snapshot ends", "快照完成"),
+            Reached(Milestone::Restored) => text!("a restore is done", "还原完成"),
+            Self::LampRed => text!("a guarantee is broken", "任一检查项不成立"),
+        }
+    }
+
+    /// Steps of a branch that meet it, more than `after` and at most `len`, ascending.
+    fn hits(&self, branch: &BranchState, after: u64) -> Vec<u64> {
+        let len = branch.timeline.len();
+        let commits = |wanted: Option<Zxid>| {
+            let later = branch.index.commits().beyond(after).iter();
+            let fits = later.filter(|(_, z)| wanted.is_none_or(|wanted| *z == wanted));
+            fits.map(|(at, _)| *at).collect()
+        };
+        match self {
+            Reached(milestone) => branch.index.milestones.places(*milestone, after).collect(),
+            Self::AnyCommit => commits(None),
+            Self::Commit(zxid) => commits(Some(*zxid)),
+            Self::Message(word) => branch.index.traces.arrivals(word, after..len),
+            Self::Fsync(server) => {
+                let is = |step: &u64| {
+                    let brief = branch.timeline.index(*step);
+                    brief.is_some_and(|b| {
+                        b.kind == StepKind::Synced && b.actor == Actor::Server(*server)
+                    }) && branch.index.traces.is_message(*step)
+                };
+                (after..len).filter(is).map(|step| step + 1).collect()
+            }
+            Self::WriteLost | Self::LampRed => {
+                let lamps = branch.timeline.monitor().lamps().into_iter();
+                let lamps = lamps.filter(|l| *self == Self::LampRed || l.name == "I1");
+                let broken = lamps.filter_map(|l| Some(l.verdict.violation()?.at.0 + 1));
+                let mut hits: Vec<u64> = broken.filter(|at| *at > after).collect();
+                hits.order_by_key(|at| *at);
+                hits.dedup();
+                hits
+            }
+        }
+    }
+}
+
+impl fmt::Display for Condition {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Commit(zxid) => write!(f, "commit:{zxid}"),
+            Self::Fsync(server) => write!(f, "fsync:{}", server.0),
+            Self::Message(word) => write!(f, "message:{word}"),
+            plain => {
+                let found = PLAIN.iter().find(|(known, _)| known == plain);
+                f.write_str(found.map_or("", |(_, word)| word))
+            }
+        }
+    }
+}
+
+/// A breakpoint as it is listed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Breakpoint {
+    /// The condition as text, for [`super::Action::Break`].
+    pub id: String,
+    /// For a reader.
+    pub text: Text,
+    /// Is it set?
+    pub on: bool,
+    /// How often it is met on this branch, as far as it is recorded.
+    pub hits: u32,
+}
+
+/// The breakpoints that are set, with their places on the branch that is shown.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Breakpoints {
+    /// Changed by [`Self::replace`] only.
+    pub(super) set: Vec<Condition>,
+    /// Which branch, which breakpoints, and how many steps of it are judged.
+    judged: Option<(String, u64)>,
+    /// Ascending, each with the first condition that is met there.
+    hits: Vec<(u64, usize)>,
+}
+
+impl Breakpoints {
+    /// Sets them all anew.
+    pub(super) fn replace(&mut self, set: Vec<Condition>) {
+        self.set = set;
+        self.forget();
+    }
+
+    /// The branch is another one, or was cut.
+    pub(super) fn forget(&mut self) {
+        self.judged = None;
+        self.hits.clear();
+    }
+
+    /// Judges the steps of `line` that were not judged yet.
+    fn judge(&mut self, branch: &BranchState) {
+        if self.set.is_empty() {
+            return self.hits.clear();
+        }
+        let len = branch.timeline.len();
+        let after = match &self.judged {
+            Some((name, after)) if *name == branch.name && *after <= len => *after,
+            _ => {
+                self.hits.clear();
+                0
+            }
+        };
+        if self.judged.is_some() && after == len {
+            return;
+        }
+        let mut new = Vec::new();
+        for (at, condition) in self.set.iter().enumerate() {
+            let hits = condition.hits(branch, after);
+            new.extend(hits.into_iter().map(|hit| (hit, at)));
+        }
+        new.order();
+        new.dedup_by_key(|(hit, _)| *hit);
+        self.hits.extend(new);
+        self.judged = Some((branch.name.clone(), len));
+    }
+}
+
+impl Lab {
+    /// The next place behind `at` steps that a breakpoint names, as far as the run is recorded.
+    pub(super) fn next_hit(&mut self, at: u64) -> Option<u64> {
+        self.hits().beyond(at).first().map(|(hit, _)| *hit)
+    }
+
+    /// The last place before `at` steps that a breakpoint names.
+    pub(super) fn previous_hit(&mut self, at: u64) -> Option<u64> {
+        let earlier = self.hits().up_to(at.checked_sub(1)?);
+        earlier.last().map(|(hit, _)| *hit)
+    }
+
+    /// The condition that is met with the last of so many steps.
+    pub(super) fn hit_at(&mut self, at: u64) -> Option<Text> {
+        let hits = self.hits();
+        let found = hits.binary_search_by_key(&at, |(hit, _)| *hit).ok()?;
+        let condition = hits[found].1;
+        Some(self.breakpoints.set[condition].text())
+    }
+
+    /// Every place that a breakpoint names, as far as it was judged, with what is met there.
+    pub(super) fn flags(&self) -> impl Iterator<Item = (u64, &Condition)> {
+        let Breakpoints { set, hits, .. } = &self.breakpoints;
+        hits.iter().map(|(hit, at)| (*hit, &set[*at]))
+    }
+
+    /// Judges what happened since it was asked last.
+    pub(super) fn hits(&mut self) -> &[(u64, usize)] {
+        self.breakpoints.judge(&self.branches[self.branch]);
+        &self.breakpoints.hits
+    }
+
+    /// Sets a breakpoint, or takes it away.
+    pub(super) fn set_breakpoint(&mut self, id: &str, on: bool) {
+        let Some(condition) = Condition::parse(id) else {
+            return;
+        };
+        let mut set = self.breakpoints.set.clone();
+        set.retain(|known| *known != condition);
+        if on && set.len() < MAX {
+            set.push(condition);
+        }
+        self.breakpoints.replace(set);
+        self.edition += 1;
+    }
+
+    /// The list of breakpoints: those without a parameter, then those of one's own.
+    pub fn breakpoints(&self) -> Vec<Breakpoint> {
+        let set = &self.breakpoints.set;
+        let plain = PLAIN.iter().map(|(condition, _)| condition);
+        let own = set
+            .iter()
+            .filter(|own| plain.clone().all(|plain| plain != *own));
+        let listed = |condition: &Condition| Breakpoint {
+            id: condition.to_string(),
+            text: condition.text(),
+            on: set.contains(condition),
+            hits: u32::try_from(condition.hits(self.branch_state(), 0).len()).unwrap_or(u32::MAX),
+        };
+        plain.clone().chain(own).map(listed).collect()
+    }
+
+    /// The words that a message may be called by, for a breakpoint.
+    pub fn message_words() -> Vec<&'static str> {
+        words().collect()
+    }
+}

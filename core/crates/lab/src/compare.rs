@@ -1,0 +1,214 @@
+//! Two branches side by side: where they part, what happens then in each, and what differs in the end.
+//!
+//! ```text
+//!   traces of both ──► the first step that differs ──► events from there, in the order of time
+//!   both heads     ──► servers, confirmed writes, lamps
+//! ```
+//! The first difference is read off the digests of the steps, never guessed from where a branch began:
+//! a branch may go on for a while exactly as the one it left.
+
+use super::Lab;
+use super::branch::BranchState;
+use super::events::event;
+use super::transport::EventLine;
+use super::unit::Unit;
+use zablab_sim::check::verdict::Verdict;
+use zablab_sim::world::Host;
+use zablab_store::base::Text;
+use zablab_store::model::Zxid;
+use zablab_view::caption;
+
+/// Events of each branch that are shown.
+const EVENTS: usize = 40;
+/// Steps of each branch that are played again for them.
+const STEPS: u64 = 1_500;
+/// Confirmed writes that are named.
+const WRITES: usize = 8;
+
+/// Two branches side by side.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Comparison {
+    /// Their names.
+    pub names: [String; 2],
+    /// The first step that differs; shown after `differs + 1` steps. None when they are the same.
+    pub differs: Option<u64>,
+    /// What happens from there, in the order of time.
+    pub rows: Vec<Row>,
+    /// How the branches end, as far as they are recorded.
+    pub ends: Vec<End>,
+    /// When they end, in microseconds.
+    pub ends_us: [u64; 2],
+}
+
+/// An instant of both.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Row {
+    /// When, in microseconds.
+    pub at_us: u64,
+    /// What happens in each.
+    pub events: [Option<EventLine>; 2],
+    /// The same happens in both.
+    pub same: bool,
+}
+
+/// One thing in the end of both.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct End {
+    /// What: `S1`, confirmed writes, a lamp.
+    pub what: Text,
+    /// How it is in each.
+    pub sides: [Text; 2],
+}
+
+impl End {
+    /// It is the same in both.
+    pub fn same(&self) -> bool {
+        self.sides[0] == self.sides[1]
+    }
+}
+
+impl Lab {
+    /// Two branches side by side. `None` when there are no such two.
+    pub fn compare(&self, left: usize, right: usize) -> Option<Comparison> {
+        let sides = [self.branches.get(left)?, self.branches.get(right)?];
+        let traces = sides.map(|branch| &branch.index.traces);
+        let differs = traces[0].first_difference(traces[1]);
+        let rows = differs.map(|from| rows(sides.map(|branch| events(branch, from))));
+        Some(Comparison {
+            names: sides.map(|branch| branch.name.clone()),
+            differs,
+            rows: rows.unwrap_or_default(),
+            ends: ends(sides.map(|branch| &**branch)),
+            ends_us: sides.map(|branch| branch.timeline.now().0),
+        })
+    }
+
+    /// Chooses the two branches that are compared, or none any more.
+    pub(super) fn choose_compared(&mut self, pair: Option<(usize, usize)>) {
+        let name = |at: usize| self.branches.get(at).map(|branch| branch.name.clone());
+        self.compared = pair.and_then(|(left, right)| Some([name(left)?, name(right)?]));
+    }
+
+    /// The two branches that are compared.
+    pub fn compared(&self) -> Option<(usize, usize)> {
+        let [left, right] = self.compared.as_ref()?;
+        Some((self.branch_named(left)?, self.branch_named(right)?))
+    }
+
+    /// The first step of the branch that is shown that differs from the one it is compared with.
+    pub fn differs_from(&self) -> Option<u64> {
+        let (left, right) = self.compared()?;
+        let other = match self.branch {
+            shown if shown == left => right,
+            shown if shown == right => left,
+            _ => return None,
+        };
+        let other = &self.branches[other].index.traces;
+        self.branch_state().index.traces.first_difference(other)
+    }
+}
+
+/// The first step that differs, and what is worth telling after it.
+fn events(branch: &BranchState, from: u64) -> Vec<EventLine> {
+    let world = branch.timeline.world();
+    let steps = branch.timeline.steps(from..from + STEPS);
+    let told = steps.iter().filter(|step| {
+        let step = step.id.0;
+        step == from || branch.index.traces.next(Unit::Phase, step) == Some(step + 1)
+    });
+    told.take(EVENTS).map(|step| event(step, world)).collect()
+}
+
+fn rows([left, right]: [Vec<EventLine>; 2]) -> Vec<Row> {
+    let (mut left, mut right) = (left.into_iter().peekable(), right.into_iter().peekable());
+    let mut rows = Vec::new();
+    loop {
+        let next = [left.peek(), right.peek()].into_iter().flatten();
+        let Some(at_us) = next.map(|event| event.at_us).min() else {
+            return rows;
+        };
+        let is_next = |event: &EventLine| event.at_us == at_us;
+        let events = [left.next_if(is_next), right.next_if(is_next)];
+        let same = match &events {
+            [Some(a), Some(b)] => (&a.who, &a.text, &a.change) == (&b.who, &b.text, &b.change),
+            _ => false,
+        };
+        rows.push(Row {
+            at_us,
+            events,
+            same,
+        });
+    }
+}
+
+fn ends(sides: [&BranchState; 2]) -> Vec<End> {
+    let hosts = sides.map(|branch| branch.timeline.world().hosts());
+    let mut ends = Vec::new();
+    let mut add = |what, sides| ends.push(End { what, sides });
+    for (a, b) in hosts[0].iter().zip(hosts[1]) {
+        add(Text::same(a.id.to_string()), [a, b].map(stand));
+    }
+    let writes = sides.map(confirmed);
+    let only = |mine: usize| {
+        let other = &writes[1 - mine];
+        let only: Vec<&(Zxid, u64)> = writes[mine].iter().filter(|w| !other.contains(w)).collect();
+        said(writes[mine].len(), &only)
+    };
+    add(text!("writes with OK", "返回成功的写入"), [0, 1].map(only));
+    let [left, right] = sides.map(|branch| branch.timeline.monitor().lamps());
+    for (a, b) in left.iter().zip(&right) {
+        add(Text::same(a.name), [&a.verdict, &b.verdict].map(lamp));
+    }
+    ends
+}
+
+/// Role, epoch, and how far log and commits reach.
+fn stand(host: &Host) -> Text {
+    let Some(process) = &host.process else {
+        return text!("down", "已停止");
+    };
+    let status = process.status();
+    let paused = match host.paused {
+        true => text!("frozen, ", "已冻结，"),
+        false => Text::default(),
+    };
+    text!(
+        "{paused}{role}, epoch {epoch}, log up to {logged}, committed up to {committed}",
+        "{paused}{role}，纪元 {epoch}，日志至 {logged}，已提交至 {committed}";
+        paused, role = caption::role(status.role), epoch = status.current, logged = status.logged.on_page(), committed = status.committed.on_page()
+    )
+}
+
+/// The writes that clients were told of: which, and their content.
+fn confirmed(branch: &BranchState) -> Vec<(Zxid, u64)> {
+    let ledger = branch.timeline.monitor().ledger();
+    let told = ledger.filter(|(_, _, told)| told.is_some());
+    told.map(|(record, _, _)| (record.zxid(), record.hash))
+        .collect()
+}
+
+fn said(count: usize, only: &[&(Zxid, u64)]) -> Text {
+    if only.is_empty() {
+        return Text::same(count.to_string());
+    }
+    let mut names: Vec<String> = only
+        .iter()
+        .take(WRITES)
+        .map(|w| w.0.on_page().to_string())
+        .collect();
+    if only.len() > WRITES {
+        names.push("…".to_owned());
+    }
+    let names = names.join(" ");
+    text!("{count}, only here: {names}", "{count}，仅此分支有：{names}"; count, names)
+}
+
+fn lamp(verdict: &Verdict) -> Text {
+    match verdict {
+        Verdict::Holds => text!("holds", "成立"),
+        Verdict::Broken(violation) => {
+            text!("broken at step {at}", "第 {at} 步起不成立"; at = violation.at.0 + 1)
+        }
+        Verdict::NotApplicable => text!("not applicable", "不适用"),
+    }
+}

@@ -1,0 +1,540 @@
+//! A drill: a restore tried on copies of the run before it is done.
+//!
+//! ```text
+//!   the run ────────●────────────►                               stays as it is
+//!                   ├─ plan ──────────────────► settled          as planned
+//!                   ├─ plan, S1 loses power ──► settled          at the worst moment
+//!                   └─ plan, S3 starts late ──► settled          without one that remembers
+//! ```
+//! Nothing is guessed: each trial is a fork of the run that goes on until the servers serve or a limit
+//! is reached, and what clients were told before is looked up in the ledger afterwards. A plan that
+//! loses nothing as planned may lose everything when one more server fails in between, so the servers
+//! that the plan leaves alone fail in further trials, one in each.
+//!
+//! A trial can be kept: it becomes a branch like any other, to be stepped through.
+//!
+//! It is not a proof. It tries the failures that are named here, and each once.
+
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::sync::Arc;
+
+use super::Lab;
+use super::branch::BranchState;
+use super::edits::BRANCHES_MAX;
+use super::service::{Shown, ledger_of};
+use super::transport::NoticeKind;
+use zablab_script::scenario::print;
+use zablab_sim::protocol::zab::Peer;
+use zablab_sim::protocol::zab::state::Role;
+use zablab_sim::world::command::{Command, CrashKind};
+use zablab_sim::world::vault::{Point, RestoreOrder, VaultOrder};
+use zablab_sim::world::{Host, World};
+use zablab_store::base::{ClientId, Duration, Gather, Instant, ServerId, StepId};
+use zablab_store::model::Zxid;
+use zablab_store::tree::{DataTree, Database};
+use zablab_view::difference::{DifferenceRow, TreeDifference};
+use zablab_view::frame::Zx;
+use zablab_view::ledger::{Fate, LedgerRow};
+use zablab_view::{LogIndex, Text};
+
+/// How long servers may take to serve, in simulated time.
+const PATIENCE: Duration = Duration::from_s(30);
+/// How long they must go on serving.
+const REST: Duration = Duration::from_s(1);
+/// Steps of one trial.
+const STEPS_MAX: u64 = 40_000;
+/// Lost writes that are named.
+const NAMED: usize = 40;
+
+/// What an operator means to do.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Plan {
+    /// The files of backups are put on servers, and they start.
+    Files {
+        /// The backup that each of them gets: one for all, or a mix.
+        to: BTreeMap<ServerId, String>,
+        /// All servers are stopped before, and all start again; else only those that get files.
+        all_stop: bool,
+    },
+    /// All members are set back to one transaction of a backup, together, with the loss declared.
+    Joint {
+        /// The backup.
+        backup: String,
+        /// The last transaction that is to be there; `None`: where the backup ends.
+        until: Option<Zx>,
+    },
+    /// No backup: one disk is emptied, and the leader sends what was there.
+    Resync(ServerId),
+}
+
+/// How a trial differs from the plan.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Variation {
+    /// It does not.
+    None,
+    /// A server loses power when the restored ones start.
+    Dies(ServerId),
+    /// A server starts only when the others serve.
+    Late(ServerId),
+}
+
+/// What came of a trial.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Outcome {
+    /// How it differed from the plan.
+    pub variation: Variation,
+    /// When the servers served again, in microseconds since the plan began; `None` when they did not.
+    pub serves_after_us: Option<u64>,
+    /// Writes that a client was told of and that are gone now; none of them was before.
+    pub lost: u64,
+    /// Such writes that were lost before, and are there again.
+    pub back: u64,
+    /// Such writes that were lost before, and are lost still.
+    pub still: u64,
+    /// The first of those that are lost now, oldest first.
+    pub named: Vec<LostWrite>,
+    /// Lamps that are red now and were not before.
+    pub red: Vec<String>,
+    /// Each server at the end.
+    pub servers: Vec<Standing>,
+    /// In what the tree that is served then differs from the one before; `None` without either.
+    pub tree: Option<TreeChange>,
+}
+
+/// A tree before and after.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TreeChange {
+    /// The last transaction in each.
+    pub zxids: [Zx; 2],
+    /// Paths in which they differ, ascending.
+    pub rows: Vec<DifferenceRow>,
+    /// Rows that were left out.
+    pub more: u64,
+}
+
+/// A confirmed write that is gone.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LostWrite {
+    /// Its zxid.
+    pub zxid: Zx,
+    /// Who was told.
+    pub client: String,
+    /// `create /orders/2`.
+    pub request: String,
+}
+
+/// A server at the end of a trial.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Standing {
+    /// Which.
+    pub server: ServerId,
+    /// What it is; `None` when it is down.
+    pub role: Option<Role>,
+    /// The last transaction in its tree, or on its disk.
+    pub zxid: Option<Zx>,
+}
+
+/// A drill as it is shown.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct DrillView {
+    /// What is tried.
+    pub plan: Plan,
+    /// The plan as lines of a script.
+    pub lines: Vec<String>,
+    /// Trials that are done, the planned one first.
+    pub done: Vec<Outcome>,
+    /// Trials in all.
+    pub all: usize,
+    /// How many confirmed writes the plan itself declares to be lost, when it is a joint one.
+    pub declared: Option<u64>,
+    /// Why the plan is impossible.
+    pub refused: Option<Text>,
+}
+
+impl DrillView {
+    /// Is there more to come?
+    pub fn runs(&self) -> bool {
+        self.refused.is_none() && self.done.len() < self.all
+    }
+}
+
+/// A part of a plan.
+#[derive(Clone, Debug)]
+enum Part {
+    Do(Command),
+    /// Goes on until all that run serve.
+    Settle,
+}
+
+/// A drill under way, or done.
+#[derive(Clone, Debug)]
+pub(super) struct Drill {
+    /// The moment that it began at.
+    pub(super) of: Shown,
+    view: DrillView,
+    before: Before,
+    parts: Vec<Part>,
+    /// One for each trial.
+    variations: Vec<Variation>,
+    now: Option<Trial>,
+    kept: Vec<Arc<BranchState>>,
+}
+
+/// What was broken before.
+#[derive(Clone, Debug)]
+struct Before {
+    lost: BTreeSet<(ClientId, u32)>,
+    lost_count: u64,
+    red: BTreeSet<String>,
+    at: Instant,
+    /// What clients could read.
+    tree: Option<(Zxid, DataTree)>,
+}
+
+/// A trial under way.
+#[derive(Clone, Debug)]
+struct Trial {
+    variation: Variation,
+    branch: BranchState,
+    parts: VecDeque<Part>,
+    /// Since when the part that settles waits.
+    waits: Option<Instant>,
+    /// Since when all that run serve.
+    serves: Option<Instant>,
+    /// When they did so first.
+    served: Option<Instant>,
+    steps: u64,
+}
+
+impl Lab {
+    /// Begins a drill at the moment that is shown. The one before is given up.
+    pub(super) fn begin_drill(&mut self, plan: Plan) {
+        self.playing = false;
+        let ledger = self.ledger();
+        let Some(world) = self.now() else {
+            return;
+        };
+        let lost = ledger.rows.iter().filter(|row| is_lost(row));
+        let before = Before {
+            lost: lost.map(|row| (row.client, row.entry)).gather(),
+            lost_count: ledger.lost,
+            red: red(self.branch_state().timeline.monitor(), self.at),
+            at: world.now(),
+            tree: served(world).map(|db| (db.last_zxid, db.tree.clone())),
+        };
+        let parts = parts(&plan, world);
+        let variations = variations(&plan, world);
+        let forecast = order(&plan, world).and_then(|order| world.forecast(&order).ok());
+        self.drill = Some(Drill {
+            of: self.shown(),
+            before,
+            view: DrillView {
+                plan,
+                lines: lines(&parts),
+                done: Vec::new(),
+                all: variations.len(),
+                declared: forecast.map(|declared| declared.lost.len() as u64),
+                refused: None,
+            },
+            parts,
+            variations,
+            now: None,
+            kept: Vec::new(),
+        });
+    }
+
+    /// The drill of the moment that is shown.
+    pub fn drill(&self) -> Option<DrillView> {
+        let drill = self.drill.as_ref().filter(|d| d.of == self.shown())?;
+        Some(drill.view.clone())
+    }
+
+    /// Goes on with a drill for at most `steps` steps. True while there is more to do.
+    pub(super) fn work_on_drill(&mut self, steps: u64) -> bool {
+        let shown = self.shown();
+        let Some(mut drill) = self.drill.take_if(|drill| drill.view.runs()) else {
+            return false;
+        };
+        if drill.of != shown {
+            return false;
+        }
+        self.version += 1;
+        let mut left = steps;
+        while left > 0 && drill.view.runs() {
+            // Beginning a trial counts as a step.
+            left -= u64::from(drill.now.is_none());
+            let mut trial = drill.now.take().unwrap_or_else(|| {
+                let variation = drill.variations[drill.view.done.len()];
+                Trial {
+                    variation,
+                    branch: self.branch_state().fork(self.at, String::new()),
+                    parts: varied(variation, &drill.parts),
+                    waits: None,
+                    serves: None,
+                    served: None,
+                    steps: 0,
+                }
+            });
+            match trial.go(&mut left) {
+                Err(why) => drill.view.refused = Some(why),
+                Ok(true) => drill.now = Some(trial),
+                Ok(false) => drill.finish_trial(trial),
+            }
+        }
+        let more = drill.view.runs();
+        self.drill = Some(drill);
+        more
+    }
+
+    /// Makes a trial of the drill a branch, and shows where it begins.
+    pub(super) fn keep_trial(&mut self, at: usize) {
+        let shown = self.shown();
+        let drill = self.drill.as_ref().filter(|drill| drill.of == shown);
+        let Some(kept) = drill.and_then(|drill| drill.kept.get(at)).cloned() else {
+            return self.say(NoticeKind::Refused, gone());
+        };
+        if self.branches.len() >= BRANCHES_MAX {
+            return self.say_too_many_branches();
+        }
+        self.drill = None;
+        let from = kept.from;
+        self.adopt(BranchState::clone(&kept), from, |branch, _| {
+            let (name, from) = (&branch.name, branch.from);
+            text!(
+                "New branch {name} shows the drill from step {from}. Play it, or step through it.",
+                "新分支 {name} 是这次演练，从第 {from} 步开始。可以播放，也可以逐步查看。";
+                name, from
+            )
+        });
+    }
+}
+
+impl Drill {
+    fn finish_trial(&mut self, trial: Trial) {
+        self.view.done.push(self.before.compare(&trial));
+        let mut branch = trial.branch;
+        branch.title = text!(
+            "drill: {lines}",
+            "演练：{lines}";
+            lines = Text::new(self.view.lines.join("; "), self.view.lines.join("；"))
+        );
+        self.kept.push(Arc::new(branch));
+    }
+}
+
+impl Trial {
+    /// Goes on. True while there is more to do.
+    fn go(&mut self, left: &mut u64) -> Result<bool, Text> {
+        while *left > 0 {
+            match self.parts.front().cloned() {
+                None => return Ok(false),
+                Some(Part::Do(command)) => {
+                    let done = self.branch.perform(command);
+                    done.map_err(|refusal| refusal.text())?;
+                    self.parts.pop_front();
+                    self.waits = None;
+                }
+                Some(Part::Settle) => {
+                    if self.settled() {
+                        self.parts.pop_front();
+                    }
+                }
+            }
+            *left -= 1;
+        }
+        Ok(true)
+    }
+
+    /// One more event, unless all that run have served for a while or nobody will.
+    fn settled(&mut self) -> bool {
+        let now = self.branch.timeline.now();
+        let since = *self.waits.get_or_insert(now);
+        if all_serve(self.branch.timeline.world()) {
+            let serves = *self.serves.get_or_insert(now);
+            self.served.get_or_insert(now);
+            if now >= serves + REST {
+                return true;
+            }
+        } else {
+            self.serves = None;
+        }
+        self.steps += 1;
+        let limit = since + PATIENCE;
+        self.steps > STEPS_MAX || !self.branch.step_until(limit)
+    }
+}
+
+impl Before {
+    fn compare(&self, trial: &Trial) -> Outcome {
+        let timeline = &trial.branch.timeline;
+        let ledger = ledger_of(&trial.branch, timeline.world(), &mut LogIndex::default());
+        let before = |row: &&LedgerRow| self.lost.contains(&(row.client, row.entry));
+        let newly = |row: &&LedgerRow| is_lost(row) && !before(row);
+        let named = ledger.rows.iter().rev().filter(newly).filter_map(lost);
+        let old = ledger.rows.iter().filter(before);
+        let (still, back): (Vec<&LedgerRow>, Vec<&LedgerRow>) = old.partition(|row| is_lost(row));
+        let now_red = red(timeline.monitor(), timeline.len());
+        Outcome {
+            variation: trial.variation,
+            serves_after_us: trial.served.map(|at| at.0 - self.at.0),
+            lost: (ledger.lost + back.len() as u64).saturating_sub(self.lost_count),
+            back: back.len() as u64,
+            still: still.len() as u64,
+            named: named.take(NAMED).collect(),
+            red: now_red.difference(&self.red).cloned().collect(),
+            servers: timeline.world().hosts().iter().map(standing).collect(),
+            tree: self.change(timeline.world()),
+        }
+    }
+
+    fn change(&self, world: &World) -> Option<TreeChange> {
+        let ((before, old), now) = (self.tree.as_ref()?, served(world)?);
+        let (rows, more) = TreeDifference::rows_between(world, [old, &now.tree]);
+        Some(TreeChange {
+            zxids: [(*before).into(), now.last_zxid.into()],
+            rows,
+            more,
+        })
+    }
+}
+
+/// What clients can read: the tree of the server that serves the most.
+pub(super) fn served(world: &World) -> Option<&Database> {
+    let processes = world.hosts().iter().flat_map(|host| &host.process);
+    let serving = processes.filter(|peer| peer.serves());
+    serving.map(Peer::db).max_by_key(|db| db.last_zxid)
+}
+
+fn is_lost(row: &LedgerRow) -> bool {
+    row.told.is_some() && matches!(row.fate, Fate::Lost(_))
+}
+
+fn lost(row: &LedgerRow) -> Option<LostWrite> {
+    Some(LostWrite {
+        zxid: row.zxid?,
+        client: row.name.clone(),
+        request: row.request.clone(),
+    })
+}
+
+/// The lamps that are red after so many steps.
+fn red(monitor: &zablab_sim::check::Monitor, steps: u64) -> BTreeSet<String> {
+    let lamps = monitor.verdicts().before(StepId(steps)).lamps().into_iter();
+    lamps
+        .filter(|lamp| lamp.verdict.as_bool() == Some(false))
+        .map(|lamp| lamp.name.to_owned())
+        .gather()
+}
+
+fn standing(host: &Host) -> Standing {
+    let status = host.process.as_ref().map(|peer| peer.status());
+    Standing {
+        server: host.id,
+        role: status.map(|status| status.role),
+        zxid: status.map(|status| status.applied.into()),
+    }
+}
+
+/// Every server that runs answers clients, and one does.
+fn all_serve(world: &World) -> bool {
+    let up = || world.hosts().iter().flat_map(|host| &host.process);
+    up().next().is_some() && up().all(Peer::serves)
+}
+
+/// What is done, one after another.
+fn parts(plan: &Plan, world: &World) -> Vec<Part> {
+    let all = || world.hosts().iter().map(|host| host.id);
+    let stop = |server: ServerId| {
+        world.host(server).is_up().then_some(Command::Crash {
+            server,
+            kind: CrashKind::Process,
+        })
+    };
+    let mut commands = Vec::new();
+    match plan {
+        Plan::Files { to, all_stop } => {
+            let touched = all().filter(|id| *all_stop || to.contains_key(id));
+            let touched: Vec<ServerId> = touched.collect();
+            commands.extend(touched.iter().filter_map(|id| stop(*id)));
+            commands.extend(to.iter().map(|(to, backup)| Command::Copy {
+                name: backup.clone(),
+                to: *to,
+            }));
+            commands.extend(touched.into_iter().map(Command::Restart));
+        }
+        Plan::Joint { .. } => commands.extend(order(plan, world).map(restore)),
+        Plan::Resync(server) => {
+            commands.extend(stop(*server));
+            commands.push(Command::Wipe(*server));
+            commands.push(Command::Restart(*server));
+        }
+    }
+    let parts = commands.into_iter().map(Part::Do);
+    parts.chain([Part::Settle]).collect()
+}
+
+/// The joint restore of a plan.
+fn order(plan: &Plan, world: &World) -> Option<RestoreOrder> {
+    let Plan::Joint { backup, until } = plan else {
+        return None;
+    };
+    let all = world.hosts().iter().map(|host| host.id).collect();
+    Some(RestoreOrder {
+        until: until.map(|zx| Point::Zxid(zx.into())),
+        ..RestoreOrder::whole(backup, all)
+    })
+}
+
+fn restore(order: RestoreOrder) -> Command {
+    Command::Vault(VaultOrder::Restore(order))
+}
+
+/// The trials: as planned, and with one server more that fails.
+fn variations(plan: &Plan, world: &World) -> Vec<Variation> {
+    let voters = &world.config().ensemble.voters;
+    let fails = |id: &ServerId| match plan {
+        // One server alone is nobody's last.
+        _ if voters.len() == 1 => None,
+        Plan::Joint { .. } => None,
+        Plan::Files { all_stop: true, .. } => Some(Variation::Late(*id)),
+        Plan::Files { to, .. } if to.contains_key(id) => None,
+        Plan::Resync(server) if server == id => None,
+        _ => world.host(*id).is_up().then_some(Variation::Dies(*id)),
+    };
+    let others = voters.iter().filter_map(fails);
+    [Variation::None].into_iter().chain(others).collect()
+}
+
+/// The plan with its variation.
+fn varied(variation: Variation, parts: &[Part]) -> VecDeque<Part> {
+    let mut parts: VecDeque<Part> = parts.iter().cloned().collect();
+    match variation {
+        Variation::None => {}
+        Variation::Dies(server) => {
+            let kind = CrashKind::Power;
+            parts.insert(parts.len() - 1, Part::Do(Command::Crash { server, kind }));
+        }
+        Variation::Late(server) => {
+            let starts =
+                |part: &Part| matches!(part, Part::Do(Command::Restart(id)) if *id == server);
+            parts.retain(|part| !starts(part));
+            parts.extend([Part::Do(Command::Restart(server)), Part::Settle]);
+        }
+    }
+    parts
+}
+
+fn lines(parts: &[Part]) -> Vec<String> {
+    let said = parts.iter().filter_map(|part| match part {
+        Part::Do(command) => Some(print::command(command)),
+        Part::Settle => None,
+    });
+    said.collect()
+}
+
+fn gone() -> Text {
+    text!(
+        "You are at another moment now. Try the drill again.",
+        "当前时刻已变，请重新演练。"
+    )
+}

@@ -1,0 +1,401 @@
+//! What is looked at closely, pulled by its panel: [`Lab::explain`], [`Lab::offers`].
+//!
+//! ```text
+//!   the moment shown ──► view::inspect          state, why, operations
+//!   a walk over the last steps ──► InspectCache      history and decisions of the target
+//!   a trial on a copy of the world ──► offers   why an operation cannot be done; the line it writes
+//! ```
+//! The walk costs some hundred steps, so its result is kept: while the run plays, each step that is
+//! shown only adds itself. What was found is about one target of one branch, and forgotten with it.
+
+use std::sync::Arc;
+
+use super::events::event;
+use super::{Action, Lab, Shown, console, edits, write_button};
+use zablab_script::scenario::print;
+use zablab_sim::check::Monitor;
+use zablab_sim::history::{MessageTrace, Timeline};
+use zablab_sim::protocol::{Decision, Effect};
+use zablab_sim::world::{Actor, Command, Outcome, Step, World};
+use zablab_store::base::{Order, ServerId};
+use zablab_view::inspect::concern::{concerns, explains};
+use zablab_view::inspect::offers;
+use zablab_view::inspect::{Change, Inspection, Look, Offers, Operation, PastStep, Seen, Txn};
+use zablab_view::{Target, Text};
+
+/// Steps that are searched for the history of a target, from the newest back.
+const WINDOW: u64 = 768;
+/// Steps ahead in which the next one of its history is looked for.
+const AHEAD: u64 = 256;
+/// Steps around the commit of a transaction that are searched too.
+const AROUND: u64 = 256;
+/// Lines of a history.
+const HISTORY: usize = 14;
+/// Decisions that are told.
+const DECISIONS: usize = 4;
+/// Steps that led to a step.
+const CHAIN: usize = 8;
+
+/// What was found out about one target.
+#[derive(Clone, Debug, Default)]
+pub(super) struct InspectCache {
+    of: Option<(Target, Shown)>,
+    /// Oldest first.
+    history: Vec<PastStep>,
+    /// Oldest first.
+    decisions: Vec<(u64, ServerId, Decision)>,
+    from: u64,
+    /// The first step ahead that concerns it.
+    next: Option<u64>,
+    trace: Option<MessageTrace>,
+    step: Option<Step>,
+    /// What was tried at other moments.
+    trials: Vec<(u64, Command, Result<String, Text>)>,
+}
+
+impl From<Operation> for Action {
+    fn from(operation: Operation) -> Self {
+        match operation {
+            Operation::Do(command) => Self::Perform(command),
+            Operation::Isolate(server) => Self::Isolate(server),
+            Operation::Write(server) => Self::Write(server),
+            Operation::Connect(server) => Self::Connect(server),
+            Operation::WhatIf(change) => Self::WhatIf(change),
+        }
+    }
+}
+
+impl Lab {
+    /// All there is to say of a target at the moment shown; `None` when there is no such thing then.
+    pub fn explain(&mut self, target: &Target) -> Option<Inspection> {
+        let mut cache = self.cache(target);
+        let mut found = self.look_at(target, &cache, |look| Inspection::of(target, look));
+        if let Some(found) = &mut found {
+            found.history = cache.history.iter().rev().cloned().collect();
+            found.searched_from = cache.from;
+            found.next = cache.next;
+            self.judge_offers(&mut found.offers, &mut cache);
+        }
+        self.cache = cache;
+        found
+    }
+
+    /// What can be done about a target, for a menu.
+    pub fn offers(&mut self, target: &Target) -> Vec<Offers> {
+        let mut cache = self.cache(target);
+        let found = self.look_at(target, &cache, |look| {
+            Some(offers::for_target(target, look))
+        });
+        let mut found = found.unwrap_or_default();
+        self.judge_offers(&mut found, &mut cache);
+        self.cache = cache;
+        found
+    }
+
+    fn look_at<R>(
+        &self,
+        target: &Target,
+        cache: &InspectCache,
+        make: impl FnOnce(&Look<'_>) -> Option<R>,
+    ) -> Option<R> {
+        let branch = self.branch_state();
+        let moment = branch.timeline.here()?;
+        let frame = self.frame();
+        let look = Look {
+            world: &moment.world,
+            frame: &frame,
+            at: self.at,
+            trace: cache.trace.as_ref(),
+            step: cache.step.as_ref().map(|step| Seen {
+                step,
+                sender: branch.timeline.index(step.id.0).and_then(|b| b.sender),
+                before: before_on_line(&branch.timeline, step.id.0),
+            }),
+            txn: transaction(branch.timeline.monitor(), target, self.at),
+            decisions: &cache.decisions[cache.decisions.len().saturating_sub(DECISIONS)..],
+        };
+        make(&look)
+    }
+
+    // --- what history knows ---
+
+    /// The cache of a target at the moment shown; taken out, to be put back.
+    fn cache(&mut self, target: &Target) -> InspectCache {
+        let shown = self.shown();
+        let old = std::mem::take(&mut self.cache);
+        let same_run = |then: &Shown| (then.edition, then.branch) == (shown.edition, shown.branch);
+        let same = old.of.as_ref();
+        let same = same.filter(|(of, then)| of == target && same_run(then));
+        let mut cache = match same.map(|(_, then)| then.step) {
+            Some(step) if step == shown.step => return old,
+            Some(step) if step + 1 == shown.step => self.gone_on(old, target),
+            Some(_) => InspectCache {
+                trials: old.trials,
+                ..self.searched(target)
+            },
+            None => self.searched(target),
+        };
+        cache.of = Some((target.clone(), shown));
+        if let Target::Server(server) = target {
+            cache.decisions = self.branch_state().index.decisions(*server, self.at);
+        }
+        cache
+    }
+
+    /// One more step is shown.
+    fn gone_on(&self, mut cache: InspectCache, target: &Target) -> InspectCache {
+        let timeline = &self.branch_state().timeline;
+        if let Some(moment) = timeline.here()
+            && let Some(step) = &moment.step
+        {
+            cache.note(step, target, &moment.world);
+        }
+        if let Target::Message(id) = target {
+            if cache.trace.as_ref().is_none_or(|p| p.end.is_none()) {
+                cache.trace = timeline.message_trace(*id);
+            }
+            let own = own_steps(cache.trace.as_ref(), self.at);
+            if own.len() != cache.history.len() {
+                cache.history = self.past_steps(&own);
+            }
+        }
+        if !self.playing && cache.next.is_none_or(|next| next < self.at) {
+            cache.next = self.next_step(&cache, target);
+        }
+        cache
+    }
+
+    fn searched(&self, target: &Target) -> InspectCache {
+        let (timeline, at) = (&self.branch_state().timeline, self.at);
+        let mut cache = InspectCache::default();
+        match target {
+            Target::Message(id) => {
+                cache.trace = timeline.message_trace(*id);
+                cache.history = self.past_steps(&own_steps(cache.trace.as_ref(), at));
+            }
+            Target::Step(number) => {
+                let mut steps = timeline.steps(*number..number.saturating_add(1));
+                if let Some(step) = steps.pop() {
+                    cache.note_decisions(&step, target, timeline.world());
+                    cache.history = self.past_steps(&chain(timeline, *number));
+                    cache.step = Some(step);
+                }
+            }
+            Target::Lamp(id) => {
+                let lamp = self.frame.lamps.iter().find(|lamp| lamp.id == *id);
+                if let Some(broken) = lamp.and_then(|lamp| lamp.broken.as_ref()) {
+                    cache.history = self.past_steps(&broken.witness);
+                }
+            }
+            _ => self.look_up(&mut cache, target),
+        }
+        cache.next = self.next_step(&cache, target);
+        cache
+    }
+
+    /// Walks over the last steps, and those around the commit of a transaction.
+    fn look_up(&self, cache: &mut InspectCache, target: &Target) {
+        let (timeline, at) = (&self.branch_state().timeline, self.at);
+        let recent = at.saturating_sub(WINDOW);
+        let txn = transaction(timeline.monitor(), target, at);
+        if let Some(txn) = txn.filter(|txn| txn.seen < recent) {
+            let first = txn.seen;
+            let end = txn.committed.unwrap_or(first) + AROUND;
+            self.walk(cache, target, first, end.min(recent));
+        }
+        cache.from = recent;
+        self.walk(cache, target, recent, at);
+    }
+
+    /// The first step behind the moment shown that concerns the target, unless it is far.
+    fn next_step(&self, cache: &InspectCache, target: &Target) -> Option<u64> {
+        let (timeline, at) = (&self.branch_state().timeline, self.at);
+        if let Some(trace) = &cache.trace {
+            let own = own_steps(Some(trace), u64::MAX);
+            return own.into_iter().find(|step| *step >= at);
+        }
+        if matches!(target, Target::Step(_) | Target::Lamp(_)) {
+            return None;
+        }
+        let (world, mut found) = (timeline.world(), None);
+        timeline.replay_from(at, &mut |step| {
+            if concerns(step, target, world) {
+                found = Some(step.id.0);
+            }
+            found.is_none() && step.id.0 < at + AHEAD
+        });
+        found
+    }
+
+    fn walk(&self, cache: &mut InspectCache, target: &Target, from: u64, end: u64) {
+        if from >= end {
+            return;
+        }
+        let world = self.branch_state().timeline.world();
+        self.branch_state().timeline.replay_from(from, &mut |step| {
+            if step.id.0 < end {
+                cache.note(step, target, world);
+            }
+            step.id.0 + 1 < end
+        });
+    }
+
+    /// These steps as lines of a history, ascending.
+    fn past_steps(&self, numbers: &[u64]) -> Vec<PastStep> {
+        let timeline = &self.branch_state().timeline;
+        let mut wanted = numbers.to_vec();
+        wanted.order();
+        wanted.dedup();
+        let steps = wanted
+            .iter()
+            .filter_map(|n| timeline.steps(*n..n + 1).pop());
+        steps.map(|step| past(&step, timeline.world())).collect()
+    }
+
+    // --- operations ---
+
+    /// Says of each operation which line it writes, or why it cannot be done.
+    fn judge_offers(&self, groups: &mut [Offers], cache: &mut InspectCache) {
+        let Some(moment) = self.branch_state().timeline.here() else {
+            return;
+        };
+        let offers = groups.iter_mut().flat_map(|group| &mut group.all);
+        for offer in offers.filter(|offer| offer.refusal.is_none()) {
+            match self.try_deed(&moment.world, &offer.operation, cache) {
+                Ok(line) => offer.line = line,
+                Err(why) => offer.refusal = Some(why),
+            }
+        }
+    }
+
+    fn try_deed(
+        &self,
+        world: &World,
+        operation: &Operation,
+        cache: &mut InspectCache,
+    ) -> Result<String, Text> {
+        let commands = match operation {
+            Operation::Do(command) => vec![command.clone()],
+            Operation::Isolate(server) => vec![edits::isolation(world, *server)],
+            Operation::Connect(server) => {
+                vec![write_button::new_client(world, *server, console::TIMEOUT)]
+            }
+            Operation::Write(server) => write_button::writing(world, *server),
+            Operation::WhatIf(change) => return self.try_change(change, cache),
+        };
+        tried(world, &commands)
+    }
+
+    fn try_change(&self, change: &Change, cache: &mut InspectCache) -> Result<String, Text> {
+        let begin = self.beginning(change.clone())?;
+        let Some(command) = begin.command else {
+            return Ok(String::new());
+        };
+        if !matches!(change, Change::Done { .. }) {
+            return Ok(print::command(&command));
+        }
+        let mut known = cache.trials.iter();
+        if let Some((.., result)) = known.find(|(at, it, _)| *at == begin.after && *it == command) {
+            return result.clone();
+        }
+        let then = self.branch_state().timeline.world_at(begin.after);
+        let result = tried(&then, std::slice::from_ref(&command));
+        cache.trials.push((begin.after, command, result.clone()));
+        result
+    }
+}
+
+impl InspectCache {
+    fn note(&mut self, step: &Step, target: &Target, world: &World) {
+        if !concerns(step, target, world) {
+            return;
+        }
+        self.history.push(past(step, world));
+        if self.history.len() > HISTORY {
+            self.history.remove(0);
+        }
+        self.note_decisions(step, target, world);
+    }
+
+    fn note_decisions(&mut self, step: &Step, target: &Target, world: &World) {
+        let Actor::Server(server) = step.actor else {
+            return;
+        };
+        for outcome in &step.outcomes {
+            if let Outcome::Effect(Effect::Decide(decision)) = outcome
+                && explains(server, decision, target, world)
+            {
+                self.decisions.push((step.id.0, server, decision.clone()));
+            }
+        }
+    }
+}
+
+fn past(step: &Step, world: &World) -> PastStep {
+    PastStep {
+        step: step.id.0,
+        at_us: step.at.0,
+        text: event(step, world).text,
+    }
+}
+
+/// The steps of a message that have happened by then.
+fn own_steps(trace: Option<&MessageTrace>, at: u64) -> Vec<u64> {
+    let Some(trace) = trace else {
+        return Vec::new();
+    };
+    let end = trace.end.map(|(step, _)| step);
+    let both = [Some(trace.sent), end].into_iter().flatten();
+    both.filter(|step| *step < at).collect()
+}
+
+/// What led to a step: who sent what arrived in it, or the step before it on the same line of time; and
+/// so on.
+fn chain(timeline: &Timeline, step: u64) -> Vec<u64> {
+    let led_to = |here: &u64| {
+        let sender = timeline.index(*here)?.sender;
+        sender.or_else(|| before_on_line(timeline, *here))
+    };
+    let steps = std::iter::successors(led_to(&step), led_to);
+    steps.take(CHAIN).collect()
+}
+
+/// The step before it of the same server or client.
+fn before_on_line(timeline: &Timeline, step: u64) -> Option<u64> {
+    let actor = timeline.index(step)?.actor;
+    let same = |at: &u64| timeline.index(*at).is_some_and(|it| it.actor == actor);
+    (step.saturating_sub(WINDOW)..step).rfind(same)
+}
+
+/// The transaction that a target names, as far as it was known after `at` steps.
+fn transaction<'a>(monitor: &'a Monitor, target: &Target, at: u64) -> Option<Txn<'a>> {
+    let (Target::Entry(_, zx) | Target::Transaction(zx)) = target else {
+        return None;
+    };
+    let known = monitor.transaction((*zx).into())?;
+    let by_then = |step: Option<zablab_store::base::StepId>| step.map(|s| s.0).filter(|s| *s < at);
+    Some(Txn {
+        record: known.record,
+        seen: by_then(Some(known.seen))?,
+        committed: by_then(known.committed),
+        told: by_then(known.confirmed),
+    })
+}
+
+/// Commands one behind the other: their lines, or the first refusal. Most single commands are judged by
+/// what they ask of a server; the rest is tried on a copy of the world.
+fn tried(world: &World, commands: &[Command]) -> Result<String, Text> {
+    let refusal = match commands {
+        [Command::Crash { server, .. } | Command::CrashAt { server, .. }]
+        | [Command::Snapshot(server) | Command::Purge { server, .. }] => world.refuses_up(*server),
+        [Command::Restart(server) | Command::Wipe(server)] => world.refuses_down(*server),
+        [Command::Heal(None) | Command::Clock { .. }] => None,
+        _ => {
+            let mut world = world.clone();
+            let refused = |command: &Command| world.perform(&Arc::new(command.clone())).err();
+            commands.iter().find_map(refused)
+        }
+    };
+    let lines: Vec<String> = commands.iter().map(print::command).collect();
+    refusal.map_or(Ok(lines.join("\n")), |refusal| Err(refusal.text()))
+}

@@ -1,0 +1,159 @@
+//! What can be taken out of the lab: a disk that a real server starts from, and a whole run.
+//!
+//! ```text
+//!   disk(server)  ──► myid  version-2/log.100000001 …             as `zablab export` writes it
+//!   run_file()    ──► run.zab  disks/1/version-2/log.1 …          a link cannot carry disks
+//! ```
+//! Both are `tar` archives whose bytes are made piece by piece; who downloads them packs them.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use super::Lab;
+use super::branch::BranchState;
+use zablab_script::scenario::ast::Action;
+use zablab_script::scenario::{Program, parse, print};
+use zablab_sim::world::Command;
+use zablab_store::base::ServerId;
+use zablab_store::storage::{Archiving, Content, Disk, FileName, Image, ReadFiles};
+
+/// An archive on its way out.
+#[derive(Clone, Debug)]
+pub struct Download {
+    /// What the file is called, without what it is packed with.
+    pub name: String,
+    archive: Archiving,
+}
+
+/// A file of a server's disk.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct DiskFile {
+    /// Its name.
+    pub name: String,
+    /// Its length without the zeros at its end.
+    pub data_end: u64,
+    /// How much of it would survive a power loss; none when its name would not.
+    pub durable_end: Option<u64>,
+}
+
+impl Download {
+    /// The next bytes, about so many; none behind the end.
+    pub fn next(&mut self, bytes: u64) -> Option<Vec<u8>> {
+        self.archive.next(bytes)
+    }
+}
+
+impl Lab {
+    /// The files of a server's disk at the moment that is shown.
+    pub fn disk_files(&self, server: ServerId) -> Vec<DiskFile> {
+        let Some(disk) = self.disk_of(server) else {
+            return Vec::new();
+        };
+        let file = |name: FileName| DiskFile {
+            data_end: disk.content(&name).map_or(0, Content::data_end),
+            durable_end: disk.durable_content(&name).map(Content::data_end),
+            name: name.to_string(),
+        };
+        disk.names().into_iter().map(file).collect()
+    }
+
+    /// The disk of a server at the moment that is shown, for a real server to start from: what the
+    /// file system shows, or what a power loss would leave.
+    pub fn download_disk(&self, server: ServerId, durable: bool) -> Option<Download> {
+        let disk = self.disk_of(server)?;
+        let view = if durable {
+            disk.durable_view()
+        } else {
+            disk.clone()
+        };
+        let id = format!("{}\n", server.0);
+        let mut files = vec![("myid".to_owned(), Content::from(id.as_bytes()))];
+        files.extend(version_2("", &view));
+        let kind = if durable { "-durable" } else { "" };
+        Some(self.download(format!("server-{}-version-2{kind}.tar", server.0), files))
+    }
+
+    /// The branch that is shown, as a script with the disks that it loads.
+    pub fn download_run(&self) -> Download {
+        let mut places = BTreeMap::new();
+        let mut files = Vec::new();
+        for (server, image) in loaded(self.branch_state()) {
+            let dir = format!("disks/{}", server.0);
+            if !places.contains_key(&image.name) {
+                files.extend(version_2(&format!("{dir}/"), &**image));
+                places.insert(image.name.clone(), dir);
+            }
+        }
+        let script = match parse(&self.branch_state().script()) {
+            Ok(program) if !places.is_empty() => print::program(&placed(&program, &places)),
+            _ => self.branch_state().script(),
+        };
+        files.insert(0, ("run.zab".to_owned(), Content::from(script.as_bytes())));
+        self.download("zablab-run.tar".to_owned(), files)
+    }
+
+    /// The disks of all branches, to be kept beside [`Lab::saved`] and brought back by
+    /// [`Lab::begin_return`].
+    pub fn download_disks(&self) -> Download {
+        let mut names: Vec<&str> = Vec::new();
+        let mut files = Vec::new();
+        let branches = self.branches.iter();
+        for (_, image) in branches.flat_map(|branch| loaded(branch)) {
+            if !names.contains(&image.name.as_str()) {
+                names.push(&image.name);
+                files.extend(version_2(&format!("{}/", image.name), &**image));
+            }
+        }
+        self.download(String::new(), files)
+    }
+
+    /// True when the branch that is shown began with disks that were brought in.
+    pub fn has_disks(&self) -> bool {
+        loaded(self.branch_state()).next().is_some()
+    }
+
+    pub(super) fn disk_of(&self, server: ServerId) -> Option<&Disk> {
+        let mut hosts = self.now()?.hosts().iter();
+        Some(&hosts.find(|host| host.id == server)?.disk)
+    }
+
+    fn download(&self, name: String, files: Vec<(String, Content)>) -> Download {
+        let config = &self.branch_state().timeline.recording().config;
+        let now_s =
+            config.clock_ms / 1_000 + i64::try_from(self.frame().now_us / 1_000_000).unwrap_or(0);
+        Download {
+            name,
+            archive: Archiving::new(files, u64::try_from(now_s).unwrap_or(0)),
+        }
+    }
+}
+
+/// The files of a disk, by their paths in an archive.
+fn version_2(dir: &str, disk: &impl ReadFiles) -> Vec<(String, Content)> {
+    let path = |name: &str| match name.strip_prefix("../") {
+        Some(beside) => format!("{dir}{beside}"),
+        None => format!("{dir}version-2/{name}"),
+    };
+    let names = disk.names().into_iter();
+    names
+        .filter_map(|name| Some((path(&name), disk.content(&name)?.clone())))
+        .collect()
+}
+
+pub(super) fn loaded(branch: &BranchState) -> impl Iterator<Item = (ServerId, &Arc<Image>)> {
+    let commands = branch.timeline.recording().commands.iter();
+    commands.filter_map(|recorded| match &*recorded.command {
+        Command::Load { server, image } => Some((*server, image)),
+        _ => None,
+    })
+}
+
+/// The program with its disks where the archive has them.
+fn placed(program: &Program, places: &BTreeMap<String, String>) -> Program {
+    Program::of(program.actions().cloned().map(|mut action| {
+        if let Action::Load { dir, .. } = &mut action {
+            *dir = places.get(dir).unwrap_or(dir).clone();
+        }
+        action
+    }))
+}

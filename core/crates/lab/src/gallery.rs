@@ -1,0 +1,213 @@
+//! The gallery: what a reader chooses a scenario by, before any of them runs.
+//!
+//! Titles and lines come from the texts of the scenarios; what they are found by, from [`super::search_words`].
+
+use super::lab::Lab;
+use super::scenarios::{SCENARIOS, Scenario};
+use super::search_words::Search;
+use zablab_store::base::{Order, Text};
+
+/// A scenario in the gallery.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Card {
+    /// Its id, in links.
+    pub id: String,
+    /// Its title.
+    pub title: Text,
+    /// What it is about, in one line.
+    pub about: Text,
+    /// The theme it belongs to.
+    pub group: Group,
+    /// Minutes to step through it.
+    pub minutes: u32,
+    /// Which rules it runs under, when that is the point.
+    pub badge: Badge,
+    order: u32,
+    /// What it is about, although neither title nor line say so: they do not give the answer away.
+    words: String,
+}
+
+/// A theme of the gallery.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Group {
+    /// Lessons, for who knows nothing yet.
+    Start,
+    /// What articles believe of ZooKeeper, running beside it.
+    Myths,
+    /// Defects of releases, each beside its cure.
+    Museum,
+    /// From proposal to answer.
+    Commit,
+    /// Crashes, and what recovery finds.
+    Crashes,
+    /// Elections and partitions.
+    Elections,
+    /// How a server catches up.
+    Sync,
+    /// What a client may rely on.
+    Reads,
+    /// Files, snapshots, damage.
+    Disks,
+    /// Old copies and how they come back.
+    Backup,
+    /// What is built on top.
+    Recipes,
+    /// Nothing yet.
+    Sandbox,
+}
+
+impl Group {
+    /// All of them, as they are shown.
+    pub const ALL: [Self; 12] = [
+        Self::Start,
+        Self::Myths,
+        Self::Museum,
+        Self::Commit,
+        Self::Crashes,
+        Self::Elections,
+        Self::Sync,
+        Self::Reads,
+        Self::Disks,
+        Self::Backup,
+        Self::Recipes,
+        Self::Sandbox,
+    ];
+
+    /// Its word in the texts of a scenario.
+    pub const fn id(self) -> &'static str {
+        match self {
+            Self::Start => "start",
+            Self::Myths => "myths",
+            Self::Museum => "museum",
+            Self::Commit => "commit",
+            Self::Crashes => "crashes",
+            Self::Elections => "elections",
+            Self::Sync => "sync",
+            Self::Reads => "reads",
+            Self::Disks => "disks",
+            Self::Backup => "backup",
+            Self::Recipes => "recipes",
+            Self::Sandbox => "sandbox",
+        }
+    }
+
+    /// Its name.
+    pub fn title(self) -> Text {
+        match self {
+            Self::Start => text!("Start here", "从这里开始"),
+            Self::Myths => text!("True or not?", "是真的吗？"),
+            Self::Museum => text!("Defects and their cures", "缺陷与修复"),
+            Self::Commit => text!("How a write is stored", "写入如何保存"),
+            Self::Crashes => text!("Servers crash", "服务器宕机"),
+            Self::Elections => text!("Elections and network splits", "选举与网络分区"),
+            Self::Sync => text!("A server catches up", "服务器如何跟上"),
+            Self::Reads => text!("What clients read", "客户端读到什么"),
+            Self::Disks => text!("Disks and files", "磁盘与文件"),
+            Self::Backup => text!("Backup and restore", "备份与还原"),
+            Self::Recipes => text!("Locks, queues, elections", "锁、队列、选主"),
+            Self::Sandbox => text!("Your own cluster", "自己的集群"),
+        }
+    }
+
+    /// The theme of a scenario.
+    pub(super) fn of(scenario: &Scenario) -> Option<Self> {
+        Self::named(scenario.head().get("group")?)
+    }
+
+    fn named(word: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|group| group.id() == word)
+    }
+}
+
+/// Which rules a scenario runs under.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub enum Badge {
+    /// The corrected ones, as everywhere.
+    #[default]
+    None,
+    /// Those of a release, as it was shipped.
+    Shipped(String),
+    /// The corrected ones, beside a scenario of the same steps as shipped.
+    Corrected,
+}
+
+impl Card {
+    fn of(scenario: &'static Scenario) -> Self {
+        let head = scenario.head();
+        let number = |key| head.get(key).and_then(|text| text.parse().ok());
+        Self {
+            id: scenario.id.to_owned(),
+            title: head.text("title").unwrap_or_default(),
+            about: head.text("about").unwrap_or_default(),
+            group: head
+                .get("group")
+                .and_then(Group::named)
+                .unwrap_or(Group::Sandbox),
+            minutes: number("minutes").unwrap_or(1),
+            badge: badge(scenario),
+            order: number("order").unwrap_or(0),
+            words: head.get("words").unwrap_or_default().to_owned(),
+        }
+    }
+
+    /// Its place in its theme.
+    pub const fn order(&self) -> u32 {
+        self.order
+    }
+
+    /// Does it speak, in either language, of all that is searched for?
+    pub fn is_about(&self, search: &Search) -> bool {
+        let (title, about) = (&self.title, &self.about);
+        let text = [
+            &self.id,
+            &title.en,
+            &title.zh,
+            &about.en,
+            &about.zh,
+            &self.words,
+        ];
+        let text = text.map(String::as_str);
+        search.finds(&text.join(" "), self.group)
+    }
+}
+
+fn badge(scenario: &Scenario) -> Badge {
+    match scenario.release {
+        Some(release) => Badge::Shipped(release.to_owned()),
+        None if scenario.id.ends_with("-corrected") => Badge::Corrected,
+        None => Badge::None,
+    }
+}
+
+impl Lab {
+    /// The ids of the lessons, those of "Start here" first.
+    pub fn lessons() -> Vec<String> {
+        let is_lesson = |id: &str| Scenario::find(id).is_some_and(Scenario::is_lesson);
+        let ids = Self::gallery().into_iter().map(|card| card.id);
+        ids.filter(|id| is_lesson(id)).collect()
+    }
+
+    /// Every built-in scenario, theme by theme.
+    pub fn gallery() -> Vec<Card> {
+        let mut cards: Vec<Card> = SCENARIOS.iter().map(Card::of).collect();
+        cards.order_by_key(|card| (card.group, card.order));
+        cards
+    }
+}
+
+/// A script with servers and nothing else: the start of a run of one's own.
+pub fn sandbox(voters: u8, observers: u8, profile: &str) -> String {
+    let observed = match observers {
+        0 => String::new(),
+        n => format!(" observers={n}"),
+    };
+    let ruled = match profile {
+        "" => String::new(),
+        release => format!(" profile={release}"),
+    };
+    format!(
+        "zablab 1\n# An empty ensemble of {voters} servers, to break as you like. Every click adds a line: \
+         what happened is a script, and\n# the same script gives the same run.\nensemble servers={voters}{observed}{ruled}\nuntil leader within=10s\n\
+         until quiet within=10s\nbeat ready\nexpect lost none\n"
+    )
+}

@@ -1,0 +1,92 @@
+//! Disks that were brought in become those of a new ensemble.
+//!
+//! It is a script like any other: `ensemble …`, then `load NAME server=1 sha256=…`. The disks
+//! themselves are part of the recording of every branch that loads them, so undo, branches and an
+//! edited script find them there.
+
+use std::sync::Arc;
+
+use super::super::Lab;
+use super::super::export::loaded;
+use super::super::transport::NoticeKind;
+use zablab_script::scenario::ast::Action;
+use zablab_script::scenario::{Images, Program, print};
+use zablab_sim::protocol::{Config, Profile};
+use zablab_store::base::{Gather, ServerId};
+use zablab_store::model::Ensemble;
+use zablab_store::storage::Image;
+
+/// Most servers that can get a disk.
+const SERVERS_MAX: usize = 9;
+
+impl Lab {
+    /// Makes the disks that are shown those of a new ensemble, and runs it.
+    pub(crate) fn use_disks(&mut self, plan: &[Option<usize>]) {
+        let Some(shown) = self.imports.shown.clone() else {
+            return;
+        };
+        let known = self.images();
+        let chosen = |place: &Option<usize>| self.imports.images.get((*place)?).cloned();
+        let disks: Vec<Option<Arc<Image>>> = plan.iter().take(SERVERS_MAX).map(chosen).collect();
+        if disks.iter().all(Option::is_none) {
+            let text = text!(
+                "Choose a disk for at least one server.",
+                "请至少为一台服务器选择磁盘。"
+            );
+            return self.say(NoticeKind::Refused, text);
+        }
+        let mut images = Images::new();
+        let mut actions = vec![Action::Ensemble(ensemble(disks.len(), shown.profile))];
+        for (id, disk) in (1..).map(ServerId).zip(&disks) {
+            let Some(disk) = disk else { continue };
+            let image = named_apart(disk, &known);
+            actions.push(Action::Load {
+                dir: image.name.clone(),
+                server: id,
+                sha256: Some(image.sha256.clone()),
+            });
+            images.insert(image.name.clone(), image);
+        }
+        let script = print::program(&Program::of(actions));
+        self.load(&script, images, None, None);
+    }
+
+    /// Every disk that a script may load: those of all branches and edits, and those just brought in.
+    pub(crate) fn images(&self) -> Images {
+        let branches = self.past.branches().chain(&self.branches);
+        let used = branches.flat_map(|branch| loaded(branch).map(|(_, image)| image));
+        let brought = self.imports.attic.values().chain(&self.imports.images);
+        // A name means the disk that a branch has loaded, else the one that came first.
+        by_name(brought.rev().chain(used))
+    }
+}
+
+/// Disks by their names; of two with one name the later one.
+pub(super) fn by_name<'a>(images: impl Iterator<Item = &'a Arc<Image>>) -> Images {
+    images.map(|it| (it.name.clone(), Arc::clone(it))).gather()
+}
+
+fn ensemble(servers: usize, profile: Profile) -> Arc<Config> {
+    let voters = u8::try_from(servers).unwrap_or(u8::MAX);
+    Arc::new(Config {
+        ensemble: Ensemble::majority(voters, 0),
+        ..super::judging::release(profile)
+    })
+}
+
+/// The image under a name that no other one has.
+fn named_apart(image: &Arc<Image>, known: &Images) -> Arc<Image> {
+    let taken = |name: &str| {
+        known
+            .get(name)
+            .is_some_and(|other| other.sha256 != image.sha256)
+    };
+    if !taken(&image.name) {
+        return Arc::clone(image);
+    }
+    let names = (2..).map(|n| format!("{}-{n}", image.name));
+    let name = names.into_iter().find(|name| !taken(name));
+    let mut renamed = Image::clone(image);
+    renamed.name = name.unwrap_or_default();
+    Arc::new(renamed)
+}

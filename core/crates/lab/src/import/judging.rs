@@ -1,0 +1,165 @@
+//! Digests and recovery of disks that were brought in, some bytes at a time.
+//!
+//! ```text
+//!   files ──► Digesting ──► Image ──► Recovering ──► verdict     disk after disk
+//! ```
+
+use std::collections::VecDeque;
+use std::fmt;
+use std::sync::Arc;
+
+use super::sorting::{Disk, Found};
+use super::{Goal, ImportView};
+use zablab_sim::protocol::{Config, Profile, Switch};
+use zablab_store::storage::{Content, Digesting, Image, RecoverOptions, Recovering};
+use zablab_view::import::{DiskView, VerdictView};
+
+/// Disks that are being judged.
+#[derive(Debug)]
+pub(super) struct Judging {
+    pub(super) goal: Goal,
+    /// The disks that have their digest, with the verdicts so far.
+    pub(super) view: ImportView,
+    /// Their files, in the same order.
+    pub(super) images: Vec<Arc<Image>>,
+    /// Files whose digest is wanted.
+    raw: VecDeque<Disk>,
+    now: Option<Now>,
+    /// Bytes looked at.
+    pub(super) done: u64,
+    /// Bytes in all.
+    pub(super) total: u64,
+}
+
+impl Clone for Judging {
+    /// A copy begins again what is under way.
+    fn clone(&self) -> Self {
+        Self {
+            goal: self.goal.clone(),
+            view: self.view.clone(),
+            images: self.images.clone(),
+            raw: self.raw.clone(),
+            now: None,
+            ..*self
+        }
+    }
+}
+
+/// What is under way.
+enum Now {
+    /// The digest of the first disk that has none.
+    Digest(Box<Digesting>),
+    /// The recovery of the disk at this place.
+    Recover(usize, Box<Recovering>),
+}
+
+impl fmt::Debug for Now {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(match self {
+            Self::Digest(..) => "Digest",
+            Self::Recover(..) => "Recover",
+        })
+    }
+}
+
+/// How a release recovers.
+fn rules(profile: Profile) -> RecoverOptions {
+    RecoverOptions {
+        window: 0,
+        ..release(profile).recover_options()
+    }
+}
+
+/// The defaults of a release.
+pub(super) fn release(profile: Profile) -> Config {
+    Config {
+        profile,
+        switches: profile.switches(),
+        ..Config::default()
+    }
+}
+
+impl Judging {
+    /// Files that were brought in.
+    pub(super) fn new(found: Found, profile: Profile) -> Self {
+        let files = found.disks.iter().flat_map(|disk| disk.files.values());
+        let passes = if found.goal == Goal::Show { 2 } else { 1 };
+        Self {
+            total: passes * files.map(Content::data_end).sum::<u64>(),
+            goal: found.goal,
+            view: ImportView {
+                profile,
+                disks: Vec::new(),
+                notes: found.notes,
+                plan: plan(found.disks.len()),
+            },
+            images: Vec::new(),
+            raw: found.disks.into(),
+            now: None,
+            done: 0,
+        }
+    }
+
+    /// The same disks under another release.
+    pub(super) fn again(shown: &ImportView, images: &[Arc<Image>], profile: Profile) -> Self {
+        let files = images.iter().flat_map(|image| image.files().values());
+        let mut view = shown.clone();
+        view.profile = profile;
+        view.disks.iter_mut().for_each(|disk| disk.verdict = None);
+        Self {
+            total: files.map(Content::data_end).sum(),
+            view,
+            images: images.to_vec(),
+            ..Self::new(Found::default(), profile)
+        }
+    }
+
+    /// Goes on by about so many bytes. True when everything is known.
+    pub(super) fn advance(&mut self, bytes: u64) -> bool {
+        if self.now.is_none() {
+            self.now = self.begin();
+            return self.now.is_none();
+        }
+        self.done += bytes;
+        let finished = match &mut self.now {
+            Some(Now::Digest(work)) => work.advance(bytes),
+            Some(Now::Recover(_, work)) => work.advance(bytes),
+            None => false,
+        };
+        match self.now.take_if(|_| finished) {
+            Some(Now::Digest(work)) => {
+                let myid = self.raw.pop_front().and_then(|disk| disk.myid);
+                let image = work.finish();
+                self.view.disks.push(DiskView::of(&image, myid));
+                self.images.push(Arc::new(image));
+            }
+            Some(Now::Recover(at, work)) => {
+                let resume = self.view.profile.switches().on(Switch::ResumeSync);
+                let verdict = VerdictView::of(&self.images[at], &work.finish(), resume);
+                self.view.disks[at].verdict = Some(verdict);
+            }
+            None => {}
+        }
+        false
+    }
+
+    /// What comes next; digests first, so that a run file needs no recovery.
+    fn begin(&mut self) -> Option<Now> {
+        if let Some(disk) = self.raw.front() {
+            let work = Digesting::new(&disk.name, disk.files.clone());
+            return Some(Now::Digest(Box::new(work)));
+        }
+        if self.goal != Goal::Show {
+            return None;
+        }
+        let at = self.view.disks.iter().position(|it| it.verdict.is_none())?;
+        let work = Recovering::new(&*self.images[at], &rules(self.view.profile));
+        Some(Now::Recover(at, Box::new(work)))
+    }
+}
+
+/// Disk by disk; never fewer than three servers.
+fn plan(disks: usize) -> Vec<Option<usize>> {
+    let servers = disks.max(3);
+    (0..servers).map(|i| (i < disks).then_some(i)).collect()
+}

@@ -1,0 +1,117 @@
+//! Floor 9: the one door of a front end. It sends [`Action`]s and receives frames.
+//!
+//! ```text
+//!   dispatch(Action) ──► branches of timelines, a place in one of them ──► frame(), transport(), events()
+//!   advance(time)    ──► playback: which step is shown now, how far each message is, when to come back
+//!   explain, offers  ──► what is looked at closely, and what can be done about it
+//!   risks, drill      ──► what a restore endangers, and a restore tried on copies of the run
+//!   telling()         ──► a story: chapters, one text, one question, one thing to do
+//!   tree, ledger, …  ──► what a panel pulls while it is open
+//!   space_time       ──► a window of the picture of the run, with its causes and effects
+//!   disk, file, outlook ─► the bytes of a server, field by field, and what recovery makes of them
+//!   console, complete ─► the prompt of a client; `Enter` makes its commands part of the run
+//!   work(steps)      ──► the next slice of a job: a script that runs, a search, what was kept
+//!   import_…, disk   ──► real disks come in and go out, some bytes at a time
+//! ```
+//! The lab knows nothing of browsers: it is driven and tested natively. It never fails: what cannot be
+//! done becomes a [`Notice`] and changes nothing.
+
+#[macro_use]
+extern crate zablab_store;
+
+pub mod action;
+pub mod anchor;
+mod beside;
+mod bookmarks;
+mod branch;
+mod branch_index;
+mod branches;
+mod breaches;
+pub mod breakpoints;
+mod columns;
+pub mod compare;
+pub mod consequence;
+mod console;
+mod coverage;
+mod disks;
+pub mod drill;
+mod edits;
+mod event_filter;
+mod events;
+mod explain;
+mod export;
+pub mod flights;
+mod gallery;
+pub mod glossary;
+mod import;
+mod lab;
+mod lamps;
+mod lesson;
+mod lesson_check;
+mod lesson_keys;
+mod marks;
+mod milestones;
+mod next;
+mod open_question;
+mod opening;
+mod picture;
+pub mod playback;
+mod playback_loop;
+mod recoveries;
+pub mod risk;
+mod saved_run;
+pub mod scenarios;
+mod search_words;
+mod service;
+pub mod share_link;
+mod space_time;
+mod stops;
+mod story;
+mod telling;
+mod terminal;
+#[cfg(test)]
+mod tests;
+mod toml;
+mod tools;
+mod trace;
+pub mod transport;
+mod undo;
+pub mod unit;
+mod what_if;
+mod work;
+mod write_button;
+
+pub use action::{Action, Direction, Speed};
+pub use anchor::{Anchor, Offer};
+pub use beside::{Beside, Parting};
+pub use bookmarks::Bookmark;
+pub use breaches::Breach;
+pub use breakpoints::{Breakpoint, Condition};
+pub use compare::Comparison;
+pub use consequence::Consequence;
+pub use console::{Completed, ConsoleView};
+pub use coverage::{Cover, CoverGap};
+pub use drill::DrillView;
+pub use event_filter::{EventFilter, EventKind, EventPage};
+pub use export::{DiskFile, Download};
+pub use flights::Flight;
+pub use gallery::{Badge, Card, Group, sandbox};
+pub use import::{ImportId, ImportView, Unread};
+pub use lab::Lab;
+pub use lesson::{Choice, Question};
+pub use lesson_check::{Flaw, check_lesson};
+pub use open_question::Given;
+pub use picture::{Column, Does, Kept, Person, Picture};
+pub use search_words::Search;
+pub use service::Shown;
+pub use share_link::{LINK_MAX, Shared};
+pub use story::Story;
+pub use telling::{Chapter, Telling};
+pub use terminal::{ConsoleLine, LineKind};
+pub use tools::{Tool, ToolButton};
+pub use transport::{Branch, EventLine, Mark, MarkKind, Notice, NoticeKind, Transport};
+pub use unit::Unit;
+pub use work::{Work, WorkKind};
+pub use zablab_sim::protocol::Profile;
+pub use zablab_sim::world::command::{Command, CrashKind, Endpoint};
+pub use zablab_store::base::{ClientId, Duration, Order, ServerId};

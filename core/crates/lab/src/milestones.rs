@@ -1,0 +1,81 @@
+//! Milestones of a run that are worth a breakpoint, told from its steps.
+
+use zablab_sim::history::Timeline;
+use zablab_sim::history::classify::{self, Milestone};
+use zablab_sim::protocol::zab::state::{Phase, Role};
+use zablab_sim::world::{Cause, Outcome, Step, World};
+use zablab_store::base::{ServerId, StepLog};
+
+/// The milestones so far, with the number of steps after which they are.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Milestones {
+    found: Vec<(u64, Milestone)>,
+    serves: bool,
+}
+
+impl Milestones {
+    /// Takes a step in; `timeline` is behind it.
+    pub(super) fn note(&mut self, step: &Step, timeline: &Timeline) {
+        let shown = step.id.0 + 1;
+        let milestones = classify::classes(step).filter_map(|class| class.milestone);
+        self.found
+            .extend(milestones.map(|milestone| (shown, milestone)));
+        if stands_elsewhere(step) {
+            let serves = serves(timeline.world());
+            if serves != self.serves {
+                self.serves = serves;
+                let milestone = if serves {
+                    Milestone::QuorumBack
+                } else {
+                    Milestone::QuorumLost
+                };
+                self.found.push((shown, milestone));
+            }
+        }
+    }
+
+    /// The milestones of the first `steps` steps.
+    #[must_use]
+    pub(super) fn before(&self, steps: u64) -> Self {
+        let found = self.found.up_to(steps).to_vec();
+        let mut newest = found.iter().rev().map(|(_, milestone)| *milestone);
+        let quorum = newest.find(|m| matches!(m, Milestone::QuorumLost | Milestone::QuorumBack));
+        Self {
+            serves: quorum == Some(Milestone::QuorumBack),
+            found,
+        }
+    }
+
+    /// Places of one kind, behind `after` steps.
+    pub(super) fn places(&self, milestone: Milestone, after: u64) -> impl Iterator<Item = u64> {
+        let rest = self.found.beyond(after).iter();
+        rest.filter(move |(_, m)| *m == milestone)
+            .map(|(at, _)| *at)
+    }
+}
+
+fn stands_elsewhere(step: &Step) -> bool {
+    let place = |status: &zablab_sim::protocol::zab::state::Status| {
+        (status.role, status.phase, status.leader)
+    };
+    let moved = step.before.as_ref().map(place) != step.after.as_ref().map(place);
+    let died = |o: &Outcome| matches!(o, Outcome::Died { .. });
+    moved || matches!(step.cause, Cause::Command(_)) || step.outcomes.iter().any(died)
+}
+
+/// Does a quorum stand behind one leader, and serve?
+fn serves(world: &World) -> bool {
+    let status = |id: ServerId| {
+        let process = world.host(id).process.as_ref()?;
+        Some(process.status())
+    };
+    let ensemble = &world.config().ensemble;
+    ensemble.servers().any(|leader| {
+        let leads =
+            status(leader).is_some_and(|s| s.role == Role::Leading && s.phase == Phase::Broadcast);
+        let behind = |id: &ServerId| {
+            status(*id).is_some_and(|s| s.phase == Phase::Broadcast && s.leader == Some(leader))
+        };
+        leads && ensemble.is_quorum(ensemble.servers().filter(behind))
+    })
+}

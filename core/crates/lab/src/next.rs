@@ -1,0 +1,193 @@
+//! "Next": what the main button of a story does. It always moves, or says why there is nothing to see.
+//!
+//! ```text
+//!   chapter ──next──► the run plays up to the next chapter and stands still; pressed meanwhile: it is there at once
+//!   no chapter left ──► the next event that a client or the whole ensemble notices
+//!   nothing will happen by itself ──► said; the run gets no longer
+//! ```
+//! To find an event the run is played ahead. What was only looked at so is no past yet: an edit there goes on from
+//! the moment shown and starts no further branch.
+
+use std::sync::Arc;
+
+use super::Lab;
+use super::branch::BranchState;
+use super::lesson::Write;
+use super::transport::NoticeKind;
+use super::unit::Unit;
+use zablab_sim::history::classify::Milestone;
+use zablab_sim::world::Command;
+use zablab_store::base::Text;
+use zablab_view::frame::Phase;
+
+/// Events that are looked at for one worth a stop.
+const AHEAD: u64 = 4_000;
+
+impl BranchState {
+    /// The next step that the ensemble or a client notices: a quorum is lost or back, a client hears what became of
+    /// its write, or that it never will.
+    fn next_news(&self, at: u64) -> Option<u64> {
+        let news = |milestone| self.index.milestones.places(milestone, at).next();
+        let news = [
+            news(Milestone::QuorumLost),
+            news(Milestone::QuorumBack),
+            self.index.traces.next_news(at),
+        ];
+        news.into_iter().flatten().min()
+    }
+}
+
+impl Lab {
+    /// Goes on to the next chapter, or the next event; played, when somebody wants to watch.
+    pub(super) fn next(&mut self, watch: bool) {
+        if let Some(end) = self.tour.take().filter(|_| self.playing) {
+            self.playing = false;
+            return self.jump(end);
+        }
+        if self.is_asking() {
+            return self.say_answer_first();
+        }
+        match self.branch_state().next_stop(Unit::Beat, self.at) {
+            Some(chapter) => self.tour_to(chapter, watch),
+            None => self.go_to_next_news(watch),
+        }
+    }
+
+    /// Shows the last chapter's way again.
+    pub(super) fn again(&mut self, watch: bool) {
+        let chapter = self.branch_state().previous_stop(Unit::Beat, self.at + 1);
+        let end = self.tour.take().unwrap_or(chapter);
+        let start = self.branch_state().previous_stop(Unit::Beat, end);
+        self.playing = false;
+        self.jump(start);
+        self.tour_to(end, watch);
+    }
+
+    /// Does what the reader asks, and lets the run go on to what comes of it.
+    pub(super) fn try_out(&mut self, commands: Vec<Command>, watch: bool) {
+        self.tour = None;
+        self.perform(commands);
+        if self
+            .notice
+            .as_ref()
+            .is_none_or(|notice| notice.kind == NoticeKind::Branched)
+            && let Some(news) = self.look_ahead(BranchState::next_news)
+        {
+            self.tour_to(news, watch);
+        }
+    }
+
+    /// A run of the reader's own, from the first chapter of the lesson on.
+    pub(super) fn begin_free_play(&mut self) {
+        let main = Arc::clone(&self.branches[0]);
+        let from = self.lesson.as_ref().and_then(|lesson| lesson.from.as_ref());
+        let named = from.and_then(|from| main.beat(from));
+        let first = main.timeline.recording().beats.first();
+        let Some(start) = named.or(first.map(|beat| beat.at_step)) else {
+            return;
+        };
+        let title = text!("your own run", "你自己的运行");
+        let line = BranchState {
+            title,
+            ..main.fork(start, self.free_branch_name())
+        };
+        self.playing = false;
+        self.adopt(line, start, |_, _| Text::default());
+        self.notice = None;
+    }
+
+    /// Asks for the write that the lesson is about; elsewhere for any.
+    pub(super) fn send_write(&mut self, watch: bool) {
+        let Some(lesson) = self.lesson.as_ref().filter(|lesson| lesson.has_write()) else {
+            let frame = self.frame();
+            let mut serving = frame
+                .servers
+                .iter()
+                .filter(|row| row.phase == Some(Phase::Broadcast));
+            if let Some(row) = serving.next() {
+                self.write(row.id);
+                self.go_to_next_news(watch);
+            }
+            return;
+        };
+        let main = self.branches[0].whole();
+        let commands = &main.timeline.recording().commands;
+        let asked = |write: &Write| {
+            let mut asked = commands.iter().filter(|recorded| match &*recorded.command {
+                Command::Invoke { client, request } => {
+                    *client == write.follow.client
+                        && request.is_write()
+                        && write.follow.is_of(request)
+                }
+                _ => false,
+            });
+            Some(Command::clone(&asked.next()?.command))
+        };
+        let together = lesson.writes.iter().skip(1).take_while(|write| write.with);
+        let writes = lesson.writes.iter().take(1).chain(together);
+        let commands: Vec<Command> = writes.filter_map(asked).collect();
+        self.try_out(commands, watch);
+    }
+
+    fn go_to_next_news(&mut self, watch: bool) {
+        match self.look_ahead(BranchState::next_news) {
+            Some(news) => self.tour_to(news, watch),
+            None => self.say_quiet(),
+        }
+    }
+
+    /// Where something is found behind the moment shown. The run grows up to there, or stays as it is.
+    pub(super) fn look_ahead(&mut self, find: fn(&BranchState, u64) -> Option<u64>) -> Option<u64> {
+        let before = Arc::clone(&self.branches[self.branch]);
+        let (at, len) = (self.at, before.timeline.len());
+        for steps in len..=len + AHEAD {
+            if let Some(found) = find(self.branch_state(), at) {
+                if steps > len {
+                    let seen = before.foreseen.unwrap_or(len).min(len);
+                    self.branch_state_mut().foreseen = Some(seen.max(at));
+                }
+                return Some(found);
+            }
+            if !self.grow_to(steps + 1) {
+                break;
+            }
+        }
+        self.branches[self.branch] = before;
+        None
+    }
+
+    /// Plays up to a moment and stands still there.
+    fn tour_to(&mut self, end: u64, watch: bool) {
+        if !watch {
+            self.playing = false;
+            return self.jump(end);
+        }
+        let older = self.playback.take();
+        self.plan(older.as_ref());
+        let line = &self.branches[self.branch];
+        if let Some(playback) = &mut self.playback {
+            playback.tour(end, line.timeline.recording());
+        }
+        self.playing = true;
+        self.tour = Some(end);
+    }
+
+    /// The end of a step, where a chapter or an event was wanted and there is none.
+    pub(super) fn say_quiet(&mut self) {
+        self.say(
+            NoticeKind::Done,
+            text!(
+                "Nothing more will happen. Write something, or break a server.",
+                "之后不会再有事发生。可以写入数据，或弄坏一台服务器。"
+            ),
+        );
+    }
+
+    /// The lesson again, where it ends.
+    pub(super) fn back_to_lesson(&mut self) {
+        self.playing = false;
+        self.branch = 0;
+        self.edition += 1;
+        self.jump(u64::MAX);
+    }
+}

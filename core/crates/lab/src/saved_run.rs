@@ -1,0 +1,170 @@
+//! A run in the hands of a user as text, to be kept over a reload.
+//!
+//! Only what cannot be derived is kept: the script of every branch and the place that is shown. All
+//! the rest comes back by running the scripts again.
+//!
+//! ```text
+//! zablab-run 1
+//! scenario leader-power-loss        absent for a script of one's own
+//! shown 1 235                       branch and step
+//! break commit                      a breakpoint, see [`super::Condition`]
+//! bookmark main 44 the vote         branch, step, and name if it has one
+//! branch b2 199 2 main              name, where it left another one, lines of its script, which one
+//! S3 loses power                    what started it, in English
+//! S3 断电                           and in Chinese
+//! …the script
+//! ```
+
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+use super::Lab;
+use super::bookmarks::Mark;
+use super::branch::BranchState;
+use super::breakpoints::Condition;
+use super::scenarios::Scenario;
+use super::undo::UndoState;
+use zablab_store::base::Text;
+
+/// Beyond so many bytes only the branch that is shown is kept.
+const BYTES_MAX: usize = 1024 * 1024;
+const HEAD: &str = "zablab-run 1";
+
+/// What was kept. Its branches come back one by one, as their scripts run.
+#[derive(Clone, Debug)]
+pub(super) struct SavedRun {
+    pub(super) state: UndoState,
+    pub(super) breakpoints: Vec<Condition>,
+    /// Branches that are still to run.
+    pub(super) left: VecDeque<SavedLine>,
+}
+
+/// A branch that was kept.
+#[derive(Clone, Debug)]
+pub(super) struct SavedLine {
+    name: String,
+    title: Text,
+    from: u64,
+    parent: Option<String>,
+    pub(super) script: String,
+}
+
+impl Lab {
+    /// The run as text for [`super::Action::Restore`]; `None` while it is a built-in scenario as it
+    /// comes.
+    pub fn saved(&self) -> Option<String> {
+        let source = &self.branch_state().whole().source;
+        let untouched = |s: &Scenario| source.as_deref() == Some(s.script());
+        let unmarked = self.bookmarks.is_empty() && self.breakpoints.set.is_empty();
+        if self.branches.len() == 1 && unmarked && self.scenario.is_some_and(untouched) {
+            return None;
+        }
+        let all = self.written(&self.branches, self.branch);
+        if all.len() <= BYTES_MAX {
+            return Some(all);
+        }
+        let shown = Arc::clone(&self.branches[self.branch]);
+        Some(self.written(&[shown], 0))
+    }
+
+    fn written(&self, branches: &[Arc<BranchState>], shown: usize) -> String {
+        let mut lines = vec![HEAD.to_owned()];
+        lines.extend(
+            self.scenario
+                .map(|scenario| format!("scenario {}", scenario.id)),
+        );
+        lines.push(format!("shown {shown} {}", self.at));
+        let set = self.breakpoints.set.iter();
+        lines.extend(set.map(|condition| format!("break {condition}")));
+        for Mark { branch, step, name } in &self.bookmarks {
+            lines.push(format!("bookmark {branch} {step} {name}"));
+        }
+        for branch in branches {
+            let script = branch.whole().script();
+            let count = script.split('\n').count();
+            let parent = branch.parent.as_deref().unwrap_or("-");
+            let (name, from, title) = (&branch.name, branch.from, &branch.title);
+            lines.push(format!("branch {name} {from} {count} {parent}"));
+            lines.extend([&title.en, &title.zh].map(|text| text.replace('\n', " ")));
+            lines.push(script);
+        }
+        lines.join("\n") + "\n"
+    }
+}
+
+impl SavedRun {
+    /// The branch that the next script gave.
+    pub(super) fn add_branch(&mut self, branch: BranchState) {
+        if let Some(line) = self.left.pop_front() {
+            self.state.branches.push(Arc::new(BranchState {
+                name: line.name,
+                title: line.title,
+                from: line.from,
+                parent: line.parent,
+                ..branch
+            }));
+        }
+    }
+
+    /// Reads what [`Lab::saved`] wrote; `None` when it is something else.
+    pub(super) fn read(text: &str) -> Option<Self> {
+        let mut lines = text.split('\n').peekable();
+        if lines.next()? != HEAD {
+            return None;
+        }
+        let id = lines.next_if(|line| line.starts_with("scenario "));
+        let scenario = id.and_then(|line| Scenario::find(&line["scenario ".len()..]));
+        let (branch, at) = lines.next()?.strip_prefix("shown ")?.split_once(' ')?;
+        let (branch, at): (usize, u64) = (branch.parse().ok()?, at.parse().ok()?);
+        let mut breakpoints = Vec::new();
+        let mut bookmarks = Vec::new();
+        while let Some(line) =
+            lines.next_if(|l| l.starts_with("break ") || l.starts_with("bookmark "))
+        {
+            match line.split_once(' ')? {
+                ("break", condition) => breakpoints.push(Condition::parse(condition)?),
+                (_, mark) => bookmarks.push(read_mark(mark)?),
+            }
+        }
+        let mut left = VecDeque::new();
+        while let Some(head) = lines.next().filter(|line| !line.is_empty()) {
+            let mut words = head.strip_prefix("branch ")?.split(' ');
+            let (name, from) = (words.next()?.to_owned(), words.next()?.parse().ok()?);
+            let count: usize = words.next()?.parse().ok()?;
+            let parent = words.next().filter(|parent| *parent != "-");
+            let parent = parent.map(str::to_owned);
+            let title = Text::new(lines.next()?, lines.next()?);
+            let script: Vec<&str> = lines.by_ref().take(count).collect();
+            left.push_back(SavedLine {
+                name,
+                title,
+                from,
+                parent,
+                script: script.join("\n"),
+            });
+        }
+        let last = left.len().checked_sub(1)?;
+        let state = UndoState {
+            name: Text::default(),
+            scenario,
+            branches: Vec::new(),
+            branch: branch.min(last),
+            at,
+            bookmarks: Some(bookmarks),
+        };
+        Some(Self {
+            state,
+            breakpoints,
+            left,
+        })
+    }
+}
+
+fn read_mark(text: &str) -> Option<Mark> {
+    let mut words = text.splitn(3, ' ');
+    Some(Mark {
+        branch: words.next()?.to_owned(),
+        step: words.next()?.parse().ok()?,
+        name: words.next()?.to_owned(),
+    })
+}

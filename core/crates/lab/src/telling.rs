@@ -1,0 +1,229 @@
+//! What a story says at the moment shown: its chapters, one text, one thing to do.
+//!
+//! It tells any run. A lesson has its own words; elsewhere the author's captions are said, else the engine's.
+
+use super::Lab;
+use super::consequence::Consequence;
+use super::gallery::{Card, Group};
+use super::glossary;
+use super::lesson::{Choice, Question, Write};
+use super::open_question::Given;
+use super::picture::Picture;
+use super::scenarios::Scenario;
+use super::tools::ToolButton;
+use super::unit::Unit;
+use zablab_sim::history::Beat;
+use zablab_store::base::Text;
+
+/// A chapter: a named moment of the script.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Chapter {
+    /// Its name; empty as long as a question hides it.
+    pub name: Text,
+    /// Where it is; nowhere as long as a question hides it.
+    pub step: Option<u64>,
+}
+
+/// What is said.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Telling {
+    /// The question that the lesson answers, or the scenario's title.
+    pub title: Text,
+    /// All chapters, hidden ones included.
+    pub chapters: Vec<Chapter>,
+    /// The chapter that is shown, or that was passed last; from 1, 0 before the first.
+    pub number: usize,
+    /// The moment shown is the chapter's own.
+    pub here: bool,
+    /// The reader has done something in this run: it is his own.
+    pub own: bool,
+    /// What is to be read. `{word}` and `[S1]` are marks, see [`glossary`].
+    pub text: Text,
+    /// What the main button says; empty for "Continue".
+    pub next: Text,
+    /// What a lesson shows beside the servers.
+    pub picture: Picture,
+    /// What the reader can do to servers, while he plays freely.
+    pub tool_buttons: Vec<ToolButton>,
+    /// It is a lesson: its client is "you".
+    pub lesson: bool,
+    /// The reader plays freely: in a run of his own, or where no lesson and no author leads on.
+    pub plays: bool,
+    /// What to try, in a run of the reader's own in which he has done nothing yet.
+    pub turn: Option<Text>,
+    /// The write may be sent: the reader plays freely and has not done so.
+    pub sends: bool,
+    /// How many questions the lesson asks.
+    pub questions: usize,
+    /// The question that is asked here.
+    pub question: Option<Question>,
+    /// The answer that was given here: its place, and what it says.
+    pub answer: Option<(usize, Choice)>,
+    /// The last chapter of a lesson: what its reader may try.
+    pub challenge: Option<Text>,
+    /// The chapter in which that begins, when it is an earlier one.
+    pub back_to: Option<Text>,
+    /// Whether the corrected run stands beside this one, where there is one.
+    pub compares: Option<bool>,
+    /// The lesson that follows, at the last chapter of one.
+    pub then: Option<Card>,
+    /// What the reader's own deeds did to the write.
+    pub consequence: Option<Consequence>,
+}
+
+impl Telling {
+    /// The text without its marks, and the question behind it: what a screen reader says.
+    pub fn plain(&self) -> Text {
+        let parts: Vec<&Text> = match (&self.consequence, &self.answer, &self.question) {
+            (Some(it), ..) => vec![&it.head, &it.text],
+            (None, Some((_, given)), Some(asked)) => vec![&asked.head, &given.why],
+            (None, None, Some(asked)) => vec![&self.text, &asked.stem],
+            (None, ..) => vec![&self.text],
+        };
+        glossary::plain(&Text::joined(parts.into_iter().cloned(), " ", ""))
+    }
+}
+
+impl Lab {
+    /// The name of what is shown.
+    pub fn title(&self) -> Text {
+        self.scenario.map_or_else(
+            || text!("Your own script", "你的脚本"),
+            |scenario| scenario.title(),
+        )
+    }
+
+    /// What is said at the moment shown.
+    pub fn telling(&self) -> Telling {
+        let (branch, main) = (self.branch_state(), self.branches[0].whole());
+        let own = branch.source.is_none();
+        let shown = if own { branch } else { main };
+        let len = branch.timeline.len();
+        let beats = &shown.timeline.recording().beats;
+        let chapter = |beat: &Beat| match beat.at_step <= len {
+            true => Chapter {
+                name: self.name_of(beat),
+                step: Some(beat.at_step),
+            },
+            false => Chapter::default(),
+        };
+        let chapters: Vec<Chapter> = beats.iter().map(chapter).collect();
+        let number = beats.iter().filter(|beat| beat.at_step <= self.at).count();
+        let beat = number.checked_sub(1).map(|at| &beats[at]);
+        let here = beat.is_some_and(|beat| beat.at_step == self.at);
+        let told = beat
+            .and_then(|beat| self.beats.get(&beat.name))
+            .filter(|_| here);
+        let text = told
+            .map(|told| told.caption.clone())
+            .filter(|text| !text.is_empty());
+        let asked = self
+            .question_here()
+            .filter(|question| !matches!(self.given.get(&question.at), Some(Given::Skipped)));
+        let answer = asked.and_then(|question| match self.given.get(&question.at)? {
+            Given::Answer(at) => Some((*at, question.answers.get(*at)?.clone())),
+            Given::Skipped => None,
+        });
+        let asks = self.lesson.as_ref();
+        let lesson = asks.filter(|lesson| lesson.has_write());
+        let plays = own || asks.is_none() && branch.next_stop(Unit::Beat, self.at).is_none();
+        let last = number == chapters.len() && here && !own;
+        Telling {
+            title: self.title(),
+            number,
+            here,
+            own,
+            plays,
+            picture: self.picture(),
+            tool_buttons: if plays {
+                self.tool_buttons()
+            } else {
+                Vec::new()
+            },
+            text: text.unwrap_or_else(|| self.said_by_engine()),
+            next: told.map(|told| told.next.clone()).unwrap_or_default(),
+            lesson: lesson.is_some(),
+            sends: own && lesson.is_some() && !self.has_sent(),
+            questions: asks.map_or(0, |lesson| lesson.questions.len()),
+            question: asked.cloned(),
+            answer,
+            turn: asks
+                .and_then(|lesson| lesson.challenge.clone())
+                .filter(|_| own && self.is_fresh()),
+            challenge: asks
+                .and_then(|lesson| lesson.challenge.clone())
+                .filter(|_| last),
+            back_to: last.then(|| self.play_begins(beats)).flatten(),
+            compares: self.compares(),
+            then: last.then(|| self.next_lesson()).flatten(),
+            consequence: self.consequence.clone().filter(|_| own),
+            chapters,
+        }
+    }
+
+    /// What a chapter is called by its author, or else in the script.
+    pub(super) fn name_of(&self, beat: &Beat) -> Text {
+        let told = self.beats.get(&beat.name);
+        told.map_or_else(|| Text::same(&*beat.name), |told| told.name.clone())
+    }
+
+    /// The name of the chapter from which the reader plays, unless it is the last one.
+    fn play_begins(&self, beats: &[Beat]) -> Option<Text> {
+        let (last, before) = beats.split_last()?;
+        let from = match &self.lesson.as_ref()?.from {
+            Some(from) => from,
+            None => &before.first()?.name,
+        };
+        let told = self.beats.get(from).filter(|_| *from != last.name)?;
+        Some(told.name.clone()).filter(|name| !name.is_empty())
+    }
+
+    /// The write that the lesson is about after so many steps.
+    pub(super) fn write_at(&self, steps: u64) -> Option<&Write> {
+        self.lesson.as_ref()?.writes.get(self.lit_write(steps))
+    }
+
+    /// Its place among those of the lesson.
+    pub(super) fn lit_write(&self, steps: u64) -> usize {
+        let (Some(lesson), Some(branch)) = (&self.lesson, self.branches.get(self.branch)) else {
+            return 0;
+        };
+        let beats = &branch.timeline.recording().beats;
+        let passed = |write: &Write| {
+            let mut passed = beats.iter().filter(|beat| beat.at_step < steps);
+            passed.any(|beat| beat.name == write.after)
+        };
+        lesson.writes.iter().rposition(passed).unwrap_or(0)
+    }
+
+    fn next_lesson(&self) -> Option<Card> {
+        let this = self.scenario?;
+        let mut lessons = Self::gallery().into_iter().filter(|card| {
+            let of_start = card.group == Group::Start;
+            of_start && Scenario::find(&card.id).is_some_and(Scenario::is_lesson)
+        });
+        lessons.find(|card| card.id == this.id)?;
+        lessons.next()
+    }
+
+    /// Has the reader done nothing yet in his own run?
+    pub(super) fn is_fresh(&self) -> bool {
+        let branch = self.branch_state();
+        let mut commands = branch.timeline.recording().commands.iter();
+        branch.parent.is_some()
+            && branch.source.is_none()
+            && !commands.any(|done| done.at_step >= branch.from)
+    }
+
+    fn has_sent(&self) -> bool {
+        let frame = self.frame();
+        let write = frame.followed.as_ref();
+        write.is_some_and(|write| write.answer != zablab_view::frame::Answer::NotSent)
+    }
+
+    /// The engine's own sentences, at most two.
+    fn said_by_engine(&self) -> Text {
+        let said = self.frame.caption.shortened(2);
+        Text::joined(said.cloned(), " ", "")
+    }
+}

@@ -1,0 +1,131 @@
+//! What a reader can do in a run of his own, and what the page says of it.
+
+use super::*;
+use crate::{Given, Tool};
+
+/// The lesson's run of the reader's own, from where it begins.
+fn free(id: &str) -> Lab {
+    let mut lab = Lab::open(Some(id));
+    while lab.telling().challenge.is_none() {
+        if lab.is_asking() {
+            lab.dispatch(Action::Give(Given::Skipped));
+        }
+        lab.dispatch(Action::Next { watch: false });
+    }
+    lab.dispatch(Action::FreePlay);
+    assert!(lab.telling().turn.is_some(), "{id}: nothing was done yet");
+    lab
+}
+
+/// Presses that button of a server.
+fn press(lab: &mut Lab, tool: Tool, server: u8) {
+    let is_it = |deed: &ToolButton| (deed.tool, deed.server) == (tool, ServerId(server));
+    let deed = lab.telling().tool_buttons.into_iter().find(is_it);
+    let deed = deed.unwrap_or_else(|| panic!("S{server} has no button {}", tool.word()));
+    lab.dispatch(Action::TryOut {
+        command: deed.command,
+        watch: false,
+    });
+}
+
+/// Goes on, a few times at most, until that is said.
+fn comes_to(lab: &mut Lab, wanted: &str) {
+    let mut heads = vec![consequence(lab)];
+    while heads.last().is_some_and(|head| head != wanted) && heads.len() < 6 {
+        lab.dispatch(NEXT);
+        heads.push(consequence(lab));
+    }
+    assert_eq!(heads.last().map(String::as_str), Some(wanted), "{heads:?}");
+}
+
+const SEND: Action = Action::SendWrite { watch: false };
+const NEXT: Action = Action::Next { watch: false };
+
+#[test]
+fn the_seat_goes_to_the_side_with_a_majority() {
+    let mut lab = free("two-leaders");
+    press(&mut lab, Tool::Network, 1);
+    lab.dispatch(SEND);
+    assert_eq!(consequence(&lab), "You have the seat.");
+
+    let mut lab = free("two-leaders");
+    press(&mut lab, Tool::Network, 3);
+    lab.dispatch(NEXT);
+    lab.dispatch(SEND);
+    comes_to(&mut lab, "Your colleague has the seat.");
+}
+
+#[test]
+fn a_server_is_asked_before_and_after_it_has_heard() {
+    let mut lab = free("old-value");
+    lab.dispatch(SEND);
+    press(&mut lab, Tool::Ask, 1);
+    assert_eq!(consequence(&lab), "You got the old code.");
+    for _ in 0..200 {
+        lab.dispatch(Action::Step(1));
+    }
+    press(&mut lab, Tool::Ask, 1);
+    assert_eq!(consequence(&lab), "You got the new code.");
+}
+
+#[test]
+fn two_empty_disks_take_everything_with_them() {
+    let mut lab = free("half-a-write");
+    for server in 1..=3 {
+        press(&mut lab, Tool::Power, server);
+    }
+    for server in [1, 2] {
+        press(&mut lab, Tool::Wipe, server);
+    }
+    for server in [1, 2] {
+        press(&mut lab, Tool::Power, server);
+    }
+    assert_eq!(
+        consequence(&lab),
+        "S1 and S2 are empty, and they are a majority."
+    );
+    press(&mut lab, Tool::Power, 3);
+    comes_to(&mut lab, "All orders are gone.");
+}
+
+#[test]
+fn who_starts_first_decides_what_a_backup_costs() {
+    for (order, wanted) in [
+        ([1, 2, 3], "Order 1 is back, order 2 is lost."),
+        ([1, 3, 2], "Order 2 is safe, and order 1 is still deleted."),
+    ] {
+        let mut lab = free("backup");
+        for server in 1..=3 {
+            press(&mut lab, Tool::Power, server);
+        }
+        for server in [1, 2] {
+            press(&mut lab, Tool::Restore, server);
+        }
+        for server in order {
+            press(&mut lab, Tool::Power, server);
+        }
+        comes_to(&mut lab, wanted);
+    }
+}
+
+#[test]
+fn the_challenge_knows_when_it_is_won_and_how() {
+    let mut lab = Lab::open(Some("sandbox-3"));
+    lab.dispatch(Action::Seek(u64::MAX));
+    lab.dispatch(SEND);
+    for server in 1..=3 {
+        press(&mut lab, Tool::Power, server);
+    }
+    for server in 1..=3 {
+        lab.dispatch(Action::Perform(Command::Wipe(ServerId(server))));
+    }
+    for server in 1..=3 {
+        press(&mut lab, Tool::Power, server);
+    }
+    for _ in 0..4 {
+        lab.dispatch(NEXT);
+    }
+    let won = lab.telling().consequence.unwrap_or_default();
+    assert!(won.head.en.starts_with("You did it"), "{won:?}");
+    assert!(won.text.en.contains("wiped"), "{won:?}");
+}

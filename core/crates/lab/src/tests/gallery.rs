@@ -1,0 +1,324 @@
+//! What the scenarios say of themselves: complete, short, in the words of the house, and true.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use crate::lesson_check::{CHARACTERS_MAX, WORDS_MAX};
+use crate::scenarios::SCENARIOS;
+use crate::{Action, Badge, Card, Given, Group, Lab, Search, Story, glossary, sandbox};
+use zablab_sim::protocol::Switch;
+use zablab_store::base::Gather;
+use zablab_view::frame::{Frame, Zx};
+use zablab_view::{Target, Text};
+
+/// Of a line in the gallery.
+const LINE_MAX: [usize; 2] = [22, 42];
+
+/// What is said of something, and what is wrong with it.
+fn complaints(text: &Text, most: [usize; 2]) -> Vec<String> {
+    // Marks are not read.
+    let text = &glossary::plain(text);
+    let mut wrong = Vec::new();
+    let words = text.en.split_whitespace().count();
+    let characters = text.zh.chars().count();
+    if words == 0 || words > most[0] {
+        wrong.push(format!("{words} words: {}", text.en));
+    }
+    if characters == 0 || characters > most[1] {
+        wrong.push(format!("{characters} characters: {}", text.zh));
+    }
+    if text
+        .en
+        .contains(|c: char| !c.is_ascii() && !"·–“”’→".contains(c))
+    {
+        wrong.push(format!("a sign that is not English: {}", text.en));
+    }
+    if has_half_width(&text.zh) {
+        wrong.push(format!("half-width punctuation: {}", text.zh));
+    }
+    if text.zh.replace("znode", "").contains("节点") {
+        wrong.push(format!("节点 is a server or a znode: {}", text.zh));
+    }
+    wrong
+}
+
+/// Punctuation of the other script beside a Chinese character.
+fn has_half_width(text: &str) -> bool {
+    let chars: Vec<char> = text.chars().collect();
+    let chinese = |c: Option<&char>| c.is_some_and(|c| ('\u{4e00}'..'\u{a000}').contains(c));
+    (0..chars.len()).any(|at| {
+        let beside = at.checked_sub(1).and_then(|before| chars.get(before));
+        let near = chinese(beside) || chinese(chars.get(at + 1));
+        let spaced = chars[at] == ' ' && chinese(beside) && chinese(chars.get(at + 1));
+        spaced || (near && ",;:!?()".contains(chars[at]))
+    })
+}
+
+/// `S2` and `e1·3` in a text.
+fn cited(text: &str) -> Vec<String> {
+    let separate = |c: char| !(c.is_ascii_alphanumeric() || c == '·');
+    let words = text.split(separate).map(|word| word.trim_matches('·'));
+    let is_server = |w: &str| w.strip_prefix('S').is_some_and(|n| n.parse::<u8>().is_ok());
+    let of_interest = words.filter(|word| is_server(word) || Zx::named(word).is_some());
+    of_interest.map(str::to_owned).collect()
+}
+
+/// Shows a scenario at each of its beats.
+pub(super) fn at_each_beat(id: &str, mut look: impl FnMut(&str, &mut Lab)) {
+    let mut lab = unveiled(id);
+    for name in lab.beats() {
+        lab.dispatch(Action::SeekBeat(name.clone()));
+        look(&name, &mut lab);
+    }
+}
+
+/// A scenario with all its questions skipped.
+pub(super) fn unveiled(id: &str) -> Lab {
+    let mut lab = Lab::open(Some(id));
+    while lab
+        .telling()
+        .chapters
+        .iter()
+        .any(|chapter| chapter.step.is_none())
+    {
+        // A question hides the rest.
+        lab.dispatch(Action::Seek(u64::MAX));
+        lab.dispatch(Action::Give(Given::Skipped));
+    }
+    lab
+}
+
+fn told(id: &str) -> Vec<(String, Option<Story>, Arc<Frame>)> {
+    let mut told = Vec::new();
+    at_each_beat(id, |name, lab| {
+        told.push((name.to_owned(), lab.story(), lab.frame()))
+    });
+    told
+}
+
+#[test]
+fn every_beat_is_told_in_both_languages_and_tells_what_is_there() {
+    let mut wrong = Vec::new();
+    for scenario in SCENARIOS {
+        let id = scenario.id;
+        let authored = scenario.beats();
+        let moments = told(id);
+        let sandbox = id.starts_with("sandbox");
+        // A lesson points by the marks in its texts.
+        let is_lesson = authored.values().any(|beat| !beat.next.is_empty());
+        if !sandbox && !(4..=9).contains(&moments.len()) {
+            wrong.push(format!("{id}: {} beats", moments.len()));
+        }
+        let mut steps: Vec<u64> = moments.iter().map(|(_, _, frame)| frame.step).collect();
+        steps.dedup();
+        if steps.len() != moments.len() {
+            wrong.push(format!("{id}: two beats at one step"));
+        }
+        for (name, story, frame) in moments {
+            let Some(story) = story else {
+                wrong.push(format!("{id}: {name} has no caption"));
+                continue;
+            };
+            let mut here = complaints(&story.caption, [WORDS_MAX, CHARACTERS_MAX]);
+            here.extend(complaints(&story.name, [6, 14]));
+            for text in [&story.caption.en, &story.caption.zh] {
+                for word in cited(text) {
+                    if Target::named(&word, &frame).is_none() {
+                        here.push(format!("{word} is not on the bench: {text}"));
+                    }
+                }
+            }
+            let mut same = [&story.caption.en, &story.caption.zh].map(|text| cited(text));
+            for cited in &mut same {
+                cited.sort();
+                cited.dedup();
+            }
+            if same[0] != same[1] {
+                here.push(format!("the languages cite different things: {same:?}"));
+            }
+            let words = authored[&name].spotlight.split_whitespace().count();
+            if words > 3 || words != story.spotlight.len() || (words == 0 && !sandbox && !is_lesson)
+            {
+                here.push(format!("spotlight: {:?}", authored[&name].spotlight));
+            }
+            wrong.extend(here.into_iter().map(|what| format!("{id}: {name}: {what}")));
+        }
+    }
+    assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
+}
+
+#[test]
+fn every_scenario_has_a_place_in_the_gallery() {
+    let cards = Lab::gallery();
+    let mut wrong = Vec::new();
+    for card in &cards {
+        let id = &card.id;
+        let scenario = SCENARIOS.iter().find(|s| s.id == id).expect("it is one");
+        for key in ["group", "order", "minutes", "start"] {
+            if scenario.entries().get(key).is_none() {
+                wrong.push(format!("{id} has no {key}"));
+            }
+        }
+        let mut here = complaints(&card.about, LINE_MAX);
+        here.extend(complaints(&card.title, [12, 28]));
+        wrong.extend(here.into_iter().map(|what| format!("{id}: {what}")));
+    }
+    assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
+    let groups: Vec<Group> = cards.iter().map(|card| card.group).collect();
+    assert!(groups.is_sorted(), "themes lie apart");
+    for group in Group::ALL {
+        assert!(groups.contains(&group), "{} is empty", group.id());
+    }
+    let places: BTreeMap<_, _> = cards.iter().map(|c| ((c.group, c.order()), &c.id)).gather();
+    assert_eq!(places.len(), cards.len(), "two scenarios in one place");
+}
+
+/// The ids of what is found.
+fn found(typed: &str) -> Vec<String> {
+    let search = Search::new(typed);
+    let cards = Lab::gallery().into_iter();
+    let fit = cards.filter(|card| card.is_about(&search));
+    fit.map(|card| card.id).collect()
+}
+
+#[test]
+fn a_card_is_found_by_words_of_either_language() {
+    assert!(found("trunc snapshot").contains(&"dirty-snapshot-shipped".to_owned()));
+    assert!(found("陈旧读").contains(&"stale-read".to_owned()));
+    assert_eq!(found("Sandbox 7"), ["sandbox-7"]);
+    assert_eq!(found("no such thing at all"), [""; 0]);
+    assert_eq!(found("").len(), SCENARIOS.len());
+}
+
+#[test]
+fn what_people_call_it_finds_what_the_scenarios_call_it() {
+    let wanted = [
+        ("raft", "minority-partition happy-path"),
+        (
+            "fail Fails FAILURE failed die dies dead crash kill power 宕机 挂了 断电",
+            "leader-dies leader-after-commit",
+        ),
+        ("slow 慢", "paused-leader"),
+        ("lock locks 锁", "recipe-lock lock-with-fencing"),
+        ("old stale 旧", "stale-read"),
+        (
+            "restore backup 备份 还原 恢复",
+            "safe-restore point-in-time",
+        ),
+        ("lost 丢失", "ok-and-lost not-on-disk"),
+        ("election 选举 选主", "rolling-restart recipe-election"),
+    ];
+    for (typed, ids) in wanted {
+        for word in typed.split(' ') {
+            let found = found(word);
+            assert!(found.len() < 15, "{word}: {found:?}");
+            for id in ids.split(' ') {
+                assert!(found.iter().any(|it| it == id), "{word}: {found:?}");
+            }
+        }
+    }
+    // Whole sentences, as they are typed.
+    for typed in [
+        "leader fails",
+        "  What happens when the LEADER dies? ",
+        "ｌｅａｄｅｒ\u{3000}ｃｒａｓｈ",
+        "领导者挂了怎么办？",
+        "主节点宕机",
+    ] {
+        assert_eq!(found(typed)[0], "leader-dies", "{typed}");
+    }
+    // What a title says is found by its own words as well.
+    assert!(found("recovery").contains(&"purge".to_owned()));
+    let names_it = |card: &Card| {
+        [&card.title.en, &card.about.en]
+            .iter()
+            .any(|text| text.contains("3.9.4"))
+    };
+    let all = Lab::gallery()
+        .into_iter()
+        .filter(names_it)
+        .map(|card| card.id);
+    assert_eq!(found("3.9.4"), all.collect::<Vec<_>>());
+    // A word is not found within another one: who is a holder is not old.
+    assert!(!found("old").contains(&"lock-without-fencing".to_owned()));
+    assert!(Search::new(" what is it? ").is_empty());
+}
+
+#[test]
+fn it_is_told_what_else_was_searched_for() {
+    let also = |typed| Search::new(typed).also();
+    assert_eq!(
+        also("leader fails").en,
+        "Also searched for: crash, dies, loses power"
+    );
+    assert_eq!(also("挂了").zh, "同时搜索了：宕机、断电、故障");
+    assert!(also("Raft").en.contains("ZAB"));
+    assert_eq!(also("queue"), Text::default());
+}
+
+#[test]
+fn as_shipped_and_corrected_are_told_apart() {
+    let cards = Lab::gallery();
+    let badge = |id: &str| {
+        &cards
+            .iter()
+            .find(|c| c.id == id)
+            .expect("it is there")
+            .badge
+    };
+    let shipped = Badge::Shipped("3.9.4".to_owned());
+    assert_eq!(*badge("dirty-snapshot-shipped"), shipped);
+    assert_eq!(*badge("dirty-snapshot-corrected"), Badge::Corrected);
+    assert_eq!(*badge("happy-path"), Badge::None);
+}
+
+#[test]
+fn a_sandbox_is_what_the_form_writes_and_runs() {
+    for scenario in SCENARIOS {
+        if let Some(servers) = scenario.id.strip_prefix("sandbox-") {
+            let servers = servers.parse().expect("a number");
+            assert_eq!(scenario.script(), sandbox(servers, 0, ""));
+        }
+    }
+    let lab = Lab::new(&sandbox(5, 2, "3.9.4")).expect("it runs");
+    assert!(lab.notice().is_none());
+    let ensemble = &lab.frame().ensemble;
+    assert_eq!((ensemble.voters, ensemble.observers), (5, 2));
+    assert_eq!(ensemble.profile, "3.9.4");
+}
+
+#[test]
+fn an_edited_run_is_not_told_by_its_author() {
+    let mut lab = Lab::open(Some("happy-path"));
+    assert!(lab.story().is_some(), "it opens at a beat");
+    lab.dispatch(Action::Step(1));
+    assert!(lab.story().is_none(), "between two beats");
+    lab.dispatch(Action::Step(-1));
+    assert!(lab.story().is_some());
+    lab.dispatch(Action::Write(zablab_store::base::ServerId(1)));
+    while lab.work(500) {}
+    assert!(lab.story().is_none(), "on a branch");
+}
+
+#[test]
+fn each_correction_has_a_lesson_beside_the_run_without_it() {
+    let mut shown: Vec<Switch> = Vec::new();
+    for card in Lab::gallery()
+        .iter()
+        .filter(|card| card.group == Group::Museum)
+    {
+        let lab = Lab::open(Some(&card.id));
+        let config = lab.branch_state().timeline.world().config();
+        let own = config.profile.switches();
+        shown.extend(config.switches.off().filter(|switch| own.on(*switch)));
+    }
+    let all = Switch::ALL.iter().copied();
+    let others: Vec<Switch> = all.filter(|switch| !shown.contains(switch)).collect();
+    // These run in a release as it is, with a corrected run of their own.
+    let pairs = [
+        Switch::TruncDropsSnapshots,
+        Switch::ReattachChild,
+        Switch::RestoreIsDurable,
+    ];
+    assert_eq!(others, pairs);
+}

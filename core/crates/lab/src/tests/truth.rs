@@ -1,0 +1,349 @@
+//! The picture against the run, in every scenario and at each of its chapters: what it says of a write on a server must be
+//! what the data, the disk and the role of that server say, asked in another way than the picture asks.
+//!
+//! ```text
+//!   applied      the data of the server shows it, or a later write of the same znode
+//!   gone, stray  the data does not show it, or does
+//!   on disk      a recovery from what a power loss leaves comes so far
+//!   N in sync    at least those that serve, and none that still agrees on an epoch
+//! ```
+
+use std::collections::BTreeMap;
+
+use super::gallery::at_each_beat;
+use crate::scenarios::SCENARIOS;
+use crate::{Action, Lab};
+use zablab_sim::protocol::zab::state::{Phase, Status};
+use zablab_sim::world::{End, Host, World};
+use zablab_store::model::{TxnBody, Zxid};
+use zablab_store::storage::scan::log_files;
+use zablab_store::storage::{LogFile, ReadFiles, recover};
+use zablab_store::tree::DataTree;
+use zablab_view::frame::{Cell, CellState, Frame, InLog, OutcomeView, ServerRow};
+use zablab_view::ledger::{Fate, in_column};
+
+/// What the newest write of each znode made of it.
+type Newest = BTreeMap<String, (Zxid, bool)>;
+
+/// The znodes that a transaction touches, each with: it deletes it.
+fn touched(body: &TxnBody) -> Vec<(String, bool)> {
+    let deletes = matches!(
+        body,
+        TxnBody::Delete { .. } | TxnBody::DeleteContainer { .. } | TxnBody::CloseSession { .. }
+    );
+    match body {
+        TxnBody::Multi(parts) => parts.iter().flat_map(touched).collect(),
+        TxnBody::Check { .. } | TxnBody::Error { .. } => Vec::new(),
+        body => body
+            .paths()
+            .into_iter()
+            .map(|path| (path.to_owned(), deletes))
+            .collect(),
+    }
+}
+
+/// The transactions in the logs of a server: a number can come again after its disk was emptied.
+fn logged(disk: &impl ReadFiles) -> BTreeMap<Zxid, TxnBody> {
+    let mut found = BTreeMap::new();
+    for (_, name) in log_files(disk) {
+        let Some(content) = disk.content(&name) else {
+            continue;
+        };
+        let Ok(mut file) = LogFile::open(name.clone(), content.clone()) else {
+            continue;
+        };
+        while let Ok(Ok(record)) = file.next_record() {
+            found.insert(record.record.zxid(), record.record.txn.body.clone());
+        }
+    }
+    found
+}
+
+/// Does the data show that this write was the last one there, or that it deleted the znode?
+fn shows(tree: &DataTree, path: &str, (zxid, deletes): (Zxid, bool)) -> bool {
+    match tree.node(path) {
+        Some(node) => !deletes && [node.stat.czxid, node.stat.mzxid].contains(&zxid),
+        None => deletes,
+    }
+}
+
+struct Chapter<'a> {
+    world: &'a World,
+    frame: &'a Frame,
+    /// The transactions of the columns, with what they did.
+    bodies: BTreeMap<Zxid, TxnBody>,
+    wrong: Vec<String>,
+}
+
+impl Chapter<'_> {
+    fn look(&mut self) {
+        let world = self.world;
+        for (row, host) in self.frame.servers.iter().zip(world.hosts()) {
+            self.data(row, host);
+            self.disk(row, host);
+            self.role(row, host);
+        }
+    }
+
+    fn cells<'b>(&self, row: &'b ServerRow) -> Vec<(Zxid, &'b Cell)> {
+        let shown = self.frame.columns.shown.iter().map(|zx| Zxid::from(*zx));
+        shown.zip(&row.cells).collect()
+    }
+
+    fn data(&mut self, row: &ServerRow, host: &Host) {
+        let Some(peer) = &host.process else {
+            return;
+        };
+        let (tree, own) = (&peer.db().tree, logged(&host.disk));
+        let mut newest = Newest::new();
+        for (at, cell) in self.cells(row) {
+            // After a disk was emptied, a number can come again for another write: then it names neither, and what
+            // these znodes hold is not told by their numbers.
+            let both = (own.get(&at), self.bodies.get(&at));
+            let body = match both {
+                (Some(one), Some(other)) if one != other => {
+                    for (path, _) in [touched(one), touched(other)].concat() {
+                        newest.remove(&path);
+                    }
+                    continue;
+                }
+                (one, other) => one.or(other),
+            };
+            let Some(body) = body else {
+                continue;
+            };
+            for (path, deletes) in touched(body) {
+                let path = path.as_str();
+                match cell.state {
+                    CellState::Applied => {
+                        newest.insert(path.to_owned(), (at, deletes));
+                    }
+                    CellState::Stray if !shows(tree, path, (at, deletes)) => {
+                        self.wrong
+                            .push(format!("{}: {path} does not show {at}", row.id));
+                    }
+                    CellState::Missing | CellState::Truncated
+                        if !deletes && shows(tree, path, (at, false)) =>
+                    {
+                        self.wrong
+                            .push(format!("{}: {path} shows {at}, which is not there", row.id));
+                    }
+                    _ => {}
+                }
+            }
+        }
+        for (path, what) in newest {
+            if !shows(tree, &path, what) {
+                let at = what.0;
+                self.wrong
+                    .push(format!("{}: {at} is applied, and {path} is other", row.id));
+            }
+        }
+    }
+
+    fn disk(&mut self, row: &ServerRow, host: &Host) {
+        let options = self.world.config().recover_options();
+        let left = recover(&host.disk.durable_view(), &options);
+        let Ok(db) = left.outcome else {
+            return;
+        };
+        for (at, cell) in self.cells(row) {
+            let held = cell.durable && !matches!(cell.record, InLog::Damaged(_));
+            if held && at > db.last_zxid {
+                let last = db.last_zxid;
+                self.wrong
+                    .push(format!("{}: {at} on disk, which ends at {last}", row.id));
+            }
+        }
+    }
+
+    fn role(&mut self, row: &ServerRow, host: &Host) {
+        let Some(said) = row.quorum else {
+            return;
+        };
+        let ensemble = &self.world.config().ensemble;
+        let count = |is: &dyn Fn(&Host, &Status) -> bool| {
+            let voters = self.world.hosts().iter();
+            let voters = voters.filter(|other| ensemble.is_voter(other.id));
+            let fits = |other: &&Host| {
+                let status = other.process.as_ref().map(|peer| peer.status());
+                status.is_some_and(|it| it.leader == Some(host.id) && is(other, &it))
+            };
+            voters.filter(fits).count()
+        };
+        let cut = |other: &Host| {
+            self.world
+                .is_cut(End::Server(host.id), End::Server(other.id))
+        };
+        let serves = |other: &Host, it: &Status| {
+            it.phase == Phase::Broadcast && !cut(other) && !other.paused
+        };
+        let in_sync = count(&serves)..=count(&|_, it| it.phase >= Phase::Synchronization);
+        if !in_sync.contains(&usize::from(said)) {
+            self.wrong
+                .push(format!("{}: {said} in sync, not {in_sync:?}", row.id));
+        }
+    }
+}
+
+#[test]
+fn the_picture_says_what_data_disks_and_roles_say() {
+    let mut wrong = Vec::new();
+    for scenario in SCENARIOS {
+        at_each_beat(scenario.id, |beat, lab| {
+            let frame = lab.frame();
+            let timeline = &lab.branch_state().timeline;
+            let here = timeline.here().expect("a beat is a moment");
+            let monitor = timeline.monitor();
+            let shown = frame.columns.shown.iter().map(|zx| Zxid::from(*zx));
+            let bodies = shown.filter_map(|at| {
+                let record = monitor.transaction(at)?.record;
+                Some((at, record.txn.body.clone()))
+            });
+            let mut chapter = Chapter {
+                world: &here.world,
+                frame: &frame,
+                bodies: bodies.collect(),
+                wrong: Vec::new(),
+            };
+            chapter.look();
+            let found = chapter.wrong.into_iter();
+            wrong.extend(found.map(|what| format!("{}: {beat}: {what}", scenario.id)));
+        });
+    }
+    assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
+}
+
+/// Where the bench, the story and the list of writes say different things of one write.
+fn disagreements(lab: &mut Lab) -> Vec<String> {
+    let (frame, ledger) = (lab.frame(), lab.ledger());
+    let monitor = lab.branch_state().timeline.monitor();
+    let world = &lab.branch_state().timeline.here().expect("a moment").world;
+    let mut wrong = Vec::new();
+    for story in frame.followed.iter().chain(frame.named.iter().flatten()) {
+        let mut rows = ledger.rows.iter().filter(|it| it.zxid.is_some());
+        if let Some(row) = rows.find(|it| it.zxid == story.zxid && it.client == story.client)
+            && story.is_gone != matches!(row.fate, Fate::Lost(_) | Fate::Dropped(_))
+        {
+            wrong.push(format!("{} is {:?}: story", row.request, row.fate));
+        }
+    }
+    for (at, zx) in frame.columns.shown.iter().enumerate() {
+        let first = in_column(world, monitor, Zxid::from(*zx)).map(|it| it.txn.header.request());
+        let row = ledger.rows.iter().find(|row| {
+            let client = &world.clients()[usize::from(row.client.0)];
+            let asked = &client.history[row.entry as usize];
+            row.zxid == Some(*zx) && first == Some((asked.session, asked.cxid))
+        });
+        let Some(row) = row.filter(|_| !frame.servers[0].alone) else {
+            continue;
+        };
+        let lost = matches!(row.fate, Fate::Lost(_));
+        let line = frame.verdict.as_ref().filter(|it| it.zxid == *zx);
+        let disks = line.map(|it| it.slots.iter().filter(|slot| slot.durable).count());
+        let cells = || frame.servers.iter().map(|it| it.cells[at]);
+        let replaced =
+            cells().any(|it| it.rival) && cells().all(|it| it.rival || !it.state.is_held());
+        let agree = [
+            (
+                "column",
+                row.told.is_none() || (frame.columns.lost.contains(&at) || replaced) == lost,
+            ),
+            (
+                "line",
+                line.is_none_or(|it| it.fact.en.starts_with("committed, but") == lost),
+            ),
+            (
+                "disks",
+                disks.is_none_or(|disks| disks == usize::from(row.durable)),
+            ),
+        ];
+        let parts = agree.iter().filter(|(_, agrees)| !agrees);
+        wrong.extend(parts.map(|(part, _)| format!("{zx} is {:?}: {part}", row.fate)));
+    }
+    wrong
+}
+
+#[test]
+fn bench_story_and_list_of_writes_agree_at_every_step() {
+    let mut wrong = BTreeMap::new();
+    for scenario in SCENARIOS {
+        let mut lab = super::gallery::unveiled(scenario.id);
+        for step in 0..=lab.transport().total {
+            lab.dispatch(Action::Seek(step));
+            for what in disagreements(&mut lab) {
+                let steps = wrong.entry(format!("{}: {what}", scenario.id));
+                steps.or_insert(step..step).end = step + 1;
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn a_write_that_the_list_calls_lost_is_lost_on_the_bench_and_at_its_client() {
+    let mut seen = 0;
+    for id in ["gossip", "purged-too-early", "safe-restore"] {
+        at_each_beat(id, |beat, lab| {
+            let (frame, ledger) = (lab.frame(), lab.ledger());
+            for write in ledger
+                .rows
+                .iter()
+                .filter(|it| matches!(it.fate, Fate::Lost(_)))
+            {
+                let place = format!("{id}, {beat}: {}", write.request);
+                let column = frame
+                    .columns
+                    .shown
+                    .iter()
+                    .position(|zx| Some(*zx) == write.zxid);
+                let at = column.expect(&place);
+                let mut cells = frame.servers.iter().map(|row| row.cells[at]);
+                assert!(
+                    cells.all(|it| !it.state.is_held() || it.rival || it.displaced),
+                    "{place}"
+                );
+                let asked = frame.clients[usize::from(write.client.0)].request.as_ref();
+                let same = asked.filter(|it| it.outcome == OutcomeView::Confirmed(write.zxid));
+                assert!(same.is_none_or(|it| it.lost), "{place}");
+                seen += 1;
+            }
+        });
+    }
+    assert!(seen >= 6, "{seen}");
+}
+
+#[test]
+fn what_clients_can_read_is_not_called_without_effect() {
+    let mut said = Vec::new();
+    at_each_beat("cut-and-back", |_, lab| {
+        said.extend(
+            lab.frame()
+                .verdict
+                .as_ref()
+                .map(|it| it.fact.en.to_string()),
+        );
+    });
+    assert_eq!(said[2], "on 0 of 3 disks: no effect");
+    assert_eq!(said[3], "not committed, but in the data of S3");
+}
+
+#[test]
+fn half_of_the_voters_are_never_called_a_majority() {
+    let mut lab = super::gallery::unveiled("half-elects");
+    // Before the network is cut, three of the four are a majority.
+    lab.dispatch(Action::SeekBeat("one".to_owned()));
+    for step in lab.transport().step..=lab.transport().total {
+        lab.dispatch(Action::Seek(step));
+        let frame = lab.frame();
+        let said = format!("{:?}", (&frame.caption, &frame.phase, &frame.verdict));
+        assert!(!said.to_lowercase().contains("a majority"), "{said}");
+    }
+    let frame = lab.frame();
+    let leaders = frame.servers.iter().filter(|row| row.quorum.is_some());
+    let claims: Vec<bool> = leaders.map(|row| row.claims).collect();
+    assert_eq!(claims, [false, false], "both commit writes");
+    let fates: Vec<Fate> = lab.ledger().rows.iter().map(|row| row.fate).collect();
+    assert_eq!(fates, [Fate::AtRisk; 2], "each half serves its own");
+    assert!(frame.columns.lost.is_empty());
+}

@@ -1,0 +1,322 @@
+//! What if? One thing of the past goes otherwise, and everything the user did later is done again.
+//!
+//! ```text
+//!   main  ───────●───────●───────────●──────►   commands, each with its instant
+//!                │ fork, just before the message is sent
+//!   b2           └─ lose 2 1 ack 1.7 ─●───────────✗──►   the same commands, as far as they are possible
+//! ```
+//! A later command keeps its place in time: its instant, behind as many events of that instant as
+//! before, or behind all of them when there are fewer now. What the world refuses is left out and
+//! named in the notice. The branch runs on to the instant at which the old one ends, in slices.
+//!
+//! Nothing is special about such a branch: all that makes it is in its script.
+//!
+//! The names of later moments (beats, notes) are not taken along. They were given to another run.
+
+use std::collections::VecDeque;
+use std::sync::Arc;
+
+use super::Lab;
+use super::branch::BranchState;
+use super::edits::BRANCHES_MAX;
+use super::transport::NoticeKind;
+use super::work::{Job, Work, WorkKind};
+use zablab_script::scenario::print;
+use zablab_sim::history::{MessageTrace, Recorded, StepKind};
+use zablab_sim::world::{Command, Endpoint, Outcome, PacketMatch};
+use zablab_store::base::Instant;
+use zablab_view::inspect::Change;
+use zablab_view::{Text, caption};
+
+/// Left out commands that a notice names; more are counted.
+const NAMED: usize = 3;
+
+/// A branch that is being made.
+#[derive(Clone, Debug)]
+pub(super) struct Replay {
+    branch: BranchState,
+    left: VecDeque<Later>,
+    until: Instant,
+    /// Commands that could not be done again, and why.
+    skipped: Vec<(String, Text)>,
+    /// The message that is to go otherwise, until it did.
+    wanted: Option<u64>,
+    /// What to show when it is done.
+    shown: u64,
+    /// Number of commands in all.
+    commands: usize,
+}
+
+/// A command and its place in time.
+#[derive(Clone, Debug)]
+struct Later {
+    at: Instant,
+    /// Behind so many events of that instant.
+    after: u64,
+    command: Arc<Command>,
+}
+
+/// What the fork begins with.
+pub(super) struct Begin {
+    pub(super) after: u64,
+    pub(super) command: Option<Command>,
+    name: Text,
+    message: Option<u64>,
+}
+
+impl Lab {
+    /// Begins a branch in which one thing goes otherwise.
+    pub(super) fn what_if(&mut self, change: Change) {
+        self.playing = false;
+        if self.branches.len() >= BRANCHES_MAX {
+            return self.say_too_many_branches();
+        }
+        let begin = match self.beginning(change) {
+            Ok(begin) => begin,
+            Err(why) => return self.say(NoticeKind::Refused, why),
+        };
+        let old = self.branch_state();
+        let mut branch = old.fork(begin.after, String::new());
+        let without = usize::from(begin.command.is_none());
+        if let Some(command) = begin.command
+            && let Err(refusal) = branch.perform(command)
+        {
+            return self.say(NoticeKind::Refused, refusal.text());
+        }
+        branch.title = begin.name;
+        let left: VecDeque<Later> = later(old, begin.after).skip(without).collect();
+        let replay = Replay {
+            shown: branch.timeline.len(),
+            branch,
+            commands: left.len(),
+            left,
+            until: old.timeline.now(),
+            skipped: Vec::new(),
+            wanted: begin.message,
+        };
+        self.job = Some(Job::WhatIf(Box::new(replay)));
+    }
+
+    /// Where the branch leaves this one, and with which command.
+    pub(super) fn beginning(&self, change: Change) -> Result<Begin, Text> {
+        match change {
+            Change::Lost(message) => self.to_message(message, |packet, said| {
+                let name = text!("{said} lost", "{said} 丢失"; said);
+                (Command::Lose(packet), name)
+            }),
+            Change::Late(message, by) => self.to_message(message, |packet, said| {
+                let name = text!("{said} late by {by}", "{said} 延迟 {by}"; said, by);
+                (Command::Late { packet, by }, name)
+            }),
+            Change::Without(step) => {
+                let recording = self.branch_state().timeline.recording();
+                let found = recording.commands.iter().find(|c| c.at_step == step);
+                let without = what(&found.ok_or_else(no_command)?.command);
+                Ok(Begin {
+                    after: step,
+                    command: None,
+                    name: text!("without: {without}", "去掉：{without}"; without),
+                    message: None,
+                })
+            }
+            Change::Done { after, command } => Ok(Begin {
+                after: after.min(self.branch_state().timeline.len()),
+                name: what(&command),
+                command: Some(command),
+                message: None,
+            }),
+        }
+    }
+
+    /// The beginning of a branch in which something is done to a message.
+    fn to_message(
+        &self,
+        message: u64,
+        done: impl Fn(PacketMatch, String) -> (Command, Text),
+    ) -> Result<Begin, Text> {
+        let trace = self.branch_state().timeline.message_trace(message);
+        let trace = trace.ok_or_else(no_message)?;
+        let (packet, said) = self.match_of(&trace);
+        let (command, name) = done(packet, said);
+        Ok(Begin {
+            after: trace.sent,
+            command: Some(command),
+            name,
+            message: Some(message),
+        })
+    }
+
+    /// A packet trap for exactly that message, set just before it is sent; and its name: `ACK S2→S1
+    /// e1·7`.
+    fn match_of(&self, trace: &MessageTrace) -> (PacketMatch, String) {
+        let world = self.branch_state().timeline.world();
+        let message = &trace.message;
+        let packet = PacketMatch {
+            from: world.endpoint(message.from),
+            to: world.endpoint(message.to),
+            word: message.payload.word().to_owned(),
+            zxid: message.payload.zxid(),
+            nth: trace.nth,
+        };
+        let name = |end: &Endpoint| match end {
+            Endpoint::Server(id) => id.to_string(),
+            Endpoint::Client(name) => name.clone(),
+        };
+        let zxid = message.payload.zxid().filter(|z| z.0 > 0);
+        let zxid = zxid.map(|z| format!(" {}", zablab_view::frame::Zx::from(z)));
+        let word = packet.word.to_ascii_uppercase();
+        let (from, to) = (name(&packet.from), name(&packet.to));
+        let said = format!("{word} {from}→{to}{}", zxid.unwrap_or_default());
+        (packet, said)
+    }
+
+    /// Goes on with a branch that is being made.
+    pub(super) fn work_on_what_if(&mut self, mut replay: Box<Replay>, steps: u64) {
+        if replay.advance(steps) {
+            self.job = Some(Job::WhatIf(replay));
+            return;
+        }
+        self.adopt(replay.branch, replay.shown, |branch, old| {
+            branch_notice(branch, old, &replay.skipped)
+        });
+    }
+}
+
+impl Replay {
+    /// How far it is.
+    pub(super) fn work(&self) -> Work {
+        let count = |n: usize| u32::try_from(n).unwrap_or(u32::MAX);
+        Work {
+            kind: WorkKind::Branch,
+            line: count(self.commands - self.left.len()),
+            lines: count(self.commands),
+            steps: self.branch.timeline.len(),
+            now_us: self.branch.timeline.now().0,
+        }
+    }
+
+    /// At most so many steps; true while there is more to do.
+    fn advance(&mut self, steps: u64) -> bool {
+        for _ in 0..steps {
+            let Some(next) = self.left.front() else {
+                if self.step_until(self.until) {
+                    continue;
+                }
+                self.branch.timeline.advance_to(self.until);
+                return false;
+            };
+            let (at, wanted) = (next.at, next.after);
+            if at > Instant::ZERO && self.step_until(Instant(at.0 - 1)) {
+                continue;
+            }
+            let happened = events_between(&self.branch, at, self.branch.timeline.len());
+            if happened < wanted && self.step_until(at) {
+                continue;
+            }
+            self.redo();
+        }
+        true
+    }
+
+    /// Lets the next event happen if it is due by then.
+    fn step_until(&mut self, limit: Instant) -> bool {
+        let went = self.branch.step_until(limit);
+        if went {
+            self.notice_message();
+        }
+        went
+    }
+
+    /// Does the next of the user's commands again, if that is possible.
+    fn redo(&mut self) {
+        let Some(next) = self.left.pop_front() else {
+            return;
+        };
+        self.branch.timeline.advance_to(next.at);
+        let command = Command::clone(&next.command);
+        match self.branch.perform(command) {
+            Ok(_) => self.notice_message(),
+            Err(refusal) => {
+                let line = print::command(&next.command);
+                self.skipped.push((line, refusal.text()));
+            }
+        }
+    }
+
+    /// The moment to show is the one in which the message goes otherwise.
+    fn notice_message(&mut self) {
+        let Some(step) = self.branch.timeline.last() else {
+            return;
+        };
+        let wanted = self.wanted;
+        let is =
+            |o: &Outcome| matches!(o, Outcome::Sent(m) | Outcome::Lost(m) if Some(m.id) == wanted);
+        if wanted.is_some() && step.outcomes.iter().any(is) {
+            self.wanted = None;
+            self.shown = step.id.0 + 1;
+        }
+    }
+}
+
+/// What the user did behind the first `steps` steps.
+fn later(branch: &BranchState, steps: u64) -> impl Iterator<Item = Later> + '_ {
+    let recording = branch.timeline.recording();
+    let commands = recording.commands[recording.commands_before(steps)..].iter();
+    commands.map(|recorded: &Recorded| Later {
+        at: recorded.at,
+        after: events_between(branch, recorded.at, recorded.at_step),
+        command: Arc::clone(&recorded.command),
+    })
+}
+
+/// Events of an instant before a step; commands are none.
+fn events_between(branch: &BranchState, at: Instant, end: u64) -> u64 {
+    let first = branch.timeline.briefs().first_at(at);
+    let brief = |step: &u64| branch.timeline.index(*step);
+    let events = (first..end).filter(|s| brief(s).is_some_and(|b| b.kind != StepKind::Command));
+    events.count() as u64
+}
+
+fn branch_notice(branch: &BranchState, old: &str, skipped: &[(String, Text)]) -> Text {
+    let (name, title, from) = (&branch.name, &branch.title, branch.from);
+    let done = text!(
+        "New branch {name} from step {from}: {title}. {old} is kept.",
+        "从第 {from} 步新建分支 {name}：{title}。{old} 已保留。";
+        name, from, title, old
+    );
+    if skipped.is_empty() {
+        return done;
+    }
+    let named = skipped.iter().take(NAMED);
+    let named = named.map(|(line, why)| text!("{line} ({why})", "{line}（{why}）"; line, why));
+    let named = Text::joined(named, "; ", "；");
+    let more = match skipped.len().saturating_sub(NAMED) {
+        0 => Text::default(),
+        more => text!(" and {more} more", "，另有 {more} 条"; more),
+    };
+    text!(
+        "{done} Left out, because it is not possible there: {named}{more}.",
+        "{done}以下命令在该分支中无法执行，已略去：{named}{more}。";
+        done, named, more
+    )
+}
+
+/// A few words for a command.
+fn what(command: &Command) -> Text {
+    let said = caption::Caption::Command(Arc::new(command.clone()));
+    said.text().without_stop()
+}
+
+fn no_message() -> Text {
+    text!(
+        "This run has no message with that number.",
+        "本次运行中没有这个编号的消息。"
+    )
+}
+
+fn no_command() -> Text {
+    text!(
+        "You did nothing in that step.",
+        "你在这一步没有做任何操作。"
+    )
+}

@@ -1,0 +1,7 @@
+//! The two languages that drive a run: scripts ([`scenario`]) and the commands of `zkCli.sh` ([`console`]).
+
+#[macro_use]
+extern crate zablab_store;
+
+pub mod console;
+pub mod scenario;

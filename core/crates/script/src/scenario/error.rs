@@ -1,0 +1,253 @@
+//! What is wrong with a script, and where.
+//!
+//! Every problem of the script language, whether found while reading or while running, names a line
+//! and a column, says what was expected, and offers the nearest valid word. The problems are data,
+//! and [`Problem::text`] says them in both languages; [`fmt::Display`] in English, with zxids as scripts write them.
+
+use std::fmt;
+
+use zablab_sim::world::Refusal;
+use zablab_store::base::Text;
+use zablab_store::base::sentence::Sentence;
+use zablab_store::model::zxid::in_script;
+
+/// What should stand at some place, in a few words of both languages.
+pub type Phrase = &'static Sentence;
+
+/// A place in a script; both count from 1, columns in characters.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Position {
+    /// Line.
+    pub line: u32,
+    /// Column.
+    pub column: u32,
+}
+
+/// A problem with its place.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ScriptError {
+    /// Where.
+    pub at: Position,
+    /// What.
+    pub problem: Problem,
+}
+
+/// What can be wrong.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Problem {
+    /// Something else stands where this should stand.
+    Expected {
+        /// What should stand there.
+        what: Text,
+        /// What stands there; `None` at the end of the line.
+        found: Option<String>,
+        /// The valid word that looks most like it.
+        nearest: Option<String>,
+    },
+    /// A value outside its bounds.
+    OutOfBounds {
+        /// What has the bounds.
+        what: Text,
+        /// Smallest and largest, as text.
+        bounds: Box<[String; 2]>,
+        /// The value.
+        found: String,
+    },
+    /// Correct words in a wrong order or place.
+    Misplaced(Text),
+    /// A limit of the product is exceeded.
+    Limit {
+        /// Of what.
+        what: Text,
+        /// The limit.
+        max: u64,
+    },
+    /// A data directory is named that nobody has given.
+    NoImage(String),
+    /// A data directory has other bytes than the run was made with.
+    OtherImage(String),
+    /// The world refused the command.
+    Refused(Refusal),
+}
+
+impl ScriptError {
+    /// A problem at a place.
+    pub const fn new(at: Position, problem: Problem) -> Self {
+        Self { at, problem }
+    }
+}
+
+impl Problem {
+    /// `what` was expected but `found` stands there.
+    pub fn expected(what: impl Into<Text>, found: Option<&str>) -> Self {
+        Self::Expected {
+            what: what.into(),
+            found: found.map(shortened),
+            nearest: None,
+        }
+    }
+
+    /// One of `words` was expected but `found` stands there.
+    pub fn expected_word<'a>(
+        what: impl Into<Text>,
+        found: Option<&str>,
+        words: impl IntoIterator<Item = &'a str>,
+    ) -> Self {
+        Self::Expected {
+            what: what.into(),
+            found: found.map(shortened),
+            nearest: found.and_then(|f| nearest(f, words)).map(str::to_owned),
+        }
+    }
+}
+
+impl Problem {
+    /// The sentence, without a full stop unless a reason follows.
+    pub fn text(&self) -> Text {
+        match self {
+            Self::Expected {
+                what,
+                found,
+                nearest,
+            } => {
+                let found = found.as_ref().map_or_else(
+                    || text!(", found the end of the line", "，但这一行到此结束"),
+                    |found| text!(", found {found}", "，实际是 {found}"; found = format!("{found:?}")),
+                );
+                let nearest = nearest.as_ref().map_or_else(Text::default, |word| {
+                    text!("; did you mean {word}?", "；是否想写 {word}？"; word = format!("{word:?}"))
+                });
+                text!("expected {what}{found}{nearest}", "此处应为{what}{found}{nearest}"; what = apart(what), found, nearest)
+            }
+            Self::OutOfBounds {
+                what,
+                bounds,
+                found,
+            } => text!(
+                "{what} must be from {lo} to {hi}, not {found}", "{what}应在 {lo} 到 {hi} 之间，而不是 {found}";
+                what = apart(what), lo = &bounds[0], hi = &bounds[1], found
+            ),
+            Self::Misplaced(what) => what.clone(),
+            Self::Limit { what, max } => {
+                text!("limit reached: at most {max} {what}", "达到上限：最多 {max} {what}"; max, what)
+            }
+            Self::NoImage(name) => text!(
+                "there is no data directory {name}: drop it onto the page, or put it beside the script",
+                "没有名为 {name} 的数据目录：请把它拖到页面上，或放在脚本旁边";
+                name = format!("{name:?}")
+            ),
+            Self::OtherImage(name) => text!(
+                "the data directory {name} has other bytes than this run was made with",
+                "数据目录 {name} 的内容与本次运行所用的不同";
+                name = format!("{name:?}")
+            ),
+            Self::Refused(refusal) => refusal.text(),
+        }
+    }
+}
+
+/// A phrase inside a Chinese sentence: words of the script language stand apart from it.
+fn apart(what: &Text) -> Text {
+    let is_word = |c: Option<char>| c.is_some_and(|c| c.is_ascii());
+    let blank = |c| if is_word(c) { " " } else { "" };
+    let (before, after) = (blank(what.zh.chars().next()), blank(what.zh.chars().last()));
+    Text::new(&*what.en, format!("{before}{}{after}", what.zh))
+}
+
+impl fmt::Display for Problem {
+    /// In English, with zxids as scripts write them.
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&in_script(&self.text()))
+    }
+}
+
+impl fmt::Display for ScriptError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}:{}: {}", self.at.line, self.at.column, self.problem)
+    }
+}
+
+impl std::error::Error for ScriptError {}
+
+/// The word most like `word`, if one is like it at all: at most a third of its letters differ.
+pub fn nearest<'a>(word: &str, words: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
+    if word.len() > WORD_MAX {
+        return None;
+    }
+    let far = (word.chars().count() / 3).max(1);
+    words
+        .into_iter()
+        .map(|candidate| (distance(word, candidate), candidate))
+        .filter(|(d, _)| *d <= far)
+        .min_by_key(|(d, _)| *d)
+        .map(|(_, candidate)| candidate)
+}
+
+/// No valid word is longer; what is longer is not compared.
+const WORD_MAX: usize = 40;
+
+/// Letters to insert, delete, replace or swap with their neighbour to get from `a` to `b`.
+fn distance(a: &str, b: &str) -> usize {
+    let (a, b): (Vec<char>, Vec<char>) = (a.chars().collect(), b.chars().collect());
+    let mut rows = vec![(0..=b.len()).collect::<Vec<_>>()];
+    for i in 1..=a.len() {
+        let mut row = vec![i; b.len() + 1];
+        for j in 1..=b.len() {
+            let replace = rows[i - 1][j - 1] + usize::from(a[i - 1] != b[j - 1]);
+            row[j] = replace.min(rows[i - 1][j] + 1).min(row[j - 1] + 1);
+            if i > 1 && j > 1 && a[i - 1] == b[j - 2] && a[i - 2] == b[j - 1] {
+                row[j] = row[j].min(rows[i - 2][j - 2] + 1);
+            }
+        }
+        rows.push(row);
+    }
+    rows[a.len()][b.len()]
+}
+
+/// `text` cut to what fits in a message.
+fn shortened(text: &str) -> String {
+    match text.char_indices().nth(WORD_MAX) {
+        Some((end, _)) => format!("{}…", &text[..end]),
+        None => text.to_owned(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn distances() {
+        for (a, b, d) in [
+            ("crash", "crash", 0),
+            ("crahs", "crash", 1),
+            ("crsh", "crash", 1),
+            ("", "run", 3),
+            ("kitten", "sitting", 3),
+        ] {
+            assert_eq!(distance(a, b), d, "{a} {b}");
+            assert_eq!(distance(b, a), d, "{b} {a}");
+        }
+    }
+
+    #[test]
+    fn the_nearest_word_is_offered_only_when_it_is_near() {
+        let words = ["crash", "create", "client", "cut"];
+        assert_eq!(nearest("crahs", words), Some("crash"));
+        assert_eq!(nearest("clent", words), Some("client"));
+        assert_eq!(nearest("banana", words), None);
+        assert_eq!(nearest(&"x".repeat(10_000), words), None);
+    }
+
+    #[test]
+    fn messages_say_what_was_expected_and_what_stands_there() {
+        let e = ScriptError::new(
+            Position { line: 4, column: 1 },
+            Problem::expected_word(sentence!("a verb", "动词"), Some("crahs"), ["crash"]),
+        );
+        assert_eq!(
+            e.to_string(),
+            "4:1: expected a verb, found \"crahs\"; did you mean \"crash\"?"
+        );
+    }
+}

@@ -1,0 +1,235 @@
+//! "The servers gossip until they are equal."
+//!
+//! ```text
+//!   client ──write──► S1: on my disk, done ──OK──► client
+//!                     S1 ──what is new──► a neighbour ──► the next …
+//!                                         newer than mine? then it replaces mine
+//! ```
+//! A write is new when its time is: the clock of the server that took it. So of two answers "OK" for the same node only one
+//! can last, and the other client never hears of it. Deleted nodes and closed sessions are remembered, or an old message
+//! would bring them back. A server tells and remembers what is among its last writes (`commitLogCount`). Access lists are
+//! not told further: they have no time.
+
+use std::sync::Arc;
+
+use super::super::packet::{Caller, Packet};
+use super::super::peer::{Cx, Part, Peer};
+use crate::protocol::machine::{Effect, Timer};
+use zablab_store::base::{Duration, Mix, Ordered, ServerId, SessionId};
+use zablab_store::model::request::{CreateMode, CreateOp};
+use zablab_store::model::txn::Data;
+use zablab_store::model::{Record, Request, Txn, TxnBody, TxnHeader, Zxid};
+use zablab_store::tree::AuthId;
+
+/// Time between two rounds.
+const ROUND: [Duration; 2] = [Duration::from_ms(60), Duration::from_ms(140)];
+
+/// What is needed besides the data.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Memory {
+    /// When a node was deleted, by the clock of the server that did it.
+    deleted: Ordered<String, i64>,
+    /// Sessions that are over.
+    closed: Ordered<SessionId, ()>,
+    /// The next round is planned.
+    planned: bool,
+}
+
+impl Memory {
+    pub(super) const fn is_planned(&self) -> bool {
+        self.planned
+    }
+}
+
+impl Memory {
+    /// It was carried out here.
+    pub(super) fn note(&mut self, txn: &Txn) {
+        match &txn.body {
+            TxnBody::CloseSession { .. } => {
+                self.closed.insert(txn.header.session, ());
+            }
+            body => self.note_deleted(body, txn.header.time_ms),
+        }
+    }
+
+    fn note_deleted(&mut self, body: &TxnBody, at: i64) {
+        match body {
+            TxnBody::Delete { path } | TxnBody::DeleteContainer { path }
+                if self.deleted.get(path) < Some(&at) =>
+            {
+                self.deleted.insert(path.clone(), at);
+            }
+            TxnBody::Multi(parts) => parts.iter().for_each(|part| self.note_deleted(part, at)),
+            _ => {}
+        }
+    }
+}
+
+impl Peer {
+    /// A write was carried out here: the others are told.
+    pub(in super::super) fn spread(&mut self, cx: &mut Cx<'_>, record: &Record) {
+        self.leaderless.gossip.note(&record.txn);
+        self.await_round(cx);
+    }
+
+    /// Something may be new to a neighbour: he is told in the next round.
+    pub(super) fn await_round(&mut self, cx: &mut Cx<'_>) {
+        if self.leaderless.gossip.planned || self.behind().is_empty() {
+            return;
+        }
+        self.leaderless.gossip.planned = true;
+        cx.out.push(Effect::Arm {
+            timer: Timer::Turn,
+            at_least: ROUND[0],
+            at_most: ROUND[1],
+        });
+    }
+
+    fn behind(&self) -> Vec<ServerId> {
+        let newest = self.db.last_zxid;
+        let neighbours = self.leaderless.neighbours.iter();
+        let behind = neighbours.filter(|(_, told)| **told < newest);
+        behind.map(|(id, _)| *id).collect()
+    }
+
+    /// Tells one neighbour all that is new to him. Who it is looks like chance, and is the same in each replay.
+    pub(super) fn tell_a_neighbour(&mut self, cx: &mut Cx<'_>) {
+        self.leaderless.gossip.planned = false;
+        let (behind, newest) = (self.behind(), self.db.last_zxid);
+        let chance = Mix::new().add(u64::from(self.id.0)).add(newest.0 as u64);
+        let at = chance.value() % behind.len().max(1) as u64;
+        let Some(neighbour) = behind.get(at as usize).copied() else {
+            return;
+        };
+        let told = self.leaderless.neighbours.insert(neighbour, newest);
+        let told = told.unwrap_or(Zxid::ZERO);
+        let log = self.committed_log.iter();
+        let news: Arc<[Arc<Record>]> = log.filter(|r| r.zxid() > told).cloned().collect();
+        if !news.is_empty() {
+            cx.out.send(neighbour, Packet::Gossip(news));
+        }
+        self.await_round(cx);
+    }
+
+    /// A neighbour tells what is new to him.
+    pub(in super::super) fn hear_news(&mut self, cx: &mut Cx<'_>, news: &[Arc<Record>]) {
+        for record in news {
+            let TxnHeader {
+                session,
+                cxid,
+                time_ms,
+                ..
+            } = record.txn.header;
+            let caller = Caller {
+                session,
+                cxid,
+                ids: Arc::from([AuthId::superuser()]),
+            };
+            for request in self.newer(&record.txn.body, &record.txn.header) {
+                self.carry_out(cx, time_ms, &caller, &request);
+            }
+        }
+    }
+
+    /// What is to be done here, so that the newest value wins: nothing when this server knows it, or newer.
+    fn newer(&mut self, body: &TxnBody, header: &TxnHeader) -> Vec<Request> {
+        let at = header.time_ms;
+        let request = match body {
+            TxnBody::CreateSession { timeout_ms } if !self.knows(header.session) => {
+                Some(Request::CreateSession {
+                    timeout_ms: *timeout_ms,
+                })
+            }
+            TxnBody::CloseSession { .. } if self.is_open(header.session) => {
+                Some(Request::CloseSession)
+            }
+            TxnBody::Create {
+                path,
+                data,
+                acl,
+                ephemeral,
+                ..
+            } => match self.written(path) {
+                Some(mine) => is_newer((at, data), &mine).then(|| set(path, data)),
+                None if self.leaderless.gossip.deleted.get(path) >= Some(&at) => None,
+                None => Some(Request::Create {
+                    path: path.clone(),
+                    data: data.clone(),
+                    acl: acl.clone(),
+                    mode: match ephemeral {
+                        true => CreateMode::Ephemeral,
+                        false => CreateMode::Persistent,
+                    },
+                    op: CreateOp::Create,
+                }),
+            },
+            TxnBody::SetData { path, data, .. } => {
+                let mine = self.written(path);
+                let wins = mine.is_some_and(|mine| is_newer((at, data), &mine));
+                wins.then(|| set(path, data))
+            }
+            TxnBody::Delete { path } | TxnBody::DeleteContainer { path } => {
+                self.leaderless.gossip.note_deleted(body, at);
+                let older = self.written(path).is_some_and(|(mine, _)| mine < at);
+                older.then(|| Request::Delete {
+                    path: path.clone(),
+                    version: -1,
+                })
+            }
+            TxnBody::Multi(parts) => {
+                let parts = parts.iter();
+                return parts.flat_map(|part| self.newer(part, header)).collect();
+            }
+            _ => None,
+        };
+        request.into_iter().collect()
+    }
+
+    fn is_open(&self, session: SessionId) -> bool {
+        let Part::Leading(leading) = &self.part else {
+            return false;
+        };
+        let tracked = leading.sessions.get(&session);
+        tracked.is_some_and(|tracked| !tracked.closing)
+    }
+
+    /// Was this session opened here, however it ended?
+    fn knows(&self, session: SessionId) -> bool {
+        let closed = self.leaderless.gossip.closed.get(&session).is_some();
+        closed
+            || matches!(&self.part, Part::Leading(leading) if leading.sessions.contains_key(&session))
+    }
+
+    /// The value of a node and its time, with what is on its way to the disk.
+    fn written(&self, path: &str) -> Option<(i64, Option<Data>)> {
+        let Part::Leading(leading) = &self.part else {
+            return None;
+        };
+        let on_the_way = leading.outstanding.values().rev();
+        let mut mine = on_the_way.filter(|proposal| proposal.record.txn.body.path() == Some(path));
+        if let Some(proposal) = mine.next() {
+            let txn = &proposal.record.txn;
+            return match &txn.body {
+                TxnBody::Create { data, .. } | TxnBody::SetData { data, .. } => {
+                    Some((txn.header.time_ms, data.clone()))
+                }
+                _ => None,
+            };
+        }
+        let node = self.db.tree.node(path)?;
+        Some((node.stat.mtime, node.data.clone()))
+    }
+}
+
+/// Of two writes in the same millisecond the greater value wins, or the servers would never be equal.
+fn is_newer(theirs: (i64, &Option<Data>), mine: &(i64, Option<Data>)) -> bool {
+    theirs > (mine.0, &mine.1)
+}
+
+fn set(path: &str, data: &Option<Data>) -> Request {
+    Request::SetData {
+        path: path.to_owned(),
+        data: data.clone(),
+        version: -1,
+    }
+}

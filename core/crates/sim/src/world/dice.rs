@@ -1,0 +1,87 @@
+//! Dice of their own for each link, disk and timer.
+//!
+//! One more message moves the messages behind it on its own link and nothing else, so a run keeps its
+//! course when a server learns to say one thing more.
+
+use std::collections::BTreeMap;
+
+use super::message::End;
+use crate::protocol::Timer;
+use zablab_store::base::rng::Subject;
+use zablab_store::base::{ClientId, Dice, ServerId};
+
+/// Who draws.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Drawer {
+    /// A link, in one direction.
+    Link(End, End),
+    /// A server's disk.
+    Disk(ServerId),
+    /// One timer of a server.
+    Timer(ServerId, Timer),
+    /// A client's patience.
+    Client(ClientId),
+}
+
+impl Drawer {
+    /// Its subject, and its number among all of that subject.
+    fn stream(self) -> (Subject, u64) {
+        let end = |end| match end {
+            End::Server(id) => u64::from(id.0),
+            End::Client(id) => 1 << 16 | u64::from(id.0),
+        };
+        match self {
+            Self::Link(from, to) => (Subject::Network, end(from) << 32 | end(to)),
+            Self::Disk(id) => (Subject::Disk, u64::from(id.0)),
+            Self::Timer(id, timer) => (Subject::Timers, u64::from(id.0) << 32 | timer as u64),
+            Self::Client(id) => (Subject::Clients, u64::from(id.0)),
+        }
+    }
+}
+
+/// All dice of a run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct AllDice {
+    seed: u64,
+    of: BTreeMap<Drawer, Dice>,
+}
+
+impl AllDice {
+    pub(super) const fn new(seed: u64) -> Self {
+        Self {
+            seed,
+            of: BTreeMap::new(),
+        }
+    }
+
+    /// The dice of `drawer`, as its last draw left them.
+    pub(super) fn of(&mut self, drawer: Drawer) -> &mut Dice {
+        let seed = self.seed;
+        self.of.entry(drawer).or_insert_with(|| {
+            let (subject, number) = drawer.stream();
+            Dice::numbered(seed, subject, number)
+        })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn one_more_draw_moves_only_its_own_link() {
+        let [a, b, c] = [1, 2, 3].map(|id| End::Server(ServerId(id)));
+        let draws = |extra: u32| {
+            let mut dice = AllDice::new(7);
+            for _ in 0..extra {
+                dice.of(Drawer::Link(a, b)).below(1_000);
+            }
+            [(a, b), (b, a), (a, c)]
+                .map(|(from, to)| dice.of(Drawer::Link(from, to)).below(1_000_000))
+        };
+        let (before, after) = (draws(0), draws(1));
+        assert_ne!(before[0], after[0]);
+        assert_eq!(before[1..], after[1..]);
+        assert!(before[0] != before[1] && before[1] != before[2]);
+    }
+}

@@ -1,0 +1,211 @@
+//! Why a command is refused, in words of both languages.
+
+use std::fmt;
+
+use zablab_store::base::{ServerId, Text};
+use zablab_store::model::zxid::in_script;
+use zablab_store::storage::backup::{CannotResume, NotThere};
+
+/// Why a command cannot be performed now; nothing has changed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Refusal {
+    /// There is no such server in this ensemble.
+    NoServer(ServerId),
+    /// There is no such client.
+    NoClient(String),
+    /// A client of that name exists.
+    ClientExists(String),
+    /// The client has closed its session.
+    ClientClosed(String),
+    /// The client's process is frozen.
+    ClientPaused(String),
+    /// The client is paused already, or is not paused.
+    ClientPauseState(String),
+    /// The client has a recipe that is not at its end.
+    RunsRecipe(String),
+    /// The client has no recipe to end.
+    RunsNoRecipe(String),
+    /// The server is down.
+    Down(ServerId),
+    /// The server is up.
+    Up(ServerId),
+    /// The server has started already: its disk cannot be loaded any more.
+    Started(ServerId),
+    /// The server is paused already, or is not paused.
+    PauseState(ServerId),
+    /// There is no such file on that disk.
+    NoFile {
+        /// Whose disk.
+        server: ServerId,
+        /// The name.
+        file: String,
+    },
+    /// The offset lies behind the end of the file.
+    BeyondEnd {
+        /// The name.
+        file: String,
+        /// Its length.
+        len: u64,
+    },
+    /// The first server is not in the connect string.
+    NotInConnectString(ServerId),
+    /// There are as many clients as a run may have.
+    TooManyClients(usize),
+    /// An end is cut from itself, or appears twice.
+    SameEnd,
+    /// There is no such backup.
+    NoBackup(String),
+    /// A backup of that name exists.
+    BackupExists(String),
+    /// The backup is no streamed snapshot.
+    NoStream(String),
+    /// The release has no admin commands `snapshot` and `restore`.
+    NoAdminCommand,
+    /// The server runs and does not serve.
+    NotServing(ServerId),
+    /// The disk has no room for the files.
+    DiskFull(ServerId),
+    /// A joint restore is under way.
+    Restores,
+    /// A joint restore leaves a server out that runs, or whose disk holds an older history.
+    LeftOut(ServerId),
+    /// The servers that are restored are no quorum.
+    NoQuorumOfRestored,
+    /// The backup does not give that history.
+    NotRestorable {
+        /// Its name.
+        name: String,
+        /// Why not.
+        why: NotThere,
+    },
+    /// The link to the vault is cut.
+    VaultCut,
+    /// The machine of the source has no power.
+    NoPower(ServerId),
+    /// The parent is not whole.
+    NotWhole(String),
+    /// The backup is under way already.
+    UnderWay(String),
+    /// Nothing of that name is under way.
+    NotUnderWay(String),
+    /// The backup cannot be taken up again.
+    CannotResume {
+        /// Its name.
+        name: String,
+        /// Why not.
+        why: CannotResume,
+    },
+    /// There is no rule to take back.
+    NoPolicy,
+    /// The backup has no such file.
+    NoFileInBackup(String),
+}
+
+impl Refusal {
+    /// The sentence, without a full stop unless a reason follows.
+    pub fn text(&self) -> Text {
+        match self {
+            Self::NoServer(s) => text!("there is no server {n}", "没有服务器 {n}"; n = s.0),
+            Self::NoClient(c) => text!("there is no client \"{c}\"", "没有客户端 {c}"; c),
+            Self::ClientExists(c) => {
+                text!("there is already a client \"{c}\"", "客户端 {c} 已存在"; c)
+            }
+            Self::ClientClosed(c) => {
+                text!("client \"{c}\" has closed its session", "客户端 {c} 已关闭会话"; c)
+            }
+            Self::ClientPaused(c) => text!("client \"{c}\" is frozen", "客户端 {c} 已冻结"; c),
+            Self::ClientPauseState(c) => {
+                text!("client \"{c}\" is already in that state", "客户端 {c} 已是该状态"; c)
+            }
+            Self::RunsRecipe(c) => {
+                text!("client \"{c}\" runs a recipe; stop it first", "客户端 {c} 正在运行典型用法，请先用 stop 结束"; c)
+            }
+            Self::RunsNoRecipe(c) => {
+                text!("client \"{c}\" runs no recipe", "客户端 {c} 没有在运行典型用法"; c)
+            }
+            Self::Down(s) => text!("server {n} is down", "服务器 {n} 没有运行"; n = s.0),
+            Self::Up(s) => text!("server {n} is up", "服务器 {n} 正在运行"; n = s.0),
+            Self::Started(s) => text!(
+                "server {n} has started already; a disk can only be loaded before the run begins",
+                "服务器 {n} 已经启动，磁盘只能在运行开始之前载入";
+                n = s.0
+            ),
+            Self::PauseState(s) => {
+                text!("server {n} is already in that state", "服务器 {n} 已是该状态"; n = s.0)
+            }
+            Self::NoFile { server, file } => {
+                text!("server {n} has no file \"{file}\"", "服务器 {n} 没有文件 {file}"; n = server.0, file)
+            }
+            Self::BeyondEnd { file, len } => {
+                text!("{file} has only {len} bytes", "{file} 只有 {len} 字节"; file, len)
+            }
+            Self::NotInConnectString(s) => {
+                text!("server {n} is not in the connect string", "连接串中没有服务器 {n}"; n = s.0)
+            }
+            Self::TooManyClients(most) => {
+                text!("limit reached: at most {most} clients", "达到上限：最多 {most} 个客户端"; most)
+            }
+            Self::SameEnd => text!("both ends are the same", "两端相同"),
+            Self::NoBackup(b) => text!("there is no backup \"{b}\"", "没有备份 {b}"; b),
+            Self::BackupExists(b) => {
+                text!("there is already a backup \"{b}\"", "备份 {b} 已存在"; b)
+            }
+            Self::NoStream(b) => text!(
+                "backup \"{b}\" is a copy of files, but a running server restores only a snapshot that was streamed (backup hot)",
+                "备份 {b} 是文件副本，而运行中的服务器只能还原快照流（backup hot）";
+                b
+            ),
+            Self::NoAdminCommand => text!(
+                "release 3.8.0 has no admin commands snapshot and restore",
+                "3.8.0 版没有管理命令 snapshot 和 restore"
+            ),
+            Self::NotServing(s) => {
+                text!("server {n} does not serve clients", "服务器 {n} 没有提供服务"; n = s.0)
+            }
+            Self::DiskFull(s) => {
+                text!("the disk of server {n} is full", "服务器 {n} 的磁盘已满"; n = s.0)
+            }
+            Self::Restores => text!("a restore is already running", "已有一次还原正在进行"),
+            Self::LeftOut(s) => text!(
+                "a joint restore is for all servers, but server {n} is missing and has data of its own; name it too, or stop it and wipe its disk",
+                "联合还原要包括所有服务器。服务器 {n} 没有列入，却有自己的数据。请列入，或停止它并清空磁盘";
+                n = s.0
+            ),
+            Self::NoQuorumOfRestored => text!(
+                "the restored servers are no majority, so the empty ones could elect a leader without data",
+                "被还原的服务器没有过半，空服务器可能选出没有数据的领导者"
+            ),
+            Self::NotRestorable { name, why } => text!(
+                "backup \"{name}\" cannot be restored to that point. {why}",
+                "备份 {name} 无法还原到该点。{why}";
+                name, why = why.text()
+            ),
+            Self::VaultCut => text!(
+                "the link to the backup storage is cut",
+                "到备份存储的链路已断"
+            ),
+            Self::NoPower(s) => text!("server {n} has no power", "服务器 {n} 已断电"; n = s.0),
+            Self::NotWhole(b) => {
+                text!("backup \"{b}\" is not complete, so nothing can continue it", "备份 {b} 不完整，不能接续"; b)
+            }
+            Self::UnderWay(b) => text!("backup \"{b}\" is being taken", "备份 {b} 正在进行"; b),
+            Self::NotUnderWay(b) => {
+                text!("nothing called \"{b}\" is being taken", "没有名为 {b} 的操作正在进行"; b)
+            }
+            Self::CannotResume { name, why } => {
+                text!("backup \"{name}\" cannot continue. {why}", "备份 {name} 无法继续。{why}"; name, why = why.text())
+            }
+            Self::NoPolicy => text!("there is no backup policy", "当前没有备份策略"),
+            Self::NoFileInBackup(file) => {
+                text!("the backup has no file \"{file}\"", "备份中没有文件 {file}"; file)
+            }
+        }
+    }
+}
+
+impl fmt::Display for Refusal {
+    /// In English, with zxids as scripts write them.
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.write_str(&in_script(&self.text()))
+    }
+}

@@ -1,0 +1,483 @@
+//! A broken property in a sentence: what is wrong, and which assumption did not hold.
+//!
+//! One exhaustive `match` over [`BreachDetail`], both languages side by side, so that no check can be added
+//! without its sentence. Golden text, the page's lamps and its list of witnesses all say the same.
+
+use super::caption::z;
+use zablab_sim::check::assumption::{BrokenAssumption, DamageKind};
+use zablab_sim::check::breach_detail::{BreachDetail, Difference};
+use zablab_sim::world::World;
+use zablab_store::base::{ClientId, ServerId, Text};
+use zablab_store::model::Zxid;
+
+/// What is wrong. `world` only lends the names of clients.
+pub fn what(what: &BreachDetail, world: &World) -> Text {
+    match what {
+        BreachDetail::TwoLeaders {
+            epoch,
+            first,
+            second,
+        } if first == second => text!(
+            "{first} became the leader of epoch {epoch} twice.",
+            "{first} 两次成为纪元 {epoch} 的领导者。";
+            first, epoch = epoch.0
+        ),
+        BreachDetail::TwoLeaders {
+            epoch,
+            first,
+            second,
+        } => text!(
+            "{first} and {second} have both led epoch {epoch}.",
+            "{first} 和 {second} 都当过纪元 {epoch} 的领导者。";
+            first, second, epoch = epoch.0
+        ),
+        BreachDetail::EpochFell {
+            server,
+            file,
+            from,
+            to,
+        } => text!(
+            "{server}'s {file} went back from {from} to {to}.",
+            "{server} 的 {file} 从 {from} 退回到 {to}。";
+            server, file = file.name(), from = from.0, to = to.0
+        ),
+        BreachDetail::AcceptedBelowCurrent {
+            server,
+            accepted,
+            current,
+        } => text!(
+            "{server} has acceptedEpoch {accepted}, below its currentEpoch {current}.",
+            "{server} 的 acceptedEpoch {accepted} 小于 currentEpoch {current}。";
+            server, accepted = accepted.0, current = current.0
+        ),
+        BreachDetail::HistoryAheadOfEpoch {
+            server,
+            zxid,
+            current,
+        } => text!(
+            "The log of {server} reaches {zxid}, but its currentEpoch is {current}.",
+            "{server} 的日志已到 {zxid}，而它的 currentEpoch 只有 {current}。";
+            server, zxid = z(*zxid), current = current.0
+        ),
+        BreachDetail::TwoTransactions { zxid, server } => text!(
+            "The write {zxid} of {server} is not the one that had this number before.",
+            "{server} 的 {zxid} 与此前使用这个编号的不是同一个写入。";
+            server, zxid = z(*zxid)
+        ),
+        BreachDetail::NeverProposed { server, zxid } => text!(
+            "{server} applied {zxid}, but no leader ever proposed it.",
+            "{server} 应用了 {zxid}，但没有领导者提出过它。";
+            server, zxid = z(*zxid)
+        ),
+        BreachDetail::Diverged {
+            server,
+            zxid,
+            instead_of,
+        } => diverged(*server, *zxid, *instead_of),
+        BreachDetail::ServesOtherState { server, zxid } => text!(
+            "{server} seems up to date at {zxid}, but its data does not match the committed writes.",
+            "{server} 看似已同步到 {zxid}，数据却与已提交的写入不符。";
+            server, zxid = z(*zxid)
+        ),
+        BreachDetail::SkippedProposal {
+            server,
+            zxid,
+            missing,
+        } => text!(
+            "{server} applied {zxid}, but not {missing}, which comes before it.",
+            "{server} 应用了 {zxid}，却漏掉了之前的 {missing}。";
+            server, zxid = z(*zxid), missing = z(*missing)
+        ),
+        BreachDetail::EpochsReversed {
+            server,
+            zxid,
+            after,
+        } => text!(
+            "{server} applied {zxid} after {after}, which is of a newer epoch.",
+            "{server} 先应用了新纪元的 {after}，之后才应用 {zxid}。";
+            server, zxid = z(*zxid), after = z(*after)
+        ),
+        BreachDetail::LeaderLacks {
+            leader,
+            epoch,
+            zxid,
+        } => text!(
+            "{leader} proposes writes in epoch {epoch}, but it lacks {zxid}, which was applied before.",
+            "{leader} 在纪元 {epoch} 发出提案，却没有此前已应用的 {zxid}。";
+            leader, epoch = epoch.0, zxid = z(*zxid)
+        ),
+        BreachDetail::LateDelivery { zxid, epoch } => text!(
+            "{zxid} is applied, although epoch {epoch} began without it.",
+            "纪元 {epoch} 开始时没有 {zxid}，现在却应用了它。";
+            zxid = z(*zxid), epoch = epoch.0
+        ),
+        BreachDetail::LostAtElection {
+            leader,
+            epoch,
+            zxid,
+            count,
+            confirmed,
+        } => {
+            text!(
+                "{leader} leads epoch {epoch} but lacks the committed write {zxid}{more}.{told}",
+                "{leader} 是纪元 {epoch} 的领导者，却没有已提交的 {zxid}{more}。{told}";
+                leader, epoch, zxid = z(*zxid), more = others(*count), told = got_ok(*confirmed)
+            )
+        }
+        BreachDetail::OnTooFewDisks {
+            zxid,
+            holders,
+            confirmed,
+        } => {
+            text!(
+                "{zxid} is committed, but {held}.{told}", "{zxid} 已提交，但{held}。{told}";
+                zxid = z(*zxid), held = who_holds(holders), told = got_ok(*confirmed)
+            )
+        }
+        BreachDetail::AckBeforeDurable {
+            server,
+            zxid,
+            pending,
+        } => too_early(*server, *zxid, *pending),
+        BreachDetail::NewLeaderLacks {
+            server,
+            epoch,
+            missing,
+        } => text!(
+            "{server} joined epoch {epoch} before {missing} was on its disk.",
+            "{server} 加入纪元 {epoch} 时，{missing} 尚未落盘。";
+            server, epoch = epoch.0, missing = z(*missing)
+        ),
+        BreachDetail::NewLeaderExtra {
+            server,
+            epoch,
+            extra,
+        } => text!(
+            "{server} joined epoch {epoch}, but still has {extra}, which the leader lacks.",
+            "{server} 加入了纪元 {epoch}，却仍有领导者没有的 {extra}。";
+            server, epoch = epoch.0, extra = z(*extra)
+        ),
+        BreachDetail::NewLeaderEpoch {
+            server,
+            epoch,
+            file,
+        } => {
+            let holds = file.map_or("–".to_owned(), |e| e.0.to_string());
+            text!(
+                "{server} joined epoch {epoch}, but its currentEpoch was {holds}.",
+                "{server} 加入了纪元 {epoch}，而它的 currentEpoch 是 {holds}。";
+                server, epoch = epoch.0, holds
+            )
+        }
+        BreachDetail::CommitOutOfOrder {
+            leader,
+            zxid,
+            expected,
+        } => text!(
+            "{leader} committed {zxid}, but {expected} was next.",
+            "{leader} 提交了 {zxid}，而下一个应是 {expected}。";
+            leader, zxid = z(*zxid), expected = z(*expected)
+        ),
+        BreachDetail::CommitWithoutQuorum {
+            leader,
+            zxid,
+            durable,
+        } => text!(
+            "{leader} committed {zxid} before a majority had it on disk. On disk: {durable}.",
+            "{leader} 提交了 {zxid}，但落盘的服务器没有过半。已落盘：{durable}。";
+            leader, zxid = z(*zxid), durable = if durable.is_empty() { text!("none", "无") } else { Text::list(durable) }
+        ),
+        BreachDetail::Hole {
+            server,
+            after,
+            next,
+        } => text!(
+            "{server}'s log jumps from {after} to {next}.",
+            "{server} 的日志从 {after} 直接跳到 {next}。";
+            server, after = z(*after), next = z(*next)
+        ),
+        BreachDetail::TreeDiffers {
+            server,
+            zxid,
+            path,
+            how,
+        } => tree_differs(*server, *zxid, path, *how),
+        BreachDetail::DigestDiffers { server, zxid, .. } => {
+            let zxid = z(*zxid);
+            text!(
+                "After {zxid}, the digest of {server}'s data is not the one that the leader calculated.",
+                "应用 {zxid} 之后，{server} 数据的摘要与领导者算出的不同。";
+                server, zxid
+            )
+        }
+        BreachDetail::EphemeralOutlives {
+            server,
+            session,
+            path,
+        } => text!(
+            "{server} still has {path}, although its session {session} is closed.",
+            "会话 {session} 已关闭，{server} 上仍有它的临时 znode {path}。";
+            server, path, session
+        ),
+        BreachDetail::RepliesReordered { client, .. } => {
+            let client = name(*client, world);
+            text!(
+                "Client {client} got its answers in a different order than it sent the requests.",
+                "客户端 {client} 收到响应的顺序与请求的顺序不同。";
+                client
+            )
+        }
+        BreachDetail::WentBack { client, seen, now } => {
+            let client = name(*client, world);
+            text!(
+                "Client {client} had seen {seen}, but now it sees only {now}.",
+                "客户端 {client} 曾看到 {seen}，现在却只看到 {now}。";
+                client, seen = z(*seen), now = z(*now)
+            )
+        }
+        BreachDetail::OwnWriteUnseen { client, write, now } => {
+            let client = name(*client, world);
+            text!(
+                "Client {client} does not see its own write {write}, because it reads the data at {now}.",
+                "客户端 {client} 看不到自己的写入 {write}，因为读到的是 {now} 时的数据。";
+                client, write = z(*write), now = z(*now)
+            )
+        }
+        BreachDetail::RestoreUndone {
+            server,
+            restored,
+            now,
+        } => text!(
+            "{server} was restored to {restored}, but its disk does not have that data. It starts at {now}.",
+            "{server} 曾还原到 {restored}，但磁盘上没有这份数据，启动后只到 {now}。";
+            server, restored = z(*restored), now = z(*now)
+        ),
+        BreachDetail::RestoreEpoch {
+            server,
+            epoch,
+            used,
+        } => text!(
+            "{server} was restored into epoch e{epoch}. The epoch must be new and the same on all servers, and e{used} was used before.",
+            "{server} 还原后的纪元是 e{epoch}。纪元必须是新的，且所有服务器相同，而此前已用到 e{used}。";
+            server, epoch, used
+        ),
+        BreachDetail::NoLeader => text!(
+            "A majority was not disturbed, but it has no leader.",
+            "过半的服务器未受干扰，却没有选出领导者。"
+        ),
+        BreachDetail::Unanswered { client, .. } => {
+            let client = name(*client, world);
+            text!(
+                "A request of client {client} is not answered in time.",
+                "客户端 {client} 的一个请求没有及时得到响应。";
+                client
+            )
+        }
+        BreachDetail::Behind {
+            server,
+            has,
+            committed,
+        } => text!(
+            "{server} is connected, but it has only reached {has}, and {committed} is committed.",
+            "{server} 已连接，却只到 {has}，而 {committed} 已经提交。";
+            server, has = z(*has), committed = z(*committed)
+        ),
+        BreachDetail::Flaps { server, times } => text!(
+            "{server} left a working leader {times} times.",
+            "{server} {times} 次离开正常的领导者。";
+            server, times
+        ),
+        BreachDetail::SessionLingers { session } => text!(
+            "Session {session} has no client any more, but it is still open.",
+            "会话 {session} 已没有客户端，却仍未关闭。";
+            session
+        ),
+        BreachDetail::NotBack { server } => {
+            text!("{server} has a good disk, but it has not rejoined.", "{server} 的磁盘完好，却没有重新加入。"; server)
+        }
+    }
+}
+
+/// The assumption that did not hold.
+pub fn assumption(assumption: &BrokenAssumption) -> Text {
+    match assumption {
+        BrokenAssumption::SwitchOff(switch) => {
+            let card = switch.card();
+            let issue = match card.issue.starts_with("ZOOKEEPER-") {
+                true => text!(" ({issue})", "（{issue}）"; issue = card.issue),
+                false => Text::new("", " "),
+            };
+            text!(
+                "The correction {name}{issue} is turned off.", "修正 {name}{issue}被关闭。"; name = card.name, issue
+            )
+        }
+        BrokenAssumption::ForceSyncOff => text!(
+            "forceSync=no: servers send ACKs before the data is on disk.",
+            "forceSync=no：服务器不等落盘就回 ACK。"
+        ),
+        BrokenAssumption::Damaged(damage) => {
+            let s = damage.server;
+            match damage.kind {
+                DamageKind::Lying => text!(
+                    "The disk of {s} lied: it reported data as stored that was not.",
+                    "{s} 的磁盘谎报：没有落盘，也返回成功。";
+                    s
+                ),
+                DamageKind::Flipped => {
+                    text!("A bit on {s}'s disk was flipped.", "{s} 的磁盘上有一个比特被翻转。"; s)
+                }
+                DamageKind::Deleted => {
+                    text!("A file of {s} was deleted.", "{s} 的一个文件被删除。"; s)
+                }
+                DamageKind::Torn => {
+                    text!("The last record in the log of {s} was torn.", "{s} 日志的最后一条记录残缺。"; s)
+                }
+                DamageKind::Wiped => text!("{s}'s disk was wiped.", "{s} 的磁盘被清空。"; s),
+                DamageKind::Copied => {
+                    text!("An operator copied the files of a backup to {s}.", "运维人员把备份的文件复制到了 {s}。"; s)
+                }
+                DamageKind::Restored => {
+                    text!("An operator restored a backup only on {s}.", "运维人员只在 {s} 上还原了备份。"; s)
+                }
+            }
+        }
+    }
+}
+
+fn diverged(server: ServerId, zxid: Zxid, instead_of: Option<Zxid>) -> Text {
+    match instead_of {
+        Some(other) if other == zxid => text!(
+            "{server} applied a different write as {zxid} than the other servers.",
+            "{server} 应用的 {zxid} 与其他服务器的不是同一个写入。";
+            server, zxid = z(zxid)
+        ),
+        Some(other) => text!(
+            "{server} applied {zxid}, but another server applied {other} there.",
+            "{server} 应用了 {zxid}，而另一台服务器在此处应用的是 {other}。";
+            server, zxid = z(zxid), other = z(other)
+        ),
+        None => text!(
+            "{server} applied {zxid}, which does not belong to the committed writes.",
+            "{server} 应用了 {zxid}，但它不属于已提交的写入。";
+            server, zxid = z(zxid)
+        ),
+    }
+}
+
+fn too_early(server: ServerId, zxid: Zxid, pending: Zxid) -> Text {
+    let what = match zxid.is_epoch_start() {
+        true => {
+            text!("NEWLEADER of epoch {epoch}", "纪元 {epoch} 的 NEWLEADER"; epoch = zxid.epoch())
+        }
+        false => text!("{zxid}", " {zxid}"; zxid = z(zxid)),
+    };
+    let pending_zh = z(pending).to_string();
+    let pending = match zxid == pending {
+        true => Text::new("it", pending_zh),
+        false => Text::same(pending_zh),
+    };
+    text!(
+        "{server} sent its ACK for {what} before {pending} was on its disk.",
+        "{server} 对{what} 回复了 ACK，而 {pending} 尚未落盘。";
+        server, what, pending
+    )
+}
+
+/// A client had been told.
+fn got_ok(confirmed: bool) -> Text {
+    match confirmed {
+        true => text!(" A client had got OK for it.", "此前已向客户端返回成功。"),
+        false => Text::default(),
+    }
+}
+
+/// The first stands for several.
+fn others(count: u32) -> Text {
+    match count {
+        0 | 1 => Text::default(),
+        n => text!(" and {more} more", "（另有 {more} 个）"; more = n - 1),
+    }
+}
+
+fn tree_differs(server: ServerId, zxid: Zxid, path: &str, how: Difference) -> Text {
+    let text = match how {
+        Difference::Missing => text!("is missing", "缺失"),
+        Difference::Extra => text!("should not be there", "不应存在"),
+        Difference::Data => text!("has different data", "的数据不同"),
+        Difference::Stat => text!("has a different stat", "的状态（Stat）不同"),
+        Difference::Children => text!("has different children", "的子 znode 不同"),
+        Difference::Acl => text!("has a different ACL", "的 ACL 不同"),
+        Difference::Sessions => {
+            return text!(
+                "The sessions of {server} at {zxid} do not match the committed writes.",
+                "{server} 在 {zxid} 的会话与已提交的写入不符。";
+                server, zxid = z(zxid)
+            );
+        }
+    };
+    text!(
+        "The data of {server} at {zxid} does not match the committed writes: {path} {new}.",
+        "{server} 在 {zxid} 的数据与已提交的写入不符：{path} {new}。";
+        server, zxid = z(zxid), path, new = text
+    )
+}
+
+/// Too few to be in every quorum.
+fn who_holds(holders: &[ServerId]) -> Text {
+    match holders {
+        [] => text!("no server has it", "没有一台服务器有它"),
+        [one] => text!(
+            "of the voters only {one} has it, and the others are a majority",
+            "投票服务器中只有 {one} 有它，而其余的已经过半";
+            one
+        ),
+        some => text!(
+            "of the voters only {some} have it, and the others are a majority",
+            "投票服务器中只有 {some} 有它，而其余的已经过半";
+            some = Text::list(some)
+        ),
+    }
+}
+
+fn name(client: ClientId, world: &World) -> &str {
+    let found = world.clients().get(usize::from(client.0));
+    found.map_or("?", |client| client.name.as_str())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use zablab_sim::world::Config;
+    use zablab_store::model::Epoch;
+
+    #[test]
+    fn a_lost_write_names_the_leader_and_says_that_a_client_was_told() {
+        let lost = BreachDetail::LostAtElection {
+            leader: ServerId(2),
+            epoch: Epoch(2),
+            zxid: Zxid::new(Epoch(1), 7),
+            count: 3,
+            confirmed: true,
+        };
+        let text = what(&lost, &World::new(Config::default().into()));
+        assert_eq!(
+            [text.en, text.zh],
+            [
+                "S2 leads epoch 2 but lacks the committed write e1·7 and 2 more. A client had got OK for it.",
+                "S2 是纪元 2 的领导者，却没有已提交的 e1·7（另有 2 个）。此前已向客户端返回成功。"
+            ]
+        );
+    }
+
+    #[test]
+    fn nobody_is_named_when_no_disk_holds_it() {
+        let lost = BreachDetail::OnTooFewDisks {
+            zxid: Zxid::new(Epoch(1), 7),
+            holders: Vec::new(),
+            confirmed: false,
+        };
+        let Text { en, zh } = what(&lost, &World::new(Config::default().into()));
+        assert_eq!(en, "e1·7 is committed, but no server has it.");
+        assert_eq!(zh, "e1·7 已提交，但没有一台服务器有它。");
+    }
+}

@@ -1,0 +1,43 @@
+//! What a reply tells a client beyond its code.
+
+use super::{quoted, z};
+use zablab_store::base::Text;
+use zablab_store::model::{Acl, ReplyBody, Request};
+
+/// Of a long list so many are named.
+const NAMED: usize = 8;
+
+/// `"1", version 3`; nothing where the request has said it all.
+pub(super) fn text(asked: &Request, body: &ReplyBody) -> Option<Text> {
+    Some(match body {
+        ReplyBody::Stat(stat) if matches!(asked, Request::Exists { .. }) => text!(
+            "it was created by {czxid} and has version {version}", "由 {czxid} 创建，版本 {version}";
+            czxid = z(stat.czxid), version = stat.version
+        ),
+        // The caption of a create names its path.
+        ReplyBody::Empty
+        | ReplyBody::Stat(_)
+        | ReplyBody::Session { .. }
+        | ReplyBody::Created { .. } => return None,
+        ReplyBody::Data { data, stat } => text!(
+            "{data}, version {version}", "{data}，版本 {version}";
+            data = data.as_deref().map_or_else(|| "null".to_owned(), quoted), version = stat.version
+        ),
+        ReplyBody::Children { names, .. } => list(names.iter()),
+        ReplyBody::Acl { list: all, .. } => list(all.iter().map(Acl::to_string)),
+        ReplyBody::Paths(paths) => list(paths.iter()),
+        ReplyBody::Number(number) => Text::same(number.to_string()),
+        ReplyBody::Identities(ids) => list(ids.iter().map(|(scheme, id)| format!("{scheme}:{id}"))),
+        ReplyBody::Multi(results) => list(results.iter().map(|(code, _)| code.name())),
+    })
+}
+
+fn list<T: ToString>(all: impl ExactSizeIterator<Item = T>) -> Text {
+    let more = all.len().saturating_sub(NAMED);
+    let named: Vec<String> = all.take(NAMED).map(|one| one.to_string()).collect();
+    let named = named.join(", ");
+    match more {
+        0 => Text::same(format!("[{named}]")),
+        more => text!("[{named}] and {more} more", "[{named}] 等，另有 {more} 个"; named, more),
+    }
+}

@@ -1,0 +1,203 @@
+//! The sentences of what a user did.
+
+use super::event::moment;
+use super::{alone, from_step, recipe, vault, z};
+use zablab_sim::world::{BackupKind, Command, CrashKind, DiskFault, Endpoint};
+use zablab_store::base::{Duration, ServerId, Text};
+
+fn end(endpoint: &Endpoint) -> Text {
+    match endpoint {
+        Endpoint::Server(id) => Text::same(id.to_string()),
+        Endpoint::Client(name) => text!("client {name}", "客户端 {name}"; name),
+    }
+}
+
+fn group(ends: &[Endpoint]) -> Text {
+    Text::joined(ends.iter().map(end), ", ", "、")
+}
+
+/// A few words for a mark on the timeline.
+pub(super) fn short(command: &Command) -> Text {
+    match command {
+        Command::Partition(groups) => match alone(groups) {
+            Some((one, _)) => text!("{one} is cut off", "{one} 断网"; one = end(one)),
+            None => sentence(command),
+        },
+        _ => sentence(command),
+    }
+}
+
+/// The sentence of a command.
+pub(super) fn sentence(command: &Command) -> Text {
+    match command {
+        Command::Client { name, server, .. } => text!(
+            "Client {name} appears and connects to {server} first.", "客户端 {name} 出现，先连接 {server}。"; name, server
+        ),
+        Command::Invoke { client, request } => text!(
+            "Client {client} wants {request}.", "客户端 {client} 要执行 {request}。";
+            client, request = from_step::request(request)
+        ),
+        Command::Close { client } => {
+            text!("Client {client} ends its session.", "客户端 {client} 关闭会话。"; client)
+        }
+        Command::Drop { client } => {
+            text!("The connection of client {client} breaks.", "客户端 {client} 的连接中断。"; client)
+        }
+        Command::Recipe {
+            client,
+            recipe,
+            path,
+        } => recipe::begun(client, *recipe, path),
+        Command::Stop { client } => {
+            text!("Client {client} is asked to stop.", "客户端 {client} 被要求结束。"; client)
+        }
+        Command::PauseClient { client } => text!(
+            "The process of client {client} freezes, and does not notice it.", "客户端 {client} 的进程冻结，它自己并不知道。";
+            client
+        ),
+        Command::ResumeClient { client } => text!(
+            "The process of client {client} continues where it stopped.", "客户端 {client} 的进程从停下的地方继续。"; client
+        ),
+        Command::Fencing(true) => text!(
+            "The store outside now refuses writes with an old token.",
+            "外部存储开始拒绝令牌过旧的写入。"
+        ),
+        Command::Fencing(false) => text!(
+            "The store outside takes every write.",
+            "外部存储接受所有写入。"
+        ),
+        // Only for a command that could not be done again. The death itself is told by `died` in `event.rs`.
+        Command::Crash {
+            server,
+            kind: CrashKind::Power,
+        } => text!("{server} loses power.", "{server} 断电。"; server),
+        Command::Crash { server, .. } => {
+            text!("The process of {server} is killed.", "{server} 的进程被杀死。"; server)
+        }
+        Command::CrashAt {
+            server,
+            kind,
+            point,
+            zxid,
+        } => {
+            let what = match kind {
+                CrashKind::Power => text!("will lose power", "断电"),
+                CrashKind::Process => text!("will be killed", "退出"),
+            };
+            let of = zxid.map_or_else(
+                Text::default,
+                |zxid| text!(" {zxid}", "（{zxid}）"; zxid = z(zxid)),
+            );
+            text!(
+                "A trap is set: {server} {what} {moment}{of}.", "已设陷阱：{server} 将在{moment}{of}{what}。";
+                server, what, moment = moment(*point), of
+            )
+        }
+        Command::Load { server, image } => text!(
+            "{server} gets the files of the data directory {name}.", "{server} 的磁盘装入数据目录 {name} 的文件。";
+            server, name = format!("{:?}", image.name)
+        ),
+        Command::Restart(s) => text!("{s} is started again.", "{s} 重新启动。"; s),
+        Command::Pause(s) => {
+            text!("{s} freezes. What arrives has to wait.", "{s} 冻结，到达的消息只能等待。"; s)
+        }
+        Command::Resume(s) => text!("{s} continues.", "{s} 继续运行。"; s),
+        Command::Backup { kind, from, name } => match kind {
+            BackupKind::Cold => text!(
+                "An operator copies the files of {from} as backup {name}.", "运维人员复制 {from} 的文件，备份名为 {name}。";
+                from, name
+            ),
+            BackupKind::Hot => text!(
+                "An operator lets {from} write a snapshot to backup {name}.", "运维人员让 {from} 输出快照，备份名为 {name}。";
+                from, name
+            ),
+            _ => text!(
+                "An operator takes backup {name} of {from}.", "运维人员备份 {from}，备份名为 {name}。"; name, from
+            ),
+        },
+        Command::Copy { name, to } => text!(
+            "An operator replaces the files of {to} with backup {name}.", "运维人员用备份 {name} 替换 {to} 的文件。"; to, name
+        ),
+        Command::AdminRestore { name, to } => text!(
+            "An operator gives backup {name} to {to} while it runs (admin restore).",
+            "运维人员把备份 {name} 交给正在运行的 {to}（admin restore）。";
+            name, to
+        ),
+        Command::Vault(order) => vault::order(order),
+        Command::Disk { server, fault } => disk_fault(*server, fault),
+        Command::Clock { server, by_ms } => text!(
+            "The clock of {server} jumps by {by_ms} ms.", "{server} 的系统时钟跳变 {by_ms} ms。"; server, by_ms
+        ),
+        Command::Snapshot(s) => {
+            text!("An operator asks {s} for a snapshot.", "运维人员要求 {s} 生成快照。"; s)
+        }
+        Command::Purge { server, retain } => text!(
+            "An operator asks {server} to delete old files and to keep {retain} snapshots.",
+            "运维人员要求 {server} 清理旧文件，保留 {retain} 份快照。";
+            server, retain
+        ),
+        Command::Wipe(s) => text!("The disk of {s} is emptied.", "{s} 的磁盘被清空。"; s),
+        Command::Cut(a, b) => text!(
+            "The link between {a} and {b} is cut.", "{a} 与 {b} 之间的链路断开。"; a = end(a), b = end(b)
+        ),
+        Command::CutOneWay { from, to } => text!(
+            "What {from} sends to {to} is lost. The other direction works.", "{from} 发给 {to} 的消息全部丢失，反方向正常。";
+            from = end(from), to = end(to)
+        ),
+        Command::Partition(groups) => match alone(groups) {
+            Some((one, others)) => text!(
+                "{one} is cut off from {others}.", "{one} 与 {others} 断开。"; one = end(one), others = group(others)
+            ),
+            None => text!(
+                "The network splits: {sides}.", "网络断成几块：{sides}。";
+                sides = Text::joined(groups.iter().map(|it| group(it)), " | ", " ｜ ")
+            ),
+        },
+        Command::Heal(Some((a, b))) => text!(
+            "The link between {a} and {b} works again.", "{a} 与 {b} 之间的链路恢复。"; a = end(a), b = end(b)
+        ),
+        Command::Slow { a, b, by } if *by == Duration::ZERO => text!(
+            "The link between {a} and {b} has its usual speed again.", "{a} 与 {b} 之间的链路恢复原速。";
+            a = end(a), b = end(b)
+        ),
+        Command::Slow { a, b, by } => text!(
+            "The link between {a} and {b} is slower by {by}.", "{a} 与 {b} 之间的链路变慢 {by}。";
+            a = end(a), b = end(b), by
+        ),
+        Command::Lose(p) => text!(
+            "The next {word} from {from} to {to} will be lost.", "{from} 发给 {to} 的下一条 {word} 将丢失。";
+            word = p.word, from = end(&p.from), to = end(&p.to)
+        ),
+        Command::Late { packet: p, by } => text!(
+            "The next {word} from {from} to {to} will be late by {by}.", "{from} 发给 {to} 的下一条 {word} 将延迟 {by}。";
+            word = p.word, from = end(&p.from), to = end(&p.to), by
+        ),
+        Command::Heal(None) => text!("All links work again.", "所有链路恢复。"),
+    }
+}
+
+fn disk_fault(s: ServerId, fault: &DiskFault) -> Text {
+    match fault {
+        DiskFault::Full => text!("The disk of {s} is full.", "{s} 的磁盘已满。"; s),
+        DiskFault::Ok => text!("The disk of {s} works again.", "{s} 的磁盘恢复正常。"; s),
+        DiskFault::Lying => text!(
+            "The disk of {s} lies from now on: it reports writes as stored that are not.",
+            "{s} 的磁盘开始谎报：没有落盘，也返回成功。"; s
+        ),
+        DiskFault::Slow(times) => {
+            text!("fsync takes {times} times longer on {s}.", "{s} 的 fsync 变慢到 {times} 倍。"; times, s)
+        }
+        DiskFault::Initialize => text!(
+            "An operator allows {s} to start empty (the file initialize).", "运维人员允许 {s} 从空盘启动（initialize 文件）。"; s
+        ),
+        DiskFault::Tear => {
+            text!("The last record in the log of {s} is torn.", "{s} 日志的最后一条记录残缺。"; s)
+        }
+        DiskFault::Flip { file, offset, .. } => text!(
+            "A bit of {file} on {s} flips, at byte {offset}.", "{s} 的 {file} 在第 {offset} 字节翻转了一位。"; file, s, offset
+        ),
+        DiskFault::Delete { file } => {
+            text!("{file} is deleted from the disk of {s}.", "{s} 磁盘上的 {file} 被删除。"; file, s)
+        }
+    }
+}

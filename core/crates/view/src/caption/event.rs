@@ -1,0 +1,490 @@
+//! The sentences of what happens by itself. What a user did, what a server decided and what clients do together have
+//! files of their own.
+
+use super::{Caption, MessageRef, Run, command, decision, recipe, vault, z};
+use crate::{Text, findings};
+use zablab_sim::protocol::zab::election::Vote;
+use zablab_sim::protocol::{HaltReason, Protocol, Timer};
+use zablab_sim::world::{CrashKind, CrashPoint, Endpoint};
+use zablab_store::base::ServerId;
+use zablab_store::model::ErrorCode;
+
+/// The sentence of a caption.
+pub(super) fn sentence(caption: &Caption) -> Text {
+    match caption {
+        Caption::Command(command) => command::sentence(command),
+        Caption::Died {
+            server,
+            kind,
+            point,
+            lost,
+            torn,
+        } => died(*server, *kind, *point, *lost, *torn),
+        Caption::Halted(server, reason) => halted(*server, reason),
+        Caption::Lost(messages) => lost(messages),
+        Caption::Booted(s) => text!("{s} starts from its disk.", "{s} 从自己的磁盘启动。"; s),
+        Caption::LinkUp(s, peer) => {
+            text!("{s} can exchange votes with {peer}.", "{s} 可以与 {peer} 交换选票了。"; s, peer)
+        }
+        Caption::Opened(s, peer) => {
+            text!("{s} has a connection to {peer}.", "{s} 与 {peer} 建立了连接。"; s, peer)
+        }
+        Caption::Closed(s, peer) => {
+            text!("{s} loses its connection to {peer}.", "{s} 与 {peer} 的连接断开。"; s, peer)
+        }
+        Caption::Passes {
+            from,
+            to,
+            percent,
+            sent: true,
+        } => text!(
+            "{from} has sent {percent}% of its data to {to} (SNAP).",
+            "{from} 已向 {to} 发送 {percent}% 的全量数据（SNAP）。";
+            from, percent, to
+        ),
+        Caption::Passes {
+            from, to, percent, ..
+        } => text!(
+            "{to} has received {percent}% of the data of {from} (SNAP).",
+            "{to} 已收到 {from} 的 {percent}% 全量数据（SNAP）。";
+            to, percent, from
+        ),
+        Caption::Received(p) => text!(
+            "{to} gets {what} from {from}.", "{to}收到{from}发来的 {what}。";
+            to = first(&p.to), what = message_ref(p), from = within(&p.from)
+        ),
+        Caption::Dropped(p) => text!(
+            "{what} from {from} arrives, but {to} no longer listens.",
+            "{from}发来的 {what} 到达时，{to}已不再接收。";
+            what = message_ref(p), from = within(&p.from), to = within(&p.to)
+        ),
+        Caption::TickedAlone(s) => {
+            text!("Half a tick has passed for {s}.", "{s} 又过了半个 tick。"; s)
+        }
+        Caption::TimerFired(s, timer) => timer_fired(*s, *timer),
+        Caption::Voted(server, vote) if vote.leader == ServerId(0) => {
+            text!("{server} has no vote.", "{server} 没有投票权。"; server)
+        }
+        Caption::Voted(server, vote) => {
+            text!("{server} votes for {vote}.", "{server} 投票给 {vote}。"; server, vote = ballot(vote))
+        }
+        Caption::Expects(server, leader) => text!(
+            "{server} is an observer and has no vote. By the votes of the others it expects {leader} to lead.",
+            "{server} 是观察者，没有投票权。从其他服务器的选票看，它预计 {leader} 会当选。"; server, leader
+        ),
+        Caption::NamedLeader(server, leader) if server == leader => {
+            text!("{server} answers that it leads.", "{server} 回答：自己是领导者。"; server)
+        }
+        Caption::NamedLeader(server, leader) => {
+            text!("{server} answers that {leader} leads.", "{server} 回答：领导者是 {leader}。"; server, leader)
+        }
+        Caption::Proposed {
+            leader,
+            zxid,
+            what,
+            alone: true,
+        } => text!(
+            "{leader} takes the write {what} and numbers it {zxid} in its own log.",
+            "{leader} 接受写入 {what}，在自己的日志里编号为 {zxid}。";
+            leader, zxid = z(*zxid), what
+        ),
+        Caption::Proposed {
+            leader, zxid, what, ..
+        } => text!(
+            "{leader} numbers the write {zxid} ({what}) and sends PROPOSAL to all voters.",
+            "{leader} 把写入编号为 {zxid}（{what}），向所有投票服务器发送提案（PROPOSAL）。";
+            leader, zxid = z(*zxid), what
+        ),
+        Caption::Appended(s, run) => text!(
+            "{s} adds {run} to its log. It is not on disk yet.", "{s} 把 {run} 写入日志，尚未落盘。";
+            s, run = span(run)
+        ),
+        // Not "has it on disk": a disk may lie.
+        Caption::Forced(s, run) => text!(
+            "The disk of {s} reports that {run} is stored.", "{s} 的磁盘报告 {run} 已落盘。";
+            s, run = span(run)
+        ),
+        Caption::ForcedFile(s) => {
+            text!("The disk of {s} reports that a file is stored.", "{s} 的磁盘报告一个文件已落盘。"; s)
+        }
+        Caption::Acked {
+            server,
+            leader,
+            run,
+        } if server == leader => text!(
+            "{server} counts its own ACK for {run}.", "{server} 计入自己对 {run} 的 ACK。";
+            server, run = span(run)
+        ),
+        Caption::Acked { server, run, .. } => text!(
+            "{server} sends its ACK for {run}.", "{server} 对 {run} 回复 ACK。";
+            server, run = span(run)
+        ),
+        Caption::Quorum {
+            zxid,
+            voters,
+            protocol: Protocol::WaitForAll,
+            ..
+        } => text!(
+            "All {voters} voters have sent an ACK for {zxid}.", "{voters} 台投票服务器已全部对 {zxid} 回复 ACK。";
+            voters, zxid = z(*zxid)
+        ),
+        Caption::Quorum {
+            zxid, acks, voters, ..
+        } if acks * 2 == *voters => text!(
+            "ACKs for {zxid} are in from {acks} of {voters} voters. Here, half is enough.",
+            "已收到 {voters} 台投票服务器中 {acks} 台对 {zxid} 的 ACK，这里一半就够。";
+            acks, voters, zxid = z(*zxid)
+        ),
+        Caption::Quorum {
+            zxid, acks, voters, ..
+        } => text!(
+            "ACKs for {zxid} are in from {acks} of {voters} voters: a majority.",
+            "已收到 {voters} 台投票服务器中 {acks} 台对 {zxid} 的 ACK，过半。";
+            acks, voters, zxid = z(*zxid)
+        ),
+        Caption::Committed {
+            leader,
+            run,
+            observers: true,
+        } => text!(
+            "{leader} commits {run}. Followers get COMMIT, observers get INFORM.",
+            "{leader} 提交 {run}，向跟随者发送 COMMIT，向观察者发送 INFORM。";
+            leader, run = span(run)
+        ),
+        Caption::Committed { leader, run, .. } => text!(
+            "{leader} commits {run} and sends COMMIT.", "{leader} 提交 {run} 并发送 COMMIT。";
+            leader, run = span(run)
+        ),
+        Caption::Applied(s, run) => {
+            text!("{s} applies {run}.", "{s} 应用 {run}。"; s, run = span(run))
+        }
+        Caption::DiskFailed(s) => {
+            text!("The disk of {s} refuses a write: it is full.", "{s} 的磁盘拒绝写入：空间已满。"; s)
+        }
+        Caption::Decided(s, decision) => {
+            decision::sentence(*s, decision, &text!("A majority", "过半"))
+        }
+        Caption::DecidedByHalf(s, decision) => decision::sentence(
+            *s,
+            decision,
+            &text!("At least half of the ensemble", "至少一半"),
+        ),
+        Caption::Vault(event) => vault::event(event),
+        Caption::Answered {
+            server,
+            client,
+            zxid,
+            error,
+        } => match (error, zxid) {
+            (ErrorCode::Ok, Some(zxid)) => text!(
+                "{server} answers client {client}: {zxid} is done.", "{server} 响应客户端 {client}：{zxid} 已完成。";
+                server, client, zxid = z(*zxid)
+            ),
+            (ErrorCode::Ok, None) => {
+                text!("{server} answers client {client}.", "{server} 响应客户端 {client}。"; server, client)
+            }
+            (error, _) => text!(
+                "{server} answers client {client} with an error: {error}.", "{server} 向客户端 {client} 返回错误：{error}。";
+                server, client, error
+            ),
+        },
+        Caption::Told {
+            client,
+            request,
+            server,
+            zxid,
+            error,
+            answer,
+        } => {
+            let answer = answer.as_ref();
+            let answer = answer.map_or_else(Text::default, |it| text!(": {it}", "：{it}"; it));
+            match (error, zxid) {
+                (ErrorCode::Ok, Some(zxid)) => text!(
+                    "Client {client} gets OK from {server} for {request} ({zxid}){answer}.",
+                    "客户端 {client} 收到 {server} 的响应：{request} 成功（{zxid}）{answer}。";
+                    client, server, request, zxid = z(*zxid), answer
+                ),
+                (ErrorCode::Ok, None) => text!(
+                    "Client {client} gets the answer from {server} to {request}{answer}.",
+                    "客户端 {client} 收到 {server} 对 {request} 的响应{answer}。";
+                    client, server, request, answer
+                ),
+                (error, _) => text!(
+                    "Client {client} gets an error from {server} for {request}: {error}{answer}.",
+                    "客户端 {client} 收到 {server} 的响应：{request} 失败，{error}{answer}。";
+                    client, server, request, error, answer
+                ),
+            }
+        }
+        Caption::Unknown { client, requests } => unknown(client, requests),
+        Caption::NeverSent { client, requests } => match requests.as_slice() {
+            [one] => text!(
+                "The session of client {client} is over. {one} was never sent.",
+                "客户端 {client} 的会话已结束，{one} 从未发出。";
+                client, one
+            ),
+            all => text!(
+                "The session of client {client} is over. {n} requests were never sent.",
+                "客户端 {client} 的会话已结束，{n} 个请求从未发出。";
+                client, n = all.len()
+            ),
+        },
+        Caption::Notified { client, event } => {
+            let by = event.zxid;
+            let by = by.map_or_else(Text::default, |it| text!(" ({it})", "（{it}）"; it = z(it)));
+            text!(
+                "Client {client} is notified: {kind} {path}{by}.", "客户端 {client} 收到通知：{kind} {path}{by}。";
+                client, kind = event.kind.name(), path = event.path, by
+            )
+        }
+        Caption::Recipe {
+            client,
+            recipe,
+            path,
+            standing,
+        } => recipe::sentence(client, *recipe, path, standing),
+        Caption::Stored {
+            client,
+            token,
+            newer,
+            accepted,
+        } => recipe::stored(client, *token, *newer, *accepted),
+        Caption::Woke(client) => {
+            text!("The program of client {client} continues.", "客户端 {client} 的程序继续运行。"; client)
+        }
+        Caption::Asked {
+            client,
+            request,
+            server: Some(server),
+        } => text!(
+            "Client {client} sends {request} to {server}.", "客户端 {client} 向 {server} 发送 {request}。";
+            client, request, server
+        ),
+        Caption::Asked {
+            client, request, ..
+        } => text!(
+            "Client {client} wants {request}, but is not connected yet.",
+            "客户端 {client} 要执行 {request}，但尚未连接。";
+            client, request
+        ),
+        Caption::Dialled { client, server } => {
+            text!("Client {client} connects to {server}.", "客户端 {client} 连接 {server}。"; client, server)
+        }
+        Caption::Connected { client, server } => text!(
+            "Client {client} has a session at {server}.", "客户端 {client} 在 {server} 上有了会话。";
+            client, server
+        ),
+        Caption::Expired(client) => text!(
+            "Client {client} learns that its session has expired.", "客户端 {client} 得知自己的会话已过期。";
+            client
+        ),
+        Caption::Stranded(client) => text!(
+            "Client {client} reaches no server and will try the next one.", "客户端 {client} 连不上服务器，稍后换下一台。";
+            client
+        ),
+        Caption::Disconnected(client) => {
+            text!("Client {client} has lost its connection.", "客户端 {client} 的连接已断开。"; client)
+        }
+        Caption::HeardPing { to, from } => text!(
+            "{to} gets a heartbeat from {from}.", "{to}收到{from}的心跳。";
+            to = first(to), from = within(from)
+        ),
+        Caption::Pinged(by) => text!("{by} sends a heartbeat.", "{by}发送心跳。"; by = first(by)),
+    }
+}
+
+fn unknown(client: &str, requests: &[String]) -> Text {
+    match requests {
+        [] => {
+            text!("Client {client} loses its connection.", "客户端 {client} 的连接断开。"; client)
+        }
+        [one] => text!(
+            "Client {client} loses its connection. It cannot know whether {one} was carried out.",
+            "客户端 {client} 的连接断开，{one} 的结果未知。";
+            client, one
+        ),
+        [one, ..] => text!(
+            "Client {client} loses its connection. It cannot know the results of {n} requests, such as {one}.",
+            "客户端 {client} 的连接断开，{one} 等 {n} 个请求的结果未知。";
+            client, n = requests.len(), one
+        ),
+    }
+}
+
+/// A name inside a sentence: Latin letters stand apart from Chinese ones.
+fn within(who: &Endpoint) -> Text {
+    match who {
+        Endpoint::Server(id) => text!("{id}", " {id} "; id),
+        Endpoint::Client(name) => text!("client {name}", "客户端 {name} "; name),
+    }
+}
+
+/// A name at the start of a sentence.
+fn first(who: &Endpoint) -> Text {
+    match who {
+        Endpoint::Server(id) => text!("{id}", "{id} "; id),
+        Endpoint::Client(name) => text!("Client {name}", "客户端 {name} "; name),
+    }
+}
+
+fn message_ref(p: &MessageRef) -> String {
+    match p.zxid {
+        Some(zxid) => format!("{} {}", p.word, z(zxid)),
+        None => p.word.clone(),
+    }
+}
+
+fn span(run: &Run) -> Text {
+    match run.count {
+        1 => Text::same(z(run.last).to_string()),
+        _ => {
+            text!("{first} to {last}", "{first} 至 {last}"; first = z(run.first), last = z(run.last))
+        }
+    }
+}
+
+/// Who is voted for, and how new his log is.
+pub(super) fn ballot(vote: &Vote) -> Text {
+    text!("{leader} ({zxid})", "{leader}（{zxid}）"; leader = vote.leader, zxid = z(vote.zxid))
+}
+
+fn lost(messages: &[MessageRef]) -> Text {
+    match messages {
+        [] => Text::default(),
+        [one] => text!(
+            "{what} from {from} to {to} is lost.", "{from}发给{to}的 {what} 丢失。";
+            what = message_ref(one), from = within(&one.from), to = within(&one.to)
+        ),
+        [a, b] => text!(
+            "{a} to {to} and {b} to {other} are lost.", "途中发给{to}的 {a} 和发给{other}的 {b} 丢失。";
+            a = message_ref(a), to = within(&a.to), b = message_ref(b), other = within(&b.to)
+        ),
+        many => {
+            text!("{n} messages on their way are lost.", "途中的 {n} 条消息丢失。"; n = many.len())
+        }
+    }
+}
+
+fn died(
+    server: ServerId,
+    kind: CrashKind,
+    point: Option<CrashPoint>,
+    lost: u64,
+    torn: bool,
+) -> Text {
+    let at = point.map(moment).map_or_else(Text::default, |at| {
+        let at = &at;
+        text!(" {at}", "{at}，"; at)
+    });
+    match kind {
+        CrashKind::Process => text!(
+            "The process of {server} dies{at}. What it has written stays on its disk.",
+            "{at}{server} 的进程退出，已写入磁盘的内容保留。";
+            server, at
+        ),
+        CrashKind::Power if lost == 0 => text!(
+            "{server} loses power{at}. All that it had written was on disk.",
+            "{at}{server} 断电，已写入的内容全部落盘，没有丢失。";
+            server, at
+        ),
+        CrashKind::Power if torn => text!(
+            "{server} loses power{at}. {lost} bytes were not on disk yet and are lost, and the last record is torn.",
+            "{at}{server} 断电，尚未落盘的 {lost} 字节丢失，最后一条记录残缺。";
+            server, at, lost
+        ),
+        CrashKind::Power => text!(
+            "{server} loses power{at}. {lost} bytes were not on disk yet and are lost.",
+            "{at}{server} 断电，尚未落盘的 {lost} 字节丢失。";
+            server, at, lost
+        ),
+    }
+}
+
+/// Where a server dies, in a few words.
+pub(crate) fn moment(point: CrashPoint) -> Text {
+    match point {
+        CrashPoint::BeforeWrite => text!("before it writes", "写入之前"),
+        CrashPoint::AfterWrite => text!("after the write, before the fsync", "写入之后、刷盘之前"),
+        CrashPoint::AfterFsync => text!("after the fsync, before the ACK", "刷盘之后、ACK 之前"),
+        CrashPoint::AfterAck => text!("when the ACK has arrived", "ACK 到达之后"),
+        CrashPoint::BeforeCommit => text!("before it commits", "提交之前"),
+        CrashPoint::AfterCommit => text!("after it commits", "提交之后"),
+        CrashPoint::DuringSnapshot => text!("in the middle of a snapshot", "生成快照途中"),
+        CrashPoint::DuringSync => text!("in the middle of synchronisation", "同步途中"),
+        CrashPoint::BeforeEpoch => text!("before it writes an epoch file", "写入纪元文件之前"),
+        CrashPoint::AfterEpoch => text!("when an epoch file is on disk", "纪元文件落盘之后"),
+    }
+}
+
+fn halted(server: ServerId, reason: &HaltReason) -> Text {
+    match reason {
+        HaltReason::Refused(why) => text!(
+            "{server} refuses to start: {why}.", "{server} 拒绝启动：{why}。"; server, why = findings::refusal(why)
+        ),
+        HaltReason::Epochs(why) => text!(
+            "{server} refuses to start: {why}.", "{server} 拒绝启动：{why}。"; server, why = findings::epochs(why)
+        ),
+        HaltReason::UnmatchedCommit { commit, .. } => text!(
+            "{server} stops itself: COMMIT {zxid} is not for the proposal that is next.",
+            "{server} 自行停止：COMMIT {zxid} 与下一个待提交的提案不符。";
+            server, zxid = z(*commit)
+        ),
+        HaltReason::TruncFailed(to) => text!(
+            "{server} stops itself: it cannot cut its log back to {zxid}.", "{server} 自行停止：无法把日志截断到 {zxid}。";
+            server, zxid = z(*to)
+        ),
+        HaltReason::Poison(zxid) => text!(
+            "{server} stops itself: no server can apply {zxid}.", "{server} 自行停止：任何服务器都无法应用 {zxid}。";
+            server, zxid = z(*zxid)
+        ),
+        HaltReason::DiskRefuses => text!(
+            "{server} stops itself: its disk takes no write at all.", "{server} 自行停止：磁盘拒绝一切写入。"; server
+        ),
+    }
+}
+
+/// Why a process ended itself, in few words.
+pub(crate) fn halt_reason(reason: &HaltReason) -> Text {
+    match reason {
+        HaltReason::Refused(_) => text!("it cannot trust its disk", "磁盘内容不可信"),
+        HaltReason::Epochs(_) => text!("its epoch files contradict its log", "纪元文件与日志矛盾"),
+        HaltReason::UnmatchedCommit { .. } => text!("a COMMIT that does not fit", "COMMIT 对不上"),
+        HaltReason::TruncFailed(_) => text!("its log cannot be cut", "日志无法截断"),
+        HaltReason::Poison(_) => text!(
+            "a transaction that no server can apply",
+            "遇到无法应用的事务"
+        ),
+        HaltReason::DiskRefuses => text!("its disk takes no write", "磁盘拒绝写入"),
+    }
+}
+
+fn timer_fired(s: ServerId, timer: Timer) -> Text {
+    match timer {
+        Timer::Notify => text!("{s} sends its vote again.", "{s} 重发自己的选票。"; s),
+        Timer::Finalize => {
+            text!("{s} has waited long enough for a better vote.", "{s} 等待更优选票的时间已到。"; s)
+        }
+        Timer::Reconnect => {
+            text!("{s} tries again to reach its leader.", "{s} 再次尝试连接领导者。"; s)
+        }
+        Timer::ReadTimeout => {
+            text!("{s} has received nothing for too long.", "{s} 太久没有收到消息。"; s)
+        }
+        Timer::HalfTick => {
+            text!("{s} sends heartbeats to its followers.", "{s} 向跟随自己的服务器发送心跳。"; s)
+        }
+        Timer::InitLimit => {
+            text!("{s} has waited initLimit ticks.", "{s} 已等待 initLimit 个 tick。"; s)
+        }
+        Timer::SnapshotWalk => {
+            text!("{s} writes more znodes into its snapshot.", "{s} 把下一批 znode 写入快照。"; s)
+        }
+        Timer::Reaper => text!(
+            "{s} looks for empty containers and for znodes whose time is over.", "{s} 检查空的容器和到期的 TTL znode。"; s
+        ),
+        Timer::SessionBucket => {
+            text!("{s} looks for sessions that have timed out.", "{s} 检查有没有会话已经超时。"; s)
+        }
+        Timer::Turn => text!("{s} looks for what is due.", "{s} 检查轮到哪件事了。"; s),
+    }
+}

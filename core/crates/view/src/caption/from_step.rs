@@ -1,0 +1,469 @@
+//! From a step to the things worth a sentence, in the order in which they happened.
+//!
+//! Of the world only names are asked, and what a client asked and was told: these never change later,
+//! so that a sentence is the same whenever it is made.
+
+use std::mem::discriminant;
+use std::sync::Arc;
+
+use super::{Caption, MessageRef, Run, answer};
+use crate::wire;
+use zablab_sim::history::classify::{self, Weight};
+use zablab_sim::protocol::zab::Peer;
+use zablab_sim::protocol::zab::election::Vote;
+use zablab_sim::protocol::zab::packet::Packet;
+use zablab_sim::protocol::zab::state::Role;
+use zablab_sim::protocol::{ClientPacket, Decision, Effect, ServerPacket, Timer};
+use zablab_sim::world::client::PING_XID;
+use zablab_sim::world::{
+    Actor, Cause, Client, Command, End, Endpoint, Invocation, Message, Outcome, Payload,
+    RequestOutcome, Step, VaultEvent, World,
+};
+use zablab_store::base::{ClientId, ServerId};
+use zablab_store::model::{ReplyBody, Request, Zxid};
+
+/// What a step has to tell; `world` is a world of the same run at or after it.
+pub fn captions(step: &Step, world: &World) -> Vec<Caption> {
+    let mut teller = Teller {
+        step,
+        world,
+        said: Vec::new(),
+    };
+    teller.cause();
+    for outcome in &step.outcomes {
+        teller.outcome(outcome);
+    }
+    teller.finish()
+}
+
+/// A request as people write it: `create /orders/2`.
+pub fn request(request: &Request) -> String {
+    match request {
+        Request::Multi(ops) => format!("multi ({})", ops.len()),
+        _ => subject(request.word(), request.path()),
+    }
+}
+
+/// The same once it was answered: with the path that a sequential create was given.
+pub(crate) fn answered(asked: &Invocation) -> String {
+    match &asked.outcome {
+        RequestOutcome::Told { reply, .. } => match &reply.body {
+            ReplyBody::Created { path, .. } => subject(asked.request.word(), Some(path)),
+            _ => request(&asked.request),
+        },
+        _ => request(&asked.request),
+    }
+}
+
+struct Teller<'a> {
+    step: &'a Step,
+    world: &'a World,
+    said: Vec<Caption>,
+}
+
+impl<'a> Teller<'a> {
+    fn say(&mut self, caption: Caption) {
+        self.said.push(caption);
+    }
+
+    fn client(&self, id: ClientId) -> Option<&'a Client> {
+        self.world.clients().get(usize::from(id.0))
+    }
+
+    fn name(&self, id: ClientId) -> String {
+        wire::name(End::Client(id), self.world)
+    }
+
+    /// Requests of a client, by their places in its history.
+    fn requests(&self, client: ClientId, entries: &[u32]) -> Vec<String> {
+        let history = self.client(client).map(|c| &c.history);
+        let asked = entries.iter().filter_map(|at| history?.get(*at as usize));
+        asked.map(|i| request(&i.request)).collect()
+    }
+
+    fn who(&self, end: End) -> Endpoint {
+        match end {
+            End::Server(id) => Endpoint::Server(id),
+            End::Client(id) => Endpoint::Client(self.name(id)),
+        }
+    }
+
+    fn message_ref(&self, message: &Message) -> MessageRef {
+        let word = match &message.payload {
+            Payload::ToServer(ClientPacket::Request { request: asked, .. }) => request(asked),
+            payload => payload.word().to_ascii_uppercase(),
+        };
+        MessageRef {
+            from: self.who(message.from),
+            to: self.who(message.to),
+            word,
+            zxid: message.payload.zxid().filter(|zxid| !zxid.is_epoch_start()),
+        }
+    }
+
+    /// The acting server; only called where the actor is one.
+    fn actor(&self) -> ServerId {
+        match self.step.actor {
+            Actor::Server(id) => id,
+            Actor::Client(_) | Actor::World => ServerId(0),
+        }
+    }
+
+    fn cause(&mut self) {
+        let (step, s) = (self.step, self.actor());
+        match &step.cause {
+            Cause::Command(command) => self.command(command),
+            Cause::Delivered(message) => self.delivered(message),
+            Cause::Dropped(message) => self.say(Caption::Dropped(self.message_ref(message))),
+            Cause::Timer(Timer::HalfTick) if self.world.hosts().len() == 1 => {
+                self.say(Caption::TickedAlone(s))
+            }
+            Cause::Timer(timer) => self.say(Caption::TimerFired(s, *timer)),
+            Cause::Synced { records, .. } => match run(records.iter().map(|r| r.zxid())) {
+                Some(run) => self.say(Caption::Forced(s, run)),
+                None => self.say(Caption::ForcedFile(s)),
+            },
+            Cause::Boot => self.say(Caption::Booted(s)),
+            Cause::LinkUp(peer) => self.say(Caption::LinkUp(s, *peer)),
+            Cause::Opened(peer) => self.say(Caption::Opened(s, *peer)),
+            Cause::Closed(peer) => self.say(Caption::Closed(s, *peer)),
+            Cause::Passes(message) => {
+                if let (End::Server(from), End::Server(to)) = (message.from, message.to) {
+                    let (done, all) =
+                        (step.at.since(message.sent), message.due.since(message.sent));
+                    self.say(Caption::Passes {
+                        from,
+                        to,
+                        percent: (done.as_us() * 100 / all.as_us().max(1)).min(99) as u8,
+                        sent: s == from,
+                    });
+                }
+            }
+            Cause::DiskFailed => self.say(Caption::DiskFailed(s)),
+            Cause::ClientConnected | Cause::Operator => {}
+            Cause::ClientDisconnected(client) => {
+                self.say(Caption::Disconnected(self.name(*client)));
+            }
+            Cause::ClientTimer => self.client_timer(),
+            Cause::ProgramWake => {
+                if let Actor::Client(id) = step.actor {
+                    self.say(Caption::Woke(self.name(id)));
+                }
+            }
+        }
+    }
+
+    /// The server that a lost request was for.
+    fn called_in_vain(&self) -> Option<ServerId> {
+        self.step.outcomes.iter().find_map(|outcome| match outcome {
+            Outcome::Lost(message) if let End::Server(id) = message.to => Some(id),
+            _ => None,
+        })
+    }
+
+    fn command(&mut self, command: &Arc<Command>) {
+        match &**command {
+            // The death itself is told by its outcome.
+            Command::Crash { .. } => {}
+            Command::Invoke {
+                client,
+                request: asked,
+            } => self.say(Caption::Asked {
+                client: client.clone(),
+                request: request(asked),
+                server: self.called().or_else(|| self.called_in_vain()),
+            }),
+            _ => self.say(Caption::Command(Arc::clone(command))),
+        }
+    }
+
+    fn delivered(&mut self, message: &Message) {
+        if classify::is_background_message(&message.payload) {
+            let (to, from) = (self.who(message.to), self.who(message.from));
+            return self.say(Caption::HeardPing { to, from });
+        }
+        match (&message.payload, message.from, message.to) {
+            (
+                Payload::ToClient(ServerPacket::Connected { session, .. }),
+                End::Server(server),
+                End::Client(id),
+            ) => {
+                let client = self.name(id);
+                if session.0 == 0 {
+                    self.say(Caption::Expired(client));
+                } else {
+                    self.say(Caption::Connected { client, server });
+                }
+            }
+            // What a client learns is told by its outcome. Some answers are only for its library.
+            (Payload::ToClient(ServerPacket::Reply { .. } | ServerPacket::Event(_)), ..)
+                if !self.step.outcomes.is_empty() => {}
+            _ => self.say(Caption::Received(self.message_ref(message))),
+        }
+    }
+
+    fn client_timer(&mut self) {
+        let Actor::Client(id) = self.step.actor else {
+            return;
+        };
+        let client = self.name(id);
+        let dials = self.step.outcomes.iter().any(|outcome| match outcome {
+            Outcome::Sent(m) => {
+                matches!(m.payload, Payload::ToServer(ClientPacket::Connect { .. }))
+            }
+            _ => false,
+        });
+        match self.called() {
+            Some(server) if dials => self.say(Caption::Dialled { client, server }),
+            Some(_) => self.say(Caption::Pinged(Endpoint::Client(client))),
+            None => self.say(Caption::Stranded(client)),
+        }
+    }
+
+    /// The server to which a client sent something in this step.
+    fn called(&self) -> Option<ServerId> {
+        self.step.outcomes.iter().find_map(|outcome| match outcome {
+            Outcome::Sent(m) => match (m.from, m.to) {
+                (End::Client(_), End::Server(server)) => Some(server),
+                _ => None,
+            },
+            _ => None,
+        })
+    }
+
+    fn outcome(&mut self, outcome: &Outcome) {
+        match outcome {
+            Outcome::Effect(effect) => self.effect(effect),
+            // The command has said it.
+            Outcome::Vault(VaultEvent::CopiedBack { .. }) | Outcome::Refused(_) => {}
+            Outcome::Vault(event) => self.say(Caption::Vault(event.clone())),
+            Outcome::Sent(message) => self.sent(message),
+            Outcome::Lost(message) => {
+                let message_ref = self.message_ref(message);
+                match self.said.iter_mut().find_map(|c| match c {
+                    Caption::Lost(messages) => Some(messages),
+                    _ => None,
+                }) {
+                    Some(messages) => messages.push(message_ref),
+                    None => self.say(Caption::Lost(vec![message_ref])),
+                }
+            }
+            Outcome::Died {
+                server,
+                kind,
+                point,
+                lost,
+            } => {
+                let files = lost.iter().flat_map(|l| &l.files);
+                self.say(Caption::Died {
+                    server: *server,
+                    kind: *kind,
+                    point: *point,
+                    lost: files.clone().map(|f| f.lost).sum(),
+                    torn: files.clone().any(|f| f.torn),
+                });
+            }
+            Outcome::Told { client, entry, txn } => self.add_answer(*client, *entry, *txn),
+            Outcome::Unknown { client, entries } => {
+                let requests = self.requests(*client, entries);
+                let client = self.name(*client);
+                self.said
+                    .retain(|c| !matches!(c, Caption::Disconnected(_) | Caption::Stranded(_)));
+                self.say(Caption::Unknown { client, requests });
+            }
+            Outcome::Expired { client, entries } => self.say(Caption::NeverSent {
+                client: self.name(*client),
+                requests: self.requests(*client, entries),
+            }),
+            Outcome::Notified { client, entry } => self.notified(*client, *entry),
+            Outcome::Recipe {
+                client,
+                recipe,
+                path,
+                standing,
+            } => self.say(Caption::Recipe {
+                client: self.name(*client),
+                recipe: *recipe,
+                path: path.to_string(),
+                standing: standing.clone(),
+            }),
+            Outcome::Stored {
+                client,
+                token,
+                highest,
+                accepted,
+            } => self.say(Caption::Stored {
+                client: self.name(*client),
+                token: *token,
+                newer: highest.filter(|highest| highest > token),
+                accepted: *accepted,
+            }),
+        }
+    }
+
+    fn notified(&mut self, client: ClientId, entry: u32) {
+        let heard = self.client(client);
+        if let Some(notice) = heard.and_then(|c| c.events.get(entry as usize)) {
+            self.say(Caption::Notified {
+                client: self.name(client),
+                event: Arc::clone(&notice.event),
+            });
+        }
+    }
+
+    fn add_answer(&mut self, client: ClientId, entry: u32, txn: Option<Zxid>) {
+        let history = self.client(client).map(|c| &c.history);
+        let Some(invocation) = history.and_then(|all| all.get(entry as usize)) else {
+            return;
+        };
+        let RequestOutcome::Told { reply, server, .. } = &invocation.outcome else {
+            return;
+        };
+        self.say(Caption::Told {
+            client: self.name(client),
+            request: answered(invocation),
+            server: *server,
+            zxid: txn,
+            error: reply.outcome(),
+            answer: answer::text(&invocation.request, &reply.body),
+        });
+    }
+
+    fn effect(&mut self, effect: &Effect) {
+        let s = self.actor();
+        match effect {
+            Effect::Decide(Decision::QuorumOfAcks { zxid, acks }) => self.say(Caption::Quorum {
+                zxid: *zxid,
+                acks: acks.len(),
+                voters: self.world.config().ensemble.voters.len(),
+                protocol: self.world.config().protocol,
+            }),
+            Effect::Decide(Decision::AdoptedVote { .. } | Decision::KeptVote { .. })
+                if !self.world.config().ensemble.is_voter(s) =>
+            {
+                let peer = self.world.host(s).process.as_ref();
+                if let Some(election) = peer.and_then(Peer::election) {
+                    self.say(Caption::Expects(s, election.vote.leader));
+                }
+            }
+            Effect::Decide(decision) => self.say(Caption::decided(self.world, s, decision)),
+            Effect::Propose(record) => self.say(Caption::Proposed {
+                leader: s,
+                zxid: record.zxid(),
+                what: subject(record.txn.body.word(), record.txn.body.path()),
+                alone: !self.world.config().protocol.has_leader(),
+            }),
+            Effect::Append { record, .. } => {
+                self.grow(record.zxid(), |run| Caption::Appended(s, run));
+            }
+            Effect::Apply(record) => self.grow(record.zxid(), |run| Caption::Applied(s, run)),
+            Effect::Commit(zxid) if self.leads() => {
+                let observers = !self.world.config().ensemble.observers.is_empty();
+                self.grow(*zxid, |run| Caption::Committed {
+                    leader: s,
+                    run,
+                    observers,
+                });
+            }
+            Effect::ToClient {
+                client,
+                packet: ServerPacket::Reply { cxid, reply, txn },
+                ..
+            } if *cxid != PING_XID => self.say(Caption::Answered {
+                server: s,
+                client: self.name(*client),
+                zxid: *txn,
+                error: reply.outcome(),
+            }),
+            Effect::Halt(reason) => self.say(Caption::Halted(s, reason.clone())),
+            _ => {}
+        }
+    }
+
+    fn leads(&self) -> bool {
+        let after = self.step.after.or(self.step.before);
+        self.world.config().protocol.has_leader()
+            && after.is_some_and(|status| status.leader == Some(self.actor()))
+    }
+
+    fn sent(&mut self, message: &Message) {
+        let (s, Payload::Peer(packet), End::Server(to)) =
+            (self.actor(), &message.payload, message.to)
+        else {
+            return;
+        };
+        match packet {
+            Packet::Ack { zxid } if !zxid.is_epoch_start() => {
+                self.grow(*zxid, |run| Caption::Acked {
+                    server: s,
+                    leader: to,
+                    run,
+                });
+            }
+            Packet::Notification { vote, .. } => {
+                let known = self.said.iter().any(|c| match c {
+                    Caption::Voted(..) | Caption::NamedLeader(..) | Caption::Expects(..) => true,
+                    Caption::Decided(_, d) | Caption::DecidedByHalf(_, d) => matches!(
+                        d,
+                        Decision::StartedRound { .. } | Decision::AdoptedVote { .. }
+                    ),
+                    _ => false,
+                });
+                let settled = self.step.after.filter(|after| after.role != Role::Looking);
+                match settled.and_then(|after| after.leader) {
+                    _ if known => {}
+                    Some(leader) => self.say(Caption::NamedLeader(s, leader)),
+                    None if !self.world.config().ensemble.is_voter(s) => {
+                        self.say(Caption::Voted(s, Vote::NOBODY));
+                    }
+                    None => self.say(Caption::Voted(s, *vote)),
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// Says it of one more transaction: together with those of which the same was said, if there are any.
+    fn grow(&mut self, zxid: Zxid, new: impl FnOnce(Run) -> Caption) {
+        let new = new(Run::one(zxid));
+        let same = |said: &&mut Caption| discriminant(&**said) == discriminant(&new);
+        match self.said.iter_mut().rev().find(same).and_then(run_of) {
+            Some(run) => *run = run.then(zxid),
+            None => self.say(new),
+        }
+    }
+
+    /// Leaves small talk out where something better was said.
+    fn finish(mut self) -> Vec<Caption> {
+        let most = self.said.iter().map(Caption::weight).max();
+        if most >= Some(Weight::Event) {
+            self.said
+                .retain(|caption| caption.weight() > Weight::Background);
+        }
+        self.said
+    }
+}
+
+fn subject(word: &str, path: Option<&str>) -> String {
+    match path {
+        Some(path) => format!("{word} {path}"),
+        None => word.to_owned(),
+    }
+}
+
+/// The transactions of a caption that can be about several.
+const fn run_of(caption: &mut Caption) -> Option<&mut Run> {
+    match caption {
+        Caption::Appended(_, run)
+        | Caption::Applied(_, run)
+        | Caption::Acked { run, .. }
+        | Caption::Committed { run, .. } => Some(run),
+        _ => None,
+    }
+}
+
+fn run(zxids: impl Iterator<Item = Zxid>) -> Option<Run> {
+    zxids.fold(None, |run: Option<Run>, zxid| {
+        Some(run.map_or(Run::one(zxid), |run| run.then(zxid)))
+    })
+}

@@ -1,0 +1,451 @@
+//! What the bench shows of clients: sessions, requests, watches and recipes, and the store outside.
+//!
+//! ```text
+//!   the client      ──► what it asked and knows, its watches, what its recipe believes
+//!   the leader      ──► when the session ends, or that it has ended already
+//! ```
+//! The two sides are kept apart, for they may disagree: a client that is paused believes to have a
+//! session, and a lock, long after the leader has ended both. The leader that is asked is the newest one
+//! in broadcast whose process runs. While there is none, no clock of any session moves.
+//!
+//! In ZooKeeper: `ClientCnxn` on one side, `SessionTrackerImpl` on the other.
+
+use serde::Serialize;
+
+use super::{caption, own_logs};
+use zablab_sim::protocol::zab::Peer;
+use zablab_sim::protocol::zab::broadcast::Leading;
+use zablab_sim::protocol::zab::peer::Part;
+use zablab_sim::protocol::zab::state::Phase;
+use zablab_sim::world::{self, End, Outcome, RecipeState, RequestOutcome, Running, Step, World};
+use zablab_store::base::{ClientId, ServerId, SessionId, Text};
+use zablab_store::model::{ErrorCode, ReplyBody, Request, Zx, Zxid};
+
+pub use zablab_sim::world::ClientState;
+
+/// Requests of a client that are looked at, newest first.
+pub(super) const HISTORY: usize = 64;
+
+/// Watched paths that are named; more are counted.
+const PATHS: usize = 4;
+/// Characters of what a client read.
+const READ_MAX: usize = 12;
+
+/// A client.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct ClientView {
+    /// Its number.
+    pub id: ClientId,
+    /// Its name.
+    pub name: String,
+    /// The server it is connected to, or asked last, or will try.
+    pub server: Option<ServerId>,
+    /// Its connection.
+    pub state: ClientState,
+    /// Nothing passes between it and its server; it may not have noticed.
+    pub cut: bool,
+    /// Its process is frozen.
+    pub paused: bool,
+    /// Session timeout in milliseconds: negotiated, or before that the one it asks for.
+    pub timeout_ms: u64,
+    /// The session that it believes to have.
+    pub session: Option<SessionView>,
+    /// The newest state that it has seen: a server that is behind it turns it away.
+    pub seen: Zx,
+    /// Its newest request.
+    pub request: Option<RequestView>,
+    /// Requests that wait for an answer.
+    pub pending: u32,
+    /// Requests whose outcome it does not know.
+    pub unknown: u32,
+    /// Its watches.
+    pub watches: u32,
+    /// The first few paths that they watch.
+    pub watched: Vec<String>,
+    /// The last event it heard.
+    pub bell: Option<BellView>,
+    /// The recipe that it runs, or ran last.
+    pub recipe: Option<RecipeView>,
+}
+
+/// A session.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct SessionView {
+    /// Its id, in hex.
+    pub id: String,
+    /// What the leader makes of it.
+    pub clock: ClockView,
+}
+
+/// A session's clock at the leader.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+pub enum ClockView {
+    /// It ends then, unless the client is heard of before.
+    Runs {
+        /// The end of the bucket in which it expires.
+        expires_us: u64,
+    },
+    /// Nobody leads: the clock stands still.
+    Still,
+    /// The transaction that closes it is on its way.
+    Closing,
+    /// The leader knows no such session any more. The client has yet to hear of it.
+    Over,
+}
+
+impl ClientView {
+    /// What is left of its session at `now_us`, in thousandths of its timeout; `None` when its clock
+    /// does not run.
+    pub fn left(&self, now_us: u64) -> Option<u32> {
+        match self.session.as_ref()?.clock {
+            ClockView::Runs { expires_us } => {
+                let left = expires_us.saturating_sub(now_us) / self.timeout_ms.max(1);
+                Some(u32::try_from(left.min(1_000)).unwrap_or(1_000))
+            }
+            ClockView::Still | ClockView::Closing | ClockView::Over => None,
+        }
+    }
+}
+
+/// A client's request.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct RequestView {
+    /// `create /orders/2`.
+    pub text: String,
+    /// When it was sent.
+    pub since_us: u64,
+    /// When its connection broke, if it did before an answer.
+    pub ended_us: Option<u64>,
+    /// What the client knows.
+    pub outcome: OutcomeView,
+    /// The data that it read, and from which server.
+    pub read: Option<(String, ServerId)>,
+    /// It got OK for a write that no server has any more.
+    pub lost: bool,
+}
+
+/// What a client knows of its request.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub enum OutcomeView {
+    /// Nothing yet.
+    Pending,
+    /// It succeeded; a write names its zxid.
+    Confirmed(Option<Zx>),
+    /// It failed with this code.
+    Failed(String),
+    /// The connection broke: it may or may not have happened.
+    Unknown,
+    /// The session was over before it was sent: it has not happened. ZooKeeper: `SESSIONEXPIRED`.
+    NeverSent,
+}
+
+/// The last event that a client heard.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct BellView {
+    /// `NodeDeleted /lock/a`.
+    pub event: String,
+    /// When.
+    pub at_us: u64,
+    /// In this very step.
+    pub rings: bool,
+}
+
+/// A client's recipe, in its own belief.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct RecipeView {
+    /// `lock`.
+    pub word: String,
+    /// `holds /lock`.
+    pub standing: Text,
+    /// Since when it stands so.
+    pub since_us: u64,
+    /// What it shows the store.
+    pub token: Option<Zx>,
+    /// Nothing more will come of it.
+    pub over: bool,
+}
+
+/// The store outside of the ensemble.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct StoreView {
+    /// It refuses old tokens.
+    pub fencing: bool,
+    /// Writes that it took.
+    pub accepted: u32,
+    /// Writes that it refused.
+    pub refused: u32,
+    /// It has taken a write with an old token.
+    pub out_of_order: bool,
+    /// The highest token that it has seen.
+    pub highest: Option<Zx>,
+    /// The write that reached it last.
+    pub last: Option<StoreWriteView>,
+}
+
+/// A write that reached the store.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct StoreWriteView {
+    /// Whose.
+    pub client: String,
+    /// What it showed.
+    pub token: Zx,
+    /// When.
+    pub at_us: u64,
+    /// False when it was refused.
+    pub accepted: bool,
+    /// In this very step.
+    pub now: bool,
+}
+
+/// All clients, in order of creation. `lost`: writes with an OK that are gone.
+pub(super) fn views(world: &World, step: Option<&Step>, lost: &[Zxid]) -> Vec<ClientView> {
+    let leading = leading(world);
+    let view = |client| view(world, client, leading, step, lost);
+    world.clients().iter().map(view).collect()
+}
+
+/// The store, when the run uses it.
+pub(super) fn store(world: &World, step: Option<&Step>) -> Option<StoreView> {
+    let store = world.store();
+    let (accepted, refused) = store.counts();
+    let last = store.last().map(|last| StoreWriteView {
+        client: world.clients()[usize::from(last.client.0)].name.clone(),
+        token: last.token.into(),
+        at_us: last.at.0,
+        accepted: last.accepted,
+        now: happened(step, |o| matches!(o, Outcome::Stored { .. })),
+    });
+    (store.fencing() || last.is_some()).then(|| StoreView {
+        fencing: store.fencing(),
+        accepted,
+        refused,
+        out_of_order: !store.is_in_order(),
+        highest: store.highest().map(Into::into),
+        last,
+    })
+}
+
+fn happened(step: Option<&Step>, what: impl Fn(&Outcome) -> bool) -> bool {
+    step.is_some_and(|step| step.outcomes.iter().any(what))
+}
+
+/// The newest leader in broadcast whose process runs.
+fn leading(world: &World) -> Option<&Leading> {
+    let running = world.hosts().iter().filter(|host| !host.paused);
+    let leaders = running.filter_map(|host| match host.process.as_ref()?.part() {
+        Part::Leading(leading) if leading.phase == Phase::Broadcast => Some(&**leading),
+        _ => None,
+    });
+    leaders.max_by_key(|leading| leading.epoch)
+}
+
+fn view(
+    world: &World,
+    client: &world::Client,
+    leading: Option<&Leading>,
+    step: Option<&Step>,
+    lost: &[Zxid],
+) -> ClientView {
+    let newest = client.history.iter().rev().take(HISTORY);
+    let unknown = newest
+        .filter(|i| matches!(i.outcome, RequestOutcome::Unknown { .. }))
+        .count();
+    let count = |n: usize| u32::try_from(n).unwrap_or(u32::MAX);
+    // A session takes its watches along.
+    let ended = matches!(client.state, ClientState::Closed | ClientState::Expired);
+    let watches = Some(&client.watches).filter(|_| !ended);
+    let watched = watches.map(|all| all.paths()).unwrap_or_default();
+    let server = place(client);
+    let session = session(client, leading);
+    let over = session
+        .as_ref()
+        .is_some_and(|it| it.clock == ClockView::Over);
+    ClientView {
+        id: client.id,
+        name: client.name.clone(),
+        server,
+        state: client.state,
+        cut: server.is_some_and(|server| is_cut_off(world, client, server)),
+        paused: client.paused,
+        timeout_ms: u64::try_from(client.timeout_ms).unwrap_or(0),
+        session,
+        seen: client.last_zxid.into(),
+        request: client.last().map(|i| RequestView {
+            text: caption::request(&i.request),
+            since_us: i.invoked.0,
+            ended_us: match i.outcome {
+                RequestOutcome::Unknown { at } => Some(at.0),
+                _ => None,
+            },
+            outcome: outcome(&i.outcome),
+            read: read(&i.outcome),
+            lost: matches!(&i.outcome, RequestOutcome::Told { txn: Some(txn), .. } 
+                if lost.contains(txn) || own_logs::is_gone(&own_logs::places(world, i)))
+                && !matches!(*i.request, Request::CloseSession),
+        }),
+        pending: count(client.pending()),
+        unknown: count(unknown),
+        watches: count(watches.map_or(0, |all| all.len())),
+        watched: watched
+            .iter()
+            .take(PATHS)
+            .map(|path| path.to_string())
+            .collect(),
+        bell: bell(client, step),
+        recipe: client.recipe().map(|it| recipe(it, over)),
+    }
+}
+
+/// Does nothing pass between them?
+fn is_cut_off(world: &World, client: &world::Client, server: ServerId) -> bool {
+    let connected = client
+        .server
+        .filter(|_| client.state == ClientState::Connected);
+    // A server closes the connection of a session that is over.
+    let knows = |peer: &Peer| peer.db().sessions.contains_key(&client.session);
+    let gone =
+        connected.is_some_and(|server| !world.host(server).process.as_ref().is_some_and(knows));
+    // What a server sent before it died still arrives.
+    let arrives = || world.in_flight().any(|it| it.to == End::Client(client.id));
+    (gone || client.holds_dead_connection()) && !arrives()
+        || world.is_cut(End::Client(client.id), End::Server(server))
+}
+
+/// Where it stands: at the server that it is connected to. Without one, where it asked last: it tries one server
+/// after another, and nobody could follow that.
+pub(super) fn place(client: &world::Client) -> Option<ServerId> {
+    let connected = client
+        .server
+        .filter(|_| client.state == ClientState::Connected);
+    let asked = || {
+        client
+            .history
+            .iter()
+            .rev()
+            .take(HISTORY)
+            .find_map(|asked| asked.server)
+    };
+    let tries = || client.server.or(Some(client.next_server()));
+    connected.or_else(asked).or_else(tries)
+}
+
+fn session(client: &world::Client, leading: Option<&Leading>) -> Option<SessionView> {
+    (client.is_active() && client.session != SessionId(0)).then(|| SessionView {
+        id: format!("{:#x}", client.session.0),
+        clock: leading.map_or(ClockView::Still, |leading| clock(client.session, leading)),
+    })
+}
+
+fn clock(session: SessionId, leading: &Leading) -> ClockView {
+    match leading.sessions.get(&session) {
+        None => ClockView::Over,
+        Some(tracked) if tracked.closing => ClockView::Closing,
+        Some(tracked) => ClockView::Runs {
+            expires_us: tracked.expires.0,
+        },
+    }
+}
+
+pub(super) fn outcome(outcome: &RequestOutcome) -> OutcomeView {
+    match outcome {
+        RequestOutcome::Pending => OutcomeView::Pending,
+        RequestOutcome::Unknown { .. } => OutcomeView::Unknown,
+        RequestOutcome::Told { reply, txn, .. } if reply.outcome() == ErrorCode::Ok => {
+            OutcomeView::Confirmed(txn.map(Into::into))
+        }
+        RequestOutcome::Told { reply, .. } => {
+            OutcomeView::Failed(reply.outcome().name().to_owned())
+        }
+        RequestOutcome::Expired { .. } => OutcomeView::NeverSent,
+    }
+}
+
+fn bell(client: &world::Client, step: Option<&Step>) -> Option<BellView> {
+    let notice = client.events.last()?;
+    let rings = |o: &Outcome| matches!(o, Outcome::Notified { client: id, .. } if *id == client.id);
+    Some(BellView {
+        event: format!("{} {}", notice.event.kind.name(), notice.event.path),
+        at_us: notice.at.0,
+        rings: happened(step, rings),
+    })
+}
+
+fn recipe(running: &Running, session_over: bool) -> RecipeView {
+    RecipeView {
+        word: running.recipe.word().to_owned(),
+        standing: standing(running, session_over),
+        since_us: running.since.0,
+        token: running.standing.token.map(Into::into),
+        over: !running.is_running(),
+    }
+}
+
+/// The data of an answer, and who gave it.
+pub(super) fn data(outcome: &RequestOutcome) -> Option<(Option<&[u8]>, ServerId)> {
+    match outcome {
+        RequestOutcome::Told { reply, server, .. } => match &reply.body {
+            ReplyBody::Data { data, .. } => Some((data.as_deref(), *server)),
+            _ => None,
+        },
+        _ => None,
+    }
+}
+
+/// The data of an answer, as far as a line has room for it.
+fn read(outcome: &RequestOutcome) -> Option<(String, ServerId)> {
+    let (data, server) = data(outcome)?;
+    let data = String::from_utf8_lossy(data.unwrap_or_default());
+    let short = match data.char_indices().nth(READ_MAX) {
+        Some((end, _)) => format!("{}…", &data[..end]),
+        None => data.into_owned(),
+    };
+    Some((short, server))
+}
+
+/// `waits behind a`: short enough for a chip.
+fn standing(running: &Running, session_over: bool) -> Text {
+    let (path, n) = (&running.path, running.standing.count);
+    let behind = running.behind().map(owner);
+    match (running.standing.state, behind) {
+        (RecipeState::Starting, _) => text!("comes to {path}", "前往 {path}"; path),
+        (RecipeState::Waiting, Some(a)) => text!("waits behind {a}", "排在 {a} 之后"; a),
+        (RecipeState::Waiting, None) => text!("waits at {path}", "在 {path} 等待"; path),
+        (RecipeState::Holding, _) if session_over => {
+            text!("thinks it holds {path}", "自以为持有 {path}"; path)
+        }
+        (RecipeState::Holding, _) => text!("holds {path}", "持有 {path}"; path),
+        (RecipeState::Leading, _) => text!("leads {path}", "{path} 的主节点"; path),
+        (RecipeState::Following, Some(a)) => text!("on standby after {a}", "排在 {a} 之后备用"; a),
+        (RecipeState::Following, None) => text!("on standby at {path}", "{path} 备用"; path),
+        (RecipeState::Doubting, _) => text!("unsure of {path}", "不确定 {path}"; path),
+        (RecipeState::Producing, _) => {
+            text!("{path}: {n} put so far", "{path} 已放入 {n} 个"; n, path)
+        }
+        (RecipeState::Taking, _) => text!("{path}: {n} taken", "{path} 取出 {n} 个"; n, path),
+        (RecipeState::Watching, _) => text!("follows {path}", "跟踪 {path}"; path),
+        (RecipeState::Inside, _) => text!("inside {path}", "在 {path} 内"; path),
+        (RecipeState::Member, _) => {
+            text!("last saw {n} in {path}", "所见 {path} 有 {n} 个成员"; n, path)
+        }
+        (RecipeState::Leaving, _) => text!("about to leave {path}", "准备离开 {path}"; path),
+        (RecipeState::Done, _) => text!("done with {path}", "已用完 {path}"; path),
+        (RecipeState::Lost, _) => text!("out of {path}", "已失去 {path}"; path),
+        (RecipeState::Failed, _) => text!("gave up {path}", "放弃 {path}"; path),
+    }
+}
+
+/// The client that made a node in a line: `a` of `a-1-0000000007`.
+fn owner(node: &str) -> &str {
+    node.rsplitn(3, '-').last().unwrap_or(node)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_owner_of_a_place_is_read_from_its_name() {
+        assert_eq!(owner("a-1-0000000007"), "a");
+        assert_eq!(owner("web-2-1-0000000007"), "web-2");
+    }
+}

@@ -1,0 +1,179 @@
+//! What recovery found on a disk, a sentence for each: said of a server, so that its name can stand before it.
+
+use zablab_store::base::Text;
+use zablab_store::storage::epochs::EpochRefusal;
+use zablab_store::storage::{Finding, Misplaced, Refusal, Stop, StopWhy};
+
+/// True when a finding is more than the ordinary course of a recovery.
+pub fn is_unusual(finding: &Finding) -> bool {
+    match finding {
+        Finding::SnapshotLoaded { .. }
+        | Finding::TrustedEmpty
+        | Finding::UntrustedEmpty
+        | Finding::Replayed { .. }
+        | Finding::SnapshotDigestAgrees { .. } => false,
+        Finding::LogEnds(stop) => stop.hides.is_some() || !stop.why.is_ordinary(),
+        _ => true,
+    }
+}
+
+/// One line of the report.
+pub fn finding(finding: &Finding) -> Text {
+    match finding {
+        Finding::SnapshotUnfinished { file } => {
+            text!("skips {file}, which was never finished", "跳过 {file}：快照没有写完"; file)
+        }
+        Finding::SnapshotCorrupt(why) => {
+            text!("skips a damaged snapshot ({why})", "跳过一个损坏的快照（{why}）"; why = why.text())
+        }
+        Finding::SnapshotTooNew { file } => {
+            text!("skips {file}, which is too new", "跳过 {file}：太新"; file)
+        }
+        Finding::LongValue { file, len } => text!(
+            "finds a value of {len} bytes in {file}, which the default jute.maxbuffer does not allow",
+            "{file} 中有一个长 {len} 字节的值，超过默认的 jute.maxbuffer"; len, file
+        ),
+        Finding::SnapshotUnrepaired {
+            file,
+            seen,
+            log_ends,
+        } => text!(
+            "skips {file}: it may have some of the writes up to {seen}, but the log ends at {ends}",
+            "跳过 {file}：其中可能有到 {seen} 为止的部分写入，而日志只到 {ends}";
+            file, seen = seen.on_page(), ends = log_ends.on_page()
+        ),
+        Finding::SnapshotLoaded {
+            file,
+            nodes,
+            sessions,
+            ..
+        } => text!(
+            "loads {file}: {nodes}, {sessions}", "载入 {file}：{nodes}，{sessions}";
+            file, nodes = znodes(*nodes), sessions = self::sessions(*sessions)
+        ),
+        Finding::TrustedEmpty => text!(
+            "finds an empty disk and starts as a new server",
+            "磁盘为空，按新服务器启动"
+        ),
+        Finding::UntrustedEmpty => text!(
+            "finds an empty disk, so its vote does not count",
+            "磁盘为空，选票不计数"
+        ),
+        Finding::LogsWithoutSnapshot => text!(
+            "finds logs but no snapshot, and uses the logs",
+            "只有日志没有快照，照常采用日志"
+        ),
+        Finding::Replayed {
+            file, first, last, ..
+        } if first == last => {
+            text!("replays {first} from {file}", "重放 {file} 中的 {first}"; first = first.on_page(), file)
+        }
+        Finding::Replayed {
+            file,
+            first,
+            last,
+            records,
+        } => text!(
+            "replays {first} to {last} from {file}: {records} records",
+            "重放 {file} 中的 {first} 至 {last}：{records} 条记录";
+            first = first.on_page(), last = last.on_page(), file, records
+        ),
+        Finding::LogEnds(why) => {
+            text!("stops reading {why}", "读到此处为止：{why}"; why = stop(why))
+        }
+        Finding::Gap(m) => {
+            text!("finds that writes are missing: {m}", "发现缺少写入：{m}"; m = misplaced(m))
+        }
+        Finding::Disorder(m) => {
+            text!("finds writes in the wrong order: {m}", "发现写入顺序错误：{m}"; m = misplaced(m))
+        }
+        Finding::DigestMismatch { zxid, .. } => text!(
+            "has other data after {zxid} than the leader had", "应用 {zxid} 之后的数据与领导者当时的不同"; zxid = zxid.on_page()
+        ),
+        Finding::SnapshotDigestAgrees { zxid } => text!(
+            "has the data at {zxid} that the digest in the snapshot asks for", "{zxid} 处的数据与快照中的摘要相符"; zxid = zxid.on_page()
+        ),
+        Finding::SnapshotDigestDiffers { zxid, .. } => text!(
+            "has other data at {zxid} than the digest in the snapshot asks for", "{zxid} 处的数据与快照中的摘要不符"; zxid = zxid.on_page()
+        ),
+        Finding::SnapshotDigestNeverMet { zxid } => text!(
+            "has a digest for {zxid} in the snapshot, but no such write in the log",
+            "快照里有 {zxid} 的摘要，但日志里没有这个写入"; zxid = zxid.on_page()
+        ),
+    }
+}
+
+/// Why recovery refuses a disk.
+pub fn refusal(why: &Refusal) -> Text {
+    match why {
+        Refusal::NoUsableSnapshot => text!("no snapshot can be used", "没有可用的快照"),
+        Refusal::NoSnapshot => text!("there are logs but no snapshot", "有日志，但没有快照"),
+        Refusal::Corrupt(why) => why.text(),
+        Refusal::Gap(m) => text!("writes are missing: {m}", "缺少写入：{m}"; m = misplaced(m)),
+        Refusal::Disorder(m) => {
+            text!("writes are in the wrong order: {m}", "写入顺序错误：{m}"; m = misplaced(m))
+        }
+        Refusal::Poison(zxid) => {
+            text!("no server can apply {zxid}", "没有服务器能应用 {zxid}"; zxid = zxid.on_page())
+        }
+        Refusal::Damaged(why) => {
+            text!("a record is damaged: {why}", "有一条记录损坏：{why}"; why = stop(why))
+        }
+    }
+}
+
+/// Why the epoch files let no server start.
+pub fn epochs(why: &EpochRefusal) -> Text {
+    match why {
+        EpochRefusal::CurrentBehindLog { current, log } => text!(
+            "currentEpoch is {current}, but the log is of epoch {log}", "currentEpoch 是 {current}，而日志属于纪元 {log}"; current, log
+        ),
+        EpochRefusal::AcceptedBehindCurrent { accepted, current } => text!(
+            "acceptedEpoch is {accepted}, but currentEpoch is {current}", "acceptedEpoch 是 {accepted}，而 currentEpoch 是 {current}";
+            accepted, current
+        ),
+        EpochRefusal::Corrupt(why) => why.text(),
+    }
+}
+
+/// `4 znodes`.
+pub fn znodes(n: usize) -> Text {
+    match n {
+        1 => text!("1 znode", "1 个 znode"),
+        n => text!("{n} znodes", "{n} 个 znode"; n),
+    }
+}
+
+/// `2 sessions`.
+pub fn sessions(n: usize) -> Text {
+    match n {
+        1 => text!("1 session", "1 个会话"),
+        n => text!("{n} sessions", "{n} 个会话"; n),
+    }
+}
+
+/// Where and why reading a log file ended.
+pub fn stop(stop: &Stop) -> Text {
+    let Stop { file, offset, .. } = stop;
+    let why = match stop.why {
+        StopWhy::Complete => text!("the file ends", "文件结束"),
+        StopWhy::Padding => text!("only zeros follow", "之后全是零"),
+        StopWhy::Torn => text!("the file ends inside a record", "文件在记录中间结束"),
+        StopWhy::NoEndByte => text!("a record has no end byte", "记录缺少结束字节"),
+        StopWhy::Short => text!("a record is too short", "记录长度不足"),
+        StopWhy::Empty => text!("the file is empty", "文件是空的"),
+    };
+    let hides = stop.hides.map_or_else(
+        Text::default,
+        |zxid| text!(", although {zxid} comes after it", "，但其后还有 {zxid}"; zxid = zxid.on_page()),
+    );
+    text!(
+        "{file} at byte {offset}, where {why}{hides}", "{file} 第 {offset} 字节，{why}{hides}"; file, offset, why, hides
+    )
+}
+
+fn misplaced(m: &Misplaced) -> Text {
+    text!(
+        "{found} comes after {after} in {file}", "{file} 中 {after} 之后是 {found}"; found = m.found.on_page(), after = m.after.on_page(), file = m.file
+    )
+}

@@ -1,0 +1,475 @@
+//! What can be done about a target: the list of operations. Whether each is possible is for the world to say.
+
+use std::sync::Arc;
+
+use super::operation::{Change, Offer, Offers, Operation};
+use super::{Look, vault};
+use crate::caption;
+use crate::frame::Zx;
+use crate::target::Target;
+use zablab_sim::protocol::zab::state::Role;
+use zablab_sim::world::{
+    Cause, Command, CrashKind, CrashPoint, DiskFault, End, Endpoint, PacketMatch,
+};
+use zablab_store::base::{ClientId, Duration, ServerId, Text};
+use zablab_store::model::Request;
+use zablab_store::model::acl::Acl;
+use zablab_store::model::request::CreateMode;
+
+/// Snapshots that a purge keeps.
+const RETAIN: u32 = 3;
+/// How late a message can be.
+const LATE_MS: [u64; 3] = [20, 200, 2_000];
+
+/// The operations for a target, in groups.
+pub fn for_target(target: &Target, look: &Look<'_>) -> Vec<Offers> {
+    let mut groups = match target {
+        Target::Server(id) => server(*id, look),
+        Target::Client(id) => client(*id, look),
+        Target::Message(id) => message(*id, look),
+        Target::Entry(server, zx) => fates(*server, *zx, look),
+        Target::Transaction(_) | Target::Lamp(_) => Vec::new(),
+        Target::File(server, name) => {
+            vec![file(*server, name, look), disk(*server, look)]
+        }
+        Target::Step(_) => step(look),
+        Target::Link(a, b) => vec![link(*a, *b, look)],
+        Target::Backup(name) => vault::backup(name, look),
+        Target::Vault => vault::all(look),
+    };
+    groups.retain(|group| !group.all.is_empty());
+    groups
+}
+
+fn server(id: ServerId, look: &Look<'_>) -> Vec<Offers> {
+    let crash = |kind| Command::Crash { server: id, kind };
+    let clock = |by_ms| Command::Clock { server: id, by_ms };
+    let purge = Command::Purge {
+        server: id,
+        retain: RETAIN,
+    };
+    let c = Offer::command;
+    let operations = vec![
+        c(
+            "crash-power",
+            text!("lose power", "断电"),
+            crash(CrashKind::Power),
+        )
+        .destructive(),
+        c(
+            "crash-process",
+            text!("kill the process", "杀死进程"),
+            crash(CrashKind::Process),
+        )
+        .destructive(),
+        c(
+            "restart",
+            text!("start again", "重新启动"),
+            Command::Restart(id),
+        ),
+        c(
+            "pause",
+            text!("freeze (SIGSTOP)", "冻结（SIGSTOP）"),
+            Command::Pause(id),
+        ),
+        c(
+            "resume",
+            text!("continue (SIGCONT)", "继续（SIGCONT）"),
+            Command::Resume(id),
+        ),
+        Offer::new(
+            "isolate",
+            text!("cut all its links", "断开它的所有链路"),
+            Operation::Isolate(id),
+        ),
+        c(
+            "heal",
+            text!("heal all links", "恢复所有链路"),
+            Command::Heal(None),
+        ),
+        Offer::new(
+            "write",
+            text!("a client writes here", "客户端在此写入"),
+            Operation::Write(id),
+        ),
+        Offer::new(
+            "connect",
+            text!("a client connects here", "客户端连接到此"),
+            Operation::Connect(id),
+        ),
+        c(
+            "snapshot",
+            text!("take a snapshot", "生成快照"),
+            Command::Snapshot(id),
+        ),
+        c(
+            "purge",
+            text!(
+                "delete old files, keep 3 snapshots",
+                "清理旧文件，保留 3 份快照"
+            ),
+            purge,
+        ),
+        c(
+            "clock-forward",
+            text!("wall clock + 1 h", "系统时钟 + 1 小时"),
+            clock(3_600_000),
+        ),
+        c(
+            "clock-back",
+            text!("wall clock − 1 h", "系统时钟 − 1 小时"),
+            clock(-3_600_000),
+        ),
+    ];
+    vec![
+        Offers::new(text!("Server", "服务器"), operations),
+        points(
+            text!("Lose power …", "在以下时刻断电……"),
+            id,
+            CrashKind::Power,
+        ),
+        disk(id, look),
+        links(id, look),
+        points(
+            text!("Kill the process …", "在以下时刻杀死进程……"),
+            id,
+            CrashKind::Process,
+        ),
+    ]
+}
+
+/// A death at each named point: a trap that waits for the next time the server comes there.
+fn points(name: Text, server: ServerId, kind: CrashKind) -> Offers {
+    let trap = |point: &CrashPoint| {
+        let word = caption::moment(*point);
+        let id = format!("{}-{}", kind.word(), point.word());
+        let command = Command::CrashAt {
+            server,
+            kind,
+            point: *point,
+            zxid: None,
+        };
+        Offer::command(&id, word, command).destructive()
+    };
+    Offers::new(name, CrashPoint::ALL.iter().map(trap).collect())
+}
+
+fn disk(server: ServerId, look: &Look<'_>) -> Offers {
+    let fault = |fault| Command::Disk { server, fault };
+    let c = Offer::command;
+    let mut all = vec![
+        c(
+            "disk-full",
+            text!("full: refuse writes", "已满：拒绝写入"),
+            fault(DiskFault::Full),
+        ),
+        c(
+            "disk-slow",
+            text!("fsync 10 times slower", "fsync 慢 10 倍"),
+            fault(DiskFault::Slow(10)),
+        ),
+        c(
+            "disk-lying",
+            text!(
+                "lie: report writes as stored that are not",
+                "谎报：没有落盘，也返回成功"
+            ),
+            fault(DiskFault::Lying),
+        )
+        .destructive(),
+        c(
+            "disk-ok",
+            text!("work normally again", "恢复正常"),
+            fault(DiskFault::Ok),
+        ),
+        c(
+            "disk-tear",
+            text!("tear the last record", "使最后一条记录残缺"),
+            fault(DiskFault::Tear),
+        )
+        .destructive(),
+    ];
+    let row = look.frame.servers.iter().find(|row| row.id == server);
+    if let Some(name) = row.and_then(|row| row.disk.file.clone()) {
+        all.extend(flip(server, &name, look));
+    }
+    all.push(
+        c(
+            "wipe",
+            text!("wipe the disk", "清空磁盘"),
+            Command::Wipe(server),
+        )
+        .destructive(),
+    );
+    let label = text!("allow a start from an empty disk", "允许从空盘启动");
+    all.push(c("disk-initialize", label, fault(DiskFault::Initialize)));
+    Offers::new(text!("Disk", "磁盘"), all)
+}
+
+/// A bit in the middle of the last data of a file.
+fn flip(server: ServerId, name: &str, look: &Look<'_>) -> Option<Offer> {
+    let host = look.world.hosts().iter().find(|host| host.id == server)?;
+    let offset = host.disk.file(name)?.content().data_end().checked_sub(10)?;
+    let fault = DiskFault::Flip {
+        file: name.to_owned(),
+        offset,
+        bit: 0,
+    };
+    let label = text!("flip a bit of {name} at byte {offset}", "翻转 {name} 第 {offset} 字节的一位"; name, offset);
+    Some(Offer::command("disk-flip", label, Command::Disk { server, fault }).destructive())
+}
+
+fn file(server: ServerId, name: &str, look: &Look<'_>) -> Offers {
+    let fault = DiskFault::Delete {
+        file: name.to_owned(),
+    };
+    let label = text!("delete {name}", "删除 {name}"; name);
+    let delete =
+        Offer::command("delete-file", label, Command::Disk { server, fault }).destructive();
+    let mut all = vec![delete];
+    all.extend(flip(server, name, look).map(|flip| Offer {
+        id: "flip-file".to_owned(),
+        ..flip
+    }));
+    Offers::new(text!("File", "文件"), all)
+}
+
+/// The links of a server, one operation each: cut, or heal.
+fn links(id: ServerId, look: &Look<'_>) -> Offers {
+    let others = look.world.hosts().iter().filter(|host| host.id != id);
+    let one = |peer: ServerId| {
+        let (a, b) = (Endpoint::Server(id), Endpoint::Server(peer));
+        if look.world.is_cut(End::Server(id), End::Server(peer)) {
+            let label = text!("heal the link to {peer}", "恢复到 {peer} 的链路"; peer);
+            return Offer::command(&format!("heal-{peer}"), label, Command::Heal(Some((a, b))));
+        }
+        let label = text!("cut the link to {peer}", "断开到 {peer} 的链路"; peer);
+        Offer::command(&format!("cut-{peer}"), label, Command::Cut(a, b))
+    };
+    Offers::new(
+        text!("Links", "链路"),
+        others.map(|host| one(host.id)).collect(),
+    )
+}
+
+fn link(a: ServerId, b: ServerId, look: &Look<'_>) -> Offers {
+    let (end_a, end_b) = (Endpoint::Server(a), Endpoint::Server(b));
+    let slow = |ms| Command::Slow {
+        a: end_a.clone(),
+        b: end_b.clone(),
+        by: Duration::from_ms(ms),
+    };
+    let c = Offer::command;
+    let both = Some((end_a.clone(), end_b.clone()));
+    let mut all = vec![
+        c(
+            "cut",
+            text!("cut", "断开"),
+            Command::Cut(end_a.clone(), end_b.clone()),
+        ),
+        one_way(a, b),
+        one_way(b, a),
+        c("heal", text!("heal", "恢复"), Command::Heal(both)),
+        c("slow-50", text!("50 ms slower", "慢 50 ms"), slow(50)),
+        c("slow-500", text!("500 ms slower", "慢 500 ms"), slow(500)),
+        c("slow-0", text!("usual speed", "恢复原速"), slow(0)),
+    ];
+    for (from, to) in [(a, b), (b, a)] {
+        for word in words(from, look) {
+            let packet = PacketMatch {
+                from: Endpoint::Server(from),
+                to: Endpoint::Server(to),
+                word: (*word).to_owned(),
+                zxid: None,
+                nth: 1,
+            };
+            let big = word.to_ascii_uppercase();
+            let label = text!("lose the next {big} {from}→{to}", "丢失下一条 {from}→{to} 的 {big}"; big, from, to);
+            let id = format!("lose-{word}-{from}-{to}");
+            all.push(Offer::command(&id, label, Command::Lose(packet)));
+        }
+    }
+    Offers::new(text!("Link", "链路"), all)
+}
+
+fn one_way(from: ServerId, to: ServerId) -> Offer {
+    let label = text!("cut from {from} to {to} only", "只断开 {from} 到 {to}"; from, to);
+    let (a, b) = (Endpoint::Server(from), Endpoint::Server(to));
+    let command = Command::CutOneWay { from: a, to: b };
+    Offer::command(&format!("cut-{from}-{to}"), label, command)
+}
+
+/// What a server has to say to another one.
+fn words(from: ServerId, look: &Look<'_>) -> &'static [&'static str] {
+    let row = look.frame.servers.iter().find(|row| row.id == from);
+    match row.and_then(|row| row.role) {
+        Some(Role::Leading) => &["proposal", "commit", "newleader"],
+        Some(Role::Following) => &["ack", "request"],
+        Some(Role::Observing) => &["request"],
+        Some(Role::Looking) => &["notification"],
+        None => &[],
+    }
+}
+
+fn client(id: ClientId, look: &Look<'_>) -> Vec<Offers> {
+    let Some(client) = look.world.clients().get(usize::from(id.0)) else {
+        return Vec::new();
+    };
+    let name = client.name.clone();
+    let ask = |request| Command::Invoke {
+        client: name.clone(),
+        request: Arc::new(request),
+    };
+    let write = Request::create(
+        "/w".to_owned(),
+        None,
+        Acl::open(),
+        CreateMode::PersistentSequential,
+    );
+    let read = Request::GetChildren {
+        path: "/".to_owned(),
+        watch: false,
+    };
+    let next = client.next_server();
+    let label =
+        text!("break its connection, so that it tries {next}", "断开连接，它会改连 {next}"; next);
+    let of = || name.clone();
+    let c = Offer::command;
+    let mut all = vec![
+        c(
+            "write",
+            text!("write: create /w", "写：create /w"),
+            ask(write),
+        ),
+        c("read", text!("read: ls /", "读：ls /"), ask(read)),
+        c("drop", label, Command::Drop { client: of() }),
+        c(
+            "pause",
+            text!("freeze (SIGSTOP)", "冻结（SIGSTOP）"),
+            Command::PauseClient { client: of() },
+        ),
+        c(
+            "resume",
+            text!("continue (SIGCONT)", "继续（SIGCONT）"),
+            Command::ResumeClient { client: of() },
+        ),
+        c(
+            "stop",
+            text!("end its recipe", "结束它的典型用法"),
+            Command::Stop { client: of() },
+        ),
+        c(
+            "close",
+            text!("close the session", "关闭会话"),
+            Command::Close { client: of() },
+        )
+        .destructive(),
+    ];
+    if let Some(server) = client.server {
+        let (a, b) = (Endpoint::Client(of()), Endpoint::Server(server));
+        let cut = look.world.is_cut(End::Client(id), End::Server(server));
+        all.push(if cut {
+            let label = text!("heal the link to {server}", "恢复到 {server} 的链路"; server);
+            Offer::command("heal", label, Command::Heal(Some((a, b))))
+        } else {
+            let label = text!("cut the link to {server}", "断开到 {server} 的链路"; server);
+            Offer::command("cut", label, Command::Cut(a, b))
+        });
+    }
+    vec![Offers::new(text!("Client", "客户端"), all)]
+}
+
+fn message(id: u64, look: &Look<'_>) -> Vec<Offers> {
+    let Some(trace) = look.trace else {
+        return Vec::new();
+    };
+    let mut groups = vec![what_if(id)];
+    if let (End::Server(a), End::Server(b)) = (trace.message.from, trace.message.to) {
+        groups.push(link(a, b, look));
+    }
+    groups
+}
+
+fn what_if(message: u64) -> Offers {
+    let lost = Operation::WhatIf(Change::Lost(message));
+    let mut all = vec![Offer::new(
+        "what-if-lost",
+        text!("it got lost?", "它丢失了？"),
+        lost,
+    )];
+    for ms in LATE_MS {
+        let by = Duration::from_ms(ms);
+        let label = text!("it came {by} late?", "它晚到 {by}？"; by);
+        let late = Operation::WhatIf(Change::Late(message, by));
+        all.push(Offer::new(&format!("what-if-late-{ms}"), label, late));
+    }
+    Offers::new(text!("What if …", "如果……"), all)
+}
+
+/// What if this server had died around this transaction? The trap is set before anybody knew of it.
+fn fates(server: ServerId, zx: Zx, look: &Look<'_>) -> Vec<Offers> {
+    let Some(txn) = look.txn else {
+        return Vec::new();
+    };
+    let around = [
+        CrashPoint::BeforeWrite,
+        CrashPoint::AfterWrite,
+        CrashPoint::AfterFsync,
+        CrashPoint::AfterAck,
+        CrashPoint::BeforeCommit,
+        CrashPoint::AfterCommit,
+    ];
+    let fate = |point: CrashPoint| {
+        let label = text!(
+            "{server} lost power {moment}?", "{server} 在{moment}断电？"; server, moment = caption::moment(point)
+        );
+        let command = Command::CrashAt {
+            server,
+            kind: CrashKind::Power,
+            point,
+            zxid: Some(zx.into()),
+        };
+        let change = Change::Done {
+            after: txn.seen,
+            command,
+        };
+        let id = format!("what-if-{}", point.word());
+        Offer::new(&id, label, Operation::WhatIf(change)).destructive()
+    };
+    let all = around.into_iter().map(fate).collect();
+    vec![Offers::new(text!("What if …", "如果……"), all)]
+}
+
+fn step(look: &Look<'_>) -> Vec<Offers> {
+    let Some(seen) = look.step else {
+        return Vec::new();
+    };
+    let step = seen.step;
+    let mut all = match &step.cause {
+        Cause::Delivered(m) | Cause::Dropped(m) => what_if(m.id).all,
+        Cause::Command(_) => vec![Offer::new(
+            "what-if-without",
+            text!("this was not done?", "没有做这一步操作？"),
+            Operation::WhatIf(Change::Without(step.id.0)),
+        )],
+        _ => Vec::new(),
+    };
+    if let Some(End::Server(server)) = step.actor.end() {
+        let crash = Command::Crash {
+            server,
+            kind: CrashKind::Power,
+        };
+        let operation = |after| {
+            Operation::WhatIf(Change::Done {
+                after,
+                command: crash.clone(),
+            })
+        };
+        let at = step.id.0;
+        let label = text!("{server} lost power just before?", "{server} 在这之前断电？"; server);
+        all.push(Offer::new("what-if-power-before", label, operation(at)).destructive());
+        let label = text!("{server} lost power right after?", "{server} 在这之后断电？"; server);
+        all.push(Offer::new("what-if-power-after", label, operation(at + 1)).destructive());
+    }
+    vec![Offers::new(text!("What if …", "如果……"), all)]
+}

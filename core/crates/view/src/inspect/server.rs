@@ -1,0 +1,227 @@
+//! A server: its role, its numbers, its timers, its disk.
+
+use super::source::{Paper, Source};
+use super::{Inspection, Look, words};
+use crate::caption;
+use crate::frame::{Power, ServerRow, Zx};
+use crate::target::Target;
+use crate::wire;
+use zablab_sim::protocol::Timer;
+use zablab_sim::protocol::zab::Peer;
+use zablab_sim::protocol::zab::peer::Part;
+use zablab_sim::protocol::zab::state::{Phase, Role};
+use zablab_sim::world::{End, Host};
+use zablab_store::base::{ServerId, Text};
+
+/// Clients that are named.
+const CLIENTS: usize = 16;
+/// Log files that are named.
+const FILES: usize = 3;
+
+pub(super) fn inspect(id: ServerId, look: &Look<'_>) -> Option<Inspection> {
+    let row = look.frame.servers.iter().find(|row| row.id == id)?;
+    let host = look.world.hosts().iter().find(|host| host.id == id)?;
+    let mut it = Inspection::new(Text::same(id.to_string()), about(row));
+    numbers(&mut it, row, host);
+    if let Some(peer) = &host.process {
+        memory(&mut it, look, host, peer);
+    }
+    disk(&mut it, row, host);
+    reason(&mut it, row);
+    if let Some(leader) = row.leader.filter(|leader| *leader != id) {
+        it.near(
+            text!("its leader {leader}", "它的领导者 {leader}"; leader),
+            Target::Server(leader),
+        );
+        it.near_link(id, leader);
+    }
+    let clients = look.frame.clients.iter();
+    for client in clients.filter(|c| c.server == Some(id)).take(CLIENTS) {
+        let name = &client.name;
+        let text = text!("client {name}", "客户端 {name}"; name);
+        it.near(text, Target::Client(client.id));
+    }
+    let names = zablab_store::storage::ReadFiles::names(&host.disk);
+    for name in names.iter().rev().take(FILES) {
+        it.near(
+            Text::same(name.to_string()),
+            Target::File(id, name.to_string()),
+        );
+    }
+    Some(it)
+}
+
+fn about(row: &ServerRow) -> Text {
+    match (&row.power, row.role, row.phase) {
+        (Power::PowerLost, ..) => text!("no power", "断电"),
+        (Power::Killed, ..) => text!("process killed", "进程被杀"),
+        (Power::Halted(why), ..) => text!("stopped itself: {why}", "自行停止：{why}"; why),
+        (Power::Paused, ..) => text!("frozen (SIGSTOP)", "已冻结（SIGSTOP）"),
+        (Power::Up, Some(role), Some(phase)) => {
+            let (role, phase) = (words::role(role), caption::phase(phase));
+            text!("{role}, {phase}", "{role}，{phase}"; role, phase)
+        }
+        (Power::Up, ..) => text!("starting", "正在启动"),
+    }
+}
+
+fn numbers(it: &mut Inspection, row: &ServerRow, host: &Host) {
+    if let (Some(role), Some(phase)) = (row.role, row.phase) {
+        it.row(text!("role", "角色"), words::role(role));
+        it.row(text!("phase", "阶段"), caption::phase(phase));
+    }
+    if row.power.has_memory() {
+        it.row(text!("leader", "领导者"), words::list(row.leader));
+    }
+    if row.claims {
+        it.row(
+            text!("majority", "过半"),
+            text!(
+                "thinks that it leads, but no majority follows",
+                "自认领导者，但没有过半的服务器跟随"
+            ),
+        )
+        .bad = true;
+    }
+    it.plain(Text::same("acceptedEpoch"), row.accepted);
+    it.plain(Text::same("currentEpoch"), row.current);
+    match host.process.as_ref().map(Peer::status) {
+        Some(status) => {
+            it.zxid(text!("last logged", "最后写入日志"), status.logged.into());
+            it.zxid(text!("last committed", "最后提交"), status.committed.into());
+            it.zxid(text!("last applied", "最后应用"), status.applied.into());
+        }
+        None => {
+            let newest = row.reaches.unwrap_or_default();
+            it.zxid(text!("newest on disk", "磁盘上最新"), newest);
+        }
+    }
+}
+
+fn memory(it: &mut Inspection, look: &Look<'_>, host: &Host, peer: &Peer) {
+    if peer.role() == Role::Looking {
+        let vote = peer.vote();
+        let zxid: Zx = vote.zxid.into();
+        if vote.leader.0 > 0 {
+            it.plain(text!("vote", "选票"), format!("{} ({zxid})", vote.leader));
+        }
+        it.plain(text!("round", "轮次"), peer.round());
+    }
+    if let Part::Leading(leading) = peer.part() {
+        let learners = leading.learners.keys();
+        it.row(text!("learners", "学习者"), words::list(learners));
+        it.plain(
+            text!("proposals not committed", "未提交的提案"),
+            leading.outstanding.len(),
+        );
+        it.plain(text!("sessions", "会话"), leading.sessions.len());
+    }
+    let clients = peer.service().connections();
+    let clients = clients.map(|(id, _)| wire::name(End::Client(id), look.world));
+    it.row(text!("clients here", "连接的客户端"), words::list(clients));
+    if let Some(walk) = peer.walk() {
+        let (done, all) = (walk.nodes_done(), peer.db().tree.len());
+        it.plain(
+            text!("snapshot under way", "正在生成快照"),
+            format!("{done}/{all}"),
+        );
+    }
+    let now = look.world.now();
+    for timer in Timer::ALL {
+        if let Some(at) = host.timer(timer).filter(|_| !host.paused) {
+            let left = Text::same(words::seconds(at.since(now).as_us()));
+            it.row(words::timer(timer), left);
+        }
+    }
+}
+
+fn disk(it: &mut Inspection, row: &ServerRow, host: &Host) {
+    let disk = &row.disk;
+    if let Some(file) = &disk.file {
+        it.plain(text!("newest log", "最新日志"), file);
+        it.plain(
+            text!("on disk, not yet", "已落盘，未落盘"),
+            format!("{} B, {} B", disk.durable, disk.pending),
+        );
+    }
+    let mut bad = |what| it.row(text!("disk", "磁盘"), what).bad = true;
+    if disk.full {
+        bad(text!("full: writes are refused", "已满：拒绝写入"));
+    }
+    if disk.lying {
+        bad(text!(
+            "lies: reports writes as stored that are not",
+            "谎报：没有落盘，也返回成功"
+        ));
+    }
+    if host.slow > 1 {
+        let times = host.slow;
+        it.row(
+            Text::same("fsync"),
+            text!("{times} times slower", "慢 {times} 倍"; times),
+        )
+        .bad = true;
+    }
+    if host.clock_offset_ms != 0 {
+        it.plain(
+            text!("wall clock", "系统时钟"),
+            format!("{:+} ms", host.clock_offset_ms),
+        );
+    }
+}
+
+/// Why it is what it is, whatever came before.
+fn reason(it: &mut Inspection, row: &ServerRow) {
+    let (text, source) = match (row.role, row.phase) {
+        (None, _) => (
+            text!(
+                "It is down. Its memory is gone, and only its disk is left.",
+                "它没有运行。内存已丢失，只剩磁盘上的内容。"
+            ),
+            Source::code("QuorumPeerMain.runFromConfig"),
+        ),
+        (Some(Role::Looking), _) => (
+            text!(
+                "It has no leader. It collects votes and changes its own to a better one: higher epoch first, then higher zxid, then higher server number.",
+                "它没有领导者。它收集选票，并改投更优的：先比纪元，再比 zxid，最后比服务器编号。"
+            ),
+            Source::of_phase("FastLeaderElection.lookForLeader", Paper::Oracle),
+        ),
+        (Some(Role::Leading), Some(Phase::Broadcast)) => (
+            text!(
+                "Enough voters have its whole log, so it can number new writes.",
+                "足够多的服务器已有它的全部日志，所以它可以给新的写入编号。"
+            ),
+            Source::of_phase("Leader.lead", Paper::Broadcast),
+        ),
+        (Some(Role::Leading), _) => (
+            text!(
+                "It is elected. It must not propose writes before a majority has accepted the new epoch and has its log.",
+                "它已当选。但要等过半的服务器接受新纪元，并有了它的日志，它才能发出提案。"
+            ),
+            Source::of_phase("Leader.lead", Paper::Discovery),
+        ),
+        (Some(Role::Following), Some(Phase::Broadcast)) => (
+            text!(
+                "It has the log of the leader. It writes proposals to disk, sends its ACKs, and applies what is committed.",
+                "它已有领导者的日志。它把提案落盘，回复 ACK，并应用已提交的写入。"
+            ),
+            Source::of_phase("Follower.followLeader", Paper::Broadcast),
+        ),
+        (Some(Role::Observing), Some(Phase::Broadcast)) => (
+            text!(
+                "It has the log of the leader and gets every committed write, but it never votes or sends ACKs.",
+                "它已有领导者的日志，也会收到每个已提交的写入，但不投票，也不回 ACK。"
+            ),
+            Source::code("Observer.observeLeader"),
+        ),
+        (Some(_), _) => (
+            text!(
+                "It has found a leader. It first copies what it lacks, and then serves clients.",
+                "它找到了领导者，先补齐缺少的数据，再服务客户端。"
+            ),
+            Source::of_phase("Learner.syncWithLeader", Paper::Synchronization),
+        ),
+    };
+    it.because(text, source);
+}

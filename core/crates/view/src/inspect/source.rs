@@ -1,0 +1,153 @@
+//! Where a reason is written down: the class and method of ZooKeeper, the part of the paper.
+//!
+//! A typed catalogue, one exhaustive `match` over [`Decision`]: a decision cannot be added without its
+//! source. Names are those of release 3.9. The paper is *Zab: High-performance broadcast for
+//! primary-backup systems* (Junqueira, Reed, Serafini; DSN 2011).
+
+use zablab_sim::protocol::Decision;
+use zablab_sim::protocol::decision::LeaveReason;
+use zablab_store::base::Text;
+
+/// A reference.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Source {
+    /// `Leader.tryToCommit`; nothing where no release decides so: a correction of this project.
+    pub code: Option<&'static str>,
+    /// The part of the paper.
+    pub paper: Option<Paper>,
+}
+
+/// A part of the paper.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Paper {
+    /// Who is prospective leader; the paper leaves it open.
+    Oracle,
+    /// Phase 1.
+    Discovery,
+    /// Phase 2.
+    Synchronization,
+    /// Phase 3.
+    Broadcast,
+}
+
+impl Paper {
+    /// As a reader looks it up.
+    pub fn text(self) -> Text {
+        let text = match self {
+            Self::Oracle => text!("leader oracle", "领导者预言机"),
+            Self::Discovery => text!("phase 1, discovery", "阶段 1：发现"),
+            Self::Synchronization => text!("phase 2, synchronisation", "阶段 2：同步"),
+            Self::Broadcast => text!("phase 3, broadcast", "阶段 3：广播"),
+        };
+        text!("Zab (DSN 2011), {new}", "Zab（DSN 2011），{new}"; new = text)
+    }
+}
+
+impl Source {
+    /// A method of which the paper says nothing.
+    pub(super) const fn code(code: &'static str) -> Self {
+        Self {
+            code: Some(code),
+            paper: None,
+        }
+    }
+
+    /// A correction that no release has.
+    const OURS: Self = Self {
+        code: None,
+        paper: None,
+    };
+
+    /// What stands in the place of a method that no release has.
+    pub fn ours() -> Text {
+        text!(
+            "a correction of this project that no release has",
+            "本项目的修正，任何发行版都没有"
+        )
+    }
+
+    pub(super) const fn of_phase(code: &'static str, paper: Paper) -> Self {
+        Self {
+            code: Some(code),
+            paper: Some(paper),
+        }
+    }
+}
+
+/// Where a decision is written down.
+pub const fn of_decision(decision: &Decision) -> Source {
+    use Paper::{Broadcast, Discovery, Oracle, Synchronization};
+    let (code, paper) = match decision {
+        Decision::NeedsSnap | Decision::Restored { durable: true, .. } => return Source::OURS,
+        Decision::WentLooking { why } => return left(*why),
+        Decision::StartedRound { .. }
+        | Decision::JoinedRound { .. }
+        | Decision::IgnoredOldRound { .. }
+        | Decision::QuorumOfVotes { .. }
+        | Decision::BetterVoteCame { .. }
+        | Decision::Elected { .. } => ("FastLeaderElection.lookForLeader", Oracle),
+        Decision::AdoptedVote { .. } | Decision::KeptVote { .. } => {
+            ("FastLeaderElection.totalOrderPredicate", Oracle)
+        }
+        Decision::JoinedEstablished { .. } => {
+            ("FastLeaderElection.receivedFollowingNotification", Oracle)
+        }
+        Decision::RepeatedVote => ("FastLeaderElection.sendNotifications", Oracle),
+        Decision::ProposedEpoch { .. } => ("Leader.getEpochToPropose", Discovery),
+        Decision::AcceptedEpoch { .. }
+        | Decision::AcceptedEpochAgain { .. }
+        | Decision::RefusedEpoch { .. } => ("Learner.registerWithLeader", Discovery),
+        Decision::FollowerAhead { .. } | Decision::EpochAgreed { .. } => {
+            ("Leader.waitForEpochAck", Discovery)
+        }
+        Decision::PlannedSync { .. } => ("LearnerHandler.syncFollower", Synchronization),
+        Decision::Truncated { .. }
+        | Decision::LoadedSnap { .. }
+        | Decision::AckedNewLeader { .. }
+        | Decision::Serving => ("Learner.syncWithLeader", Synchronization),
+        Decision::Established { .. } => ("Leader.waitForNewLeaderAck", Synchronization),
+        Decision::QuorumOfAcks { .. } => ("Leader.tryToCommit", Broadcast),
+        Decision::LateAck { .. } => ("Leader.processAck", Broadcast),
+        Decision::CounterUsedUp => ("Leader.propose", Broadcast),
+        other => return Source::code(beside_the_paper(other)),
+    };
+    Source::of_phase(code, paper)
+}
+
+/// What the paper leaves to the implementation.
+const fn beside_the_paper(decision: &Decision) -> &'static str {
+    match decision {
+        Decision::FailedRequest { .. } => "PrepRequestProcessor.pRequest",
+        Decision::ForwardedWrite { .. } => "FollowerRequestProcessor.run",
+        Decision::GroupCommit { .. } => "SyncRequestProcessor.flush",
+        Decision::DroppedLearner { .. } => "LearnerHandler.run",
+        Decision::RefusedStaleServer { .. } => "ZooKeeperServer.processConnectRequest",
+        Decision::ExpiredSession { .. } => "SessionTrackerImpl.run",
+        Decision::SessionRevalidated { .. } => "Leader.revalidateSession",
+        Decision::Recovered { .. } | Decision::FreshDisk { .. } => "FileTxnSnapLog.restore",
+        Decision::SnapshotBegun { .. } | Decision::SnapshotDone { .. } => {
+            "ZooKeeperServer.takeSnapshot"
+        }
+        Decision::TooBusyToSnap | Decision::DiskRefused => "SyncRequestProcessor.run",
+        Decision::Purged { .. } => "PurgeTxnLog.purge",
+        _ => "ZooKeeperServer.restoreFromSnapshot",
+    }
+}
+
+const fn left(why: LeaveReason) -> Source {
+    Source::code(match why {
+        LeaveReason::HigherPromise | LeaveReason::NeedsTree | LeaveReason::Restored => {
+            return Source::OURS;
+        }
+        LeaveReason::NoQuorum | LeaveReason::InitLimit | LeaveReason::CounterUsedUp => {
+            "Leader.lead"
+        }
+        LeaveReason::ConnectionLost
+        | LeaveReason::Silence
+        | LeaveReason::LeaderUnreachable
+        | LeaveReason::OldEpoch
+        | LeaveReason::UnknownCommit => "Follower.followLeader",
+        LeaveReason::SlowAck => "LearnerHandler.ping",
+        LeaveReason::DiskError => "SyncRequestProcessor.run",
+    })
+}

@@ -1,0 +1,72 @@
+//! Floor 7: what a reader sees, as plain data.
+//!
+//! A projection reads the world and never changes it; the same world gives the same [`Frame`], however
+//! it was reached. What is *not* here: playback, clicks, pixels. Texts are pairs of languages; a
+//! front end picks one.
+//!
+//! ```text
+//!   World, Monitor ──► bench ──► Frame      what the stage shows at one instant
+//!   Step ──► caption ──► Text               one sentence per thing that happened
+//!   Violation ──► breach ──► Text         what is wrong, and which assumption did not hold
+//!   Step ──► text                       the captions, messages and bytes as lines
+//!   Target                                  a name for what a reader points at
+//!   Step ──► past_decisions ──► phase, election_step   why votes changed, how learners are brought up to date
+//!   World, Step ──► backup_transfers        what is on its way between the disks and the vault
+//!   World, Monitor ──► followed            one write, from its client to the disks
+//!   Columns ──► strip                       as many log columns as a window has room for
+//!   World ──► tree, znode, difference       one server's znodes, or two compared: pulled by a panel
+//!   World, Step ──► space_time              lines, columns, arrows: a window of the run, pulled
+//!   Host, Anatomy ──► disk                  one server's bytes, field by field: pulled by a panel
+//!   World, Monitor ──► ledger               what clients were told of their writes: pulled by a panel
+//!   World, Monitor ──► vault                backups, what they are worth, what a disaster cost: pulled
+//!   Recovery ──► findings, import          what a real disk holds, and what a server makes of it
+//! ```
+
+#[macro_use]
+extern crate zablab_store;
+
+pub mod backup_transfers;
+mod bench;
+pub mod breach;
+pub mod caption;
+mod clients;
+pub mod cover;
+pub mod difference;
+pub mod disk;
+mod election_step;
+pub mod findings;
+pub mod followed;
+pub mod frame;
+pub mod guarantee;
+pub mod import;
+pub mod inspect;
+pub mod lanes;
+pub mod ledger;
+pub mod log_index;
+pub mod next_step;
+pub mod own_logs;
+pub mod past_decisions;
+pub mod phase;
+mod quorum;
+mod rows;
+mod said;
+mod server_row;
+pub mod space_time;
+pub mod status;
+pub mod strip;
+pub mod target;
+pub mod text;
+pub mod tree;
+pub mod vault;
+mod verdict;
+mod wire;
+pub mod znode;
+
+pub use bench::FrameInput;
+pub use frame::Frame;
+pub use log_index::LogIndex;
+pub use past_decisions::PastDecisions;
+pub use target::Target;
+pub use zablab_store::base::{Lang, Text};
+// Front ends write sentences too, and they do not depend on the crate that defines these macros.
+pub use zablab_store::{say, text};

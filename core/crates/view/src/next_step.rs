@@ -1,0 +1,84 @@
+//! What an operator does next when a server does not start from its files.
+//!
+//! ```text
+//!   Refusal, EpochRefusal ──► one sentence: the way that loses least, and when it is open
+//! ```
+//! The reason itself is told by `findings`.
+
+use zablab_store::base::Text;
+use zablab_store::storage::epochs::EpochRefusal;
+use zablab_store::storage::log_writer::HEADER_LEN;
+use zablab_store::storage::{Corrupt, Finding, Recovery, Refusal, Why};
+
+/// What helps when a server does not start: because of its files, or as a member because of its epochs. Or when
+/// it starts, and writes are missing from its data.
+pub fn after_recovery(recovery: &Recovery, epochs: Option<&EpochRefusal>) -> Option<Text> {
+    let too_long = recovery.report.iter().find_map(|finding| match finding {
+        Finding::SnapshotCorrupt(corrupt) => longer(corrupt),
+        _ => None,
+    });
+    match &recovery.outcome {
+        Err(Refusal::NoUsableSnapshot) if too_long.is_some() => too_long,
+        Err(why) => Some(after(why)),
+        Ok(_) => {
+            let hole = |finding: &Finding| matches!(finding, Finding::Gap(_));
+            let has_hole = recovery.report.iter().any(hole);
+            epochs
+                .map(after_epochs)
+                .or_else(|| has_hole.then(other_data))
+        }
+    }
+}
+
+/// What helps when recovery refuses the files.
+fn after(why: &Refusal) -> Text {
+    match why {
+        Refusal::NoSnapshot => text!(
+            "if the logs go back to the first write, start once with snapshot.trust.empty=true",
+            "如果日志从第一次写入开始都在，用 snapshot.trust.empty=true 启动一次"
+        ),
+        Refusal::Corrupt(corrupt) if let Some(next) = longer(corrupt) => next,
+        Refusal::Corrupt(Corrupt {
+            file: Some(file),
+            offset,
+            why: Why::End,
+        }) if file.starts_with("log.") && *offset < HEADER_LEN => text!(
+            "{file} holds no transaction: if it is the newest log, move it away and start again",
+            "{file} 里没有事务：如果它是最新的日志，把它移走再启动"; file
+        ),
+        _ => other_data(),
+    }
+}
+
+/// What helps when nothing here can be trusted.
+fn other_data() -> Text {
+    text!(
+        "if most members are well, move version-2 away and start: the leader sends its data. If not, restore a backup",
+        "如果多数成员正常，把 version-2 移走再启动，leader 会发来数据；否则从备份恢复"
+    )
+}
+
+/// What helps when something is longer than the server accepts.
+fn longer(corrupt: &Corrupt) -> Option<Text> {
+    match corrupt.why {
+        Why::Length(length) if length > 0 => Some(text!(
+            "if the value is really that long, start with a jute.maxbuffer above {length}",
+            "如果该值确实这么长，用大于 {length} 的 jute.maxbuffer 启动"; length
+        )),
+        _ => None,
+    }
+}
+
+/// What helps when the epoch files do not fit the data.
+fn after_epochs(why: &EpochRefusal) -> Text {
+    match why {
+        EpochRefusal::CurrentBehindLog { .. } => text!(
+            "if this data is meant to be here, move acceptedEpoch and currentEpoch away and start again",
+            "如果数据确实应该在这里，把 acceptedEpoch 和 currentEpoch 移走再启动"
+        ),
+        EpochRefusal::AcceptedBehindCurrent { .. } | EpochRefusal::Corrupt(_) => text!(
+            "move acceptedEpoch and currentEpoch away and start again: the server takes the epoch of its last transaction",
+            "把 acceptedEpoch 和 currentEpoch 移走再启动：服务器会采用最后一个事务的纪元"
+        ),
+    }
+}

@@ -1,0 +1,72 @@
+//! The caption of a moment: where the ensemble is, what just happened.
+
+use super::caption::{self, Caption};
+use super::frame::CaptionView;
+use super::quorum;
+use zablab_sim::protocol::zab::Peer;
+use zablab_sim::protocol::zab::state::{Phase, Role};
+use zablab_sim::world::{Step, World};
+use zablab_store::base::Text;
+
+/// The sentences of a step.
+pub(super) fn caption(world: &World, step: Option<&Step>) -> CaptionView {
+    let said: Vec<Caption> = step
+        .map(|s| caption::captions(s, world))
+        .unwrap_or_default();
+    CaptionView {
+        heading: heading(world),
+        sentences: if said.is_empty() {
+            vec![text!(
+                "All servers are about to start with empty disks.",
+                "所有服务器即将从空磁盘启动。"
+            )]
+        } else {
+            said.iter().map(Caption::text).collect()
+        },
+        main: caption::place_of_main(&said),
+    }
+}
+
+/// Where the ensemble is, by the most advanced of its leaders.
+fn heading(world: &World) -> Text {
+    if !world.config().protocol.has_leader() {
+        return text!(
+            "No leader: each server works on its own",
+            "没有领导者，各服务器独自工作"
+        );
+    }
+    let running = world.hosts().iter();
+    let running = running.filter_map(|h| Some((h.process.as_ref()?.status(), h.id)));
+    let leader = running
+        .filter(|(s, _)| s.role == Role::Leading)
+        .max_by_key(|(s, _)| (s.phase, s.accepted));
+    match leader {
+        Some((s, id)) if s.phase == Phase::Broadcast && !quorum::is_followed(world, id) => text!(
+            "Epoch e{current}, {id} claims to lead", "纪元 e{current}，{id} 自认领导者"; current = s.current, id
+        ),
+        Some((s, id)) if s.phase == Phase::Broadcast => text!(
+            "Broadcast, epoch e{current}, led by {id}",
+            "广播阶段，纪元 e{current}，领导者 {id}";
+            current = s.current, id
+        ),
+        Some((s, id)) if s.phase == Phase::Synchronization => text!(
+            "Synchronisation, epoch e{accepted}, {id} elected",
+            "同步阶段，纪元 e{accepted}，{id} 当选";
+            accepted = s.accepted, id
+        ),
+        Some((_, id)) => text!("Discovery, {id} elected", "发现阶段，{id} 当选"; id),
+        None => leaderless(world),
+    }
+}
+
+fn leaderless(world: &World) -> Text {
+    let peers = || world.hosts().iter().filter_map(|h| h.process.as_ref());
+    if peers().any(|peer| peer.status().leader.is_some()) {
+        return text!("The leader is gone", "领导者已失联");
+    }
+    match peers().map(Peer::round).max() {
+        None => text!("No server runs", "没有服务器在运行"),
+        Some(0) => text!("Start", "启动"),
+        Some(n) => text!("Election, round {n}", "选举，第 {n} 轮"; n),
+    }
+}

@@ -1,0 +1,119 @@
+//! The words of a column, and what stands in it.
+
+use super::super::caption::{self, Caption};
+use super::super::frame::{EndView, Role};
+use super::Mark;
+use zablab_sim::protocol::zab::state::Status;
+use zablab_sim::protocol::{Decision, Effect, ServerPacket};
+use zablab_sim::world::{Actor, Cause, Command, Outcome, Payload, Step, World};
+use zablab_store::base::Text;
+use zablab_store::model::ErrorCode;
+
+/// The sentence that matters most.
+pub(super) fn sentence(step: &Step, world: &World) -> Text {
+    let said = caption::captions(step, world);
+    caption::main(&said).map(Caption::text).unwrap_or_default()
+}
+
+/// A few words beside a turning point.
+pub(super) fn label(step: &Step, world: &World, mark: Mark) -> Option<Text> {
+    let said = || caption::captions(step, world);
+    match mark {
+        Mark::Death if step.actor != Actor::World => {
+            let died = said().into_iter().find_map(|caption| match &caption {
+                Caption::Died { .. } => Some(caption.short()),
+                Caption::Halted(server, _) => {
+                    Some(text!("{server} exits", "{server} 退出"; server))
+                }
+                _ => None,
+            });
+            died.map(|text| text.without_stop())
+        }
+        // What the whole ensemble is told to do, as by a restore, is more than who stops for it.
+        Mark::Fence | Mark::Death => said().first().map(|caption| caption.short().without_stop()),
+        _ => None,
+    }
+}
+
+/// Whose line a step is on: what the user makes a client do is the client's.
+pub(super) fn who(step: &Step, actor: Actor, world: &World) -> Option<EndView> {
+    if let Some(known) = actor.end() {
+        return Some(known);
+    }
+    let Cause::Command(command) = &step.cause else {
+        return None;
+    };
+    let client = world.client_named(command.client()?)?;
+    Some(EndView::Client(client.id))
+}
+
+/// What stands at a step.
+pub(super) fn mark(step: &Step, on_a_line: bool) -> Mark {
+    let by_outcome = step.outcomes.iter().filter_map(|o| of_outcome(step, o));
+    by_outcome
+        .max()
+        .or_else(|| of_cause(&step.cause))
+        .or_else(|| looks(step).then_some(Mark::Looking))
+        .unwrap_or(if on_a_line { Mark::Dot } else { Mark::Fence })
+}
+
+fn of_outcome(step: &Step, outcome: &Outcome) -> Option<Mark> {
+    match outcome {
+        Outcome::Died { .. } | Outcome::Effect(Effect::Halt(_)) => Some(Mark::Death),
+        Outcome::Unknown { entries, .. } if !entries.is_empty() => Some(Mark::Unknown),
+        Outcome::Expired { .. } => Some(Mark::Denied),
+        Outcome::Told { .. } => Some(if is_error(step) {
+            Mark::Denied
+        } else {
+            Mark::Told
+        }),
+        Outcome::Refused(_) => Some(Mark::Trouble),
+        Outcome::Vault(event) => (!event.is_progress()).then_some(Mark::Snapshot),
+        Outcome::Stored { accepted, .. } => Some(if *accepted { Mark::Told } else { Mark::Denied }),
+        Outcome::Effect(Effect::Decide(decision)) => match decision {
+            Decision::Established { .. } => Some(Mark::Leads),
+            Decision::QuorumOfAcks { .. } => Some(Mark::Quorum),
+            Decision::Truncated { .. } => Some(Mark::Cut),
+            Decision::SnapshotBegun { .. } | Decision::SnapshotDone { .. } => Some(Mark::Snapshot),
+            _ => None,
+        },
+        _ => None,
+    }
+}
+
+fn of_cause(cause: &Cause) -> Option<Mark> {
+    match cause {
+        Cause::Boot => Some(Mark::Start),
+        Cause::DiskFailed => Some(Mark::Trouble),
+        Cause::Command(command) => match &**command {
+            Command::Restart(_) => Some(Mark::Start),
+            Command::Pause(_) | Command::PauseClient { .. } => Some(Mark::Paused),
+            Command::Resume(_) | Command::ResumeClient { .. } => Some(Mark::Resumed),
+            Command::Disk { .. } | Command::Wipe(_) => Some(Mark::Trouble),
+            Command::Cut(..)
+            | Command::CutOneWay { .. }
+            | Command::Partition(_)
+            | Command::Heal(_)
+            | Command::Slow { .. }
+            | Command::Fencing(_) => Some(Mark::Fence),
+            _ => None,
+        },
+        _ => None,
+    }
+}
+
+fn is_error(step: &Step) -> bool {
+    match &step.cause {
+        Cause::Delivered(message) => match &message.payload {
+            Payload::ToClient(ServerPacket::Reply { reply, .. }) => reply.error != ErrorCode::Ok,
+            _ => false,
+        },
+        _ => false,
+    }
+}
+
+/// It begins to look for a leader.
+fn looks(step: &Step) -> bool {
+    let role = |status: &Option<Status>| status.as_ref().map(|s| s.role);
+    role(&step.after) == Some(Role::Looking) && role(&step.before) != Some(Role::Looking)
+}

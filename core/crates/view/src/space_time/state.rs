@@ -1,0 +1,137 @@
+//! What every line is between two columns: the state that a tile takes over and leaves behind.
+//!
+//! It can be read off any world, so that a tile can be made without those before it. Small talk never
+//! changes it.
+
+use std::collections::BTreeMap;
+
+use super::super::frame::{Phase, Role};
+use super::super::quorum;
+use super::{Era, Standing};
+use zablab_sim::history::{StepIndex, classify};
+use zablab_sim::world::{Host, Message, World};
+use zablab_store::base::{ServerId, StepId};
+use zablab_store::model::Zxid;
+
+/// What every line is.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct State {
+    pub(super) servers: BTreeMap<ServerId, Server>,
+    pub(super) era: Era,
+    /// Messages on the wire and the column they left from, by number.
+    pub(super) wire: BTreeMap<u64, Flying>,
+}
+
+/// What one server is.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Server {
+    pub(super) life: Standing,
+    /// Written and not forced: first and last.
+    pub(super) written: Option<(Zxid, Zxid)>,
+    /// The snapshot it is writing.
+    pub(super) snapshot: Option<Zxid>,
+}
+
+/// A message on the wire.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Flying {
+    pub(super) message: std::sync::Arc<Message>,
+    pub(super) leaves: u64,
+    /// It waits until the tree before it has passed.
+    pub(super) waits: bool,
+}
+
+impl State {
+    pub(super) fn of(world: &World, index: &StepIndex) -> Self {
+        let mut state = Self {
+            servers: BTreeMap::new(),
+            era: era(world),
+            wire: BTreeMap::new(),
+        };
+        for host in world.hosts() {
+            state.servers.insert(host.id, server(host, world));
+        }
+        for message in world.in_flight() {
+            if !classify::is_background_message(&message.payload) {
+                let leaves = leaves(message, index);
+                let flying = Flying {
+                    message: message.clone(),
+                    leaves,
+                    waits: world.waits_behind_tree(message),
+                };
+                state.wire.insert(message.id, flying);
+            }
+        }
+        state
+    }
+}
+
+pub(super) fn server(host: &Host, world: &World) -> Server {
+    Server {
+        life: standing(host, world),
+        written: world.unforced(host.id),
+        snapshot: host.process.as_ref().and_then(|p| Some(p.walk()?.zxid)),
+    }
+}
+
+fn standing(host: &Host, world: &World) -> Standing {
+    let Some(process) = &host.process else {
+        return Standing::Down;
+    };
+    if host.paused {
+        return Standing::Paused;
+    }
+    let status = process.status();
+    match status.role {
+        Role::Looking => Standing::Looking,
+        Role::Following => Standing::Following,
+        Role::Observing => Standing::Observing,
+        Role::Leading if !world.config().protocol.has_leader() => Standing::Following,
+        Role::Leading => {
+            let newer = world.hosts().iter().filter_map(|h| h.process.as_ref());
+            let overtaken = newer.map(|p| p.status()).any(|other| {
+                other.role == Role::Leading
+                    && other.phase == Phase::Broadcast
+                    && other.current > status.current
+            });
+            if overtaken {
+                Standing::Claims
+            } else {
+                Standing::Leading
+            }
+        }
+    }
+}
+
+/// Who leads, or is about to: whom a quorum follows, else the established leader of the newest epoch, else
+/// who has come furthest.
+pub(super) fn era(world: &World) -> Era {
+    // One that stands still leads as long as the others follow it.
+    let leads = |id| quorum::is_followed(world, id);
+    let has_leader = world.config().protocol.has_leader();
+    let running = world.hosts().iter().filter(|_| has_leader);
+    let running = running.filter(|host| !host.paused || leads(host.id));
+    let leading = running.filter_map(|host| {
+        let status = host.process.as_ref()?.status();
+        (status.role == Role::Leading).then_some((status.phase, status.current, host.id))
+    });
+    match leading.max_by_key(|(phase, current, id)| (leads(*id), *phase, *current)) {
+        None => Era {
+            phase: Phase::Election,
+            leader: None,
+            epoch: None,
+        },
+        Some((phase, current, leader)) => Era {
+            phase,
+            leader: Some(leader),
+            epoch: (phase == Phase::Broadcast).then_some(current.0),
+        },
+    }
+}
+
+/// The column from which a message on the wire left.
+fn leaves(message: &Message, index: &StepIndex) -> u64 {
+    let StepId(step) = message.step;
+    let quiet = || index.cells_before(step) * 2;
+    index.cell(step).map_or_else(quiet, |cell| cell * 2 + 1)
+}

@@ -1,0 +1,225 @@
+//! What kind of line it is, and which kinds a reader wants.
+
+use crate::caption::Caption;
+use zablab_sim::history::classify::is_background_message;
+use zablab_sim::protocol::Decision;
+use zablab_sim::protocol::zab::packet::Packet;
+use zablab_sim::world::message::Payload;
+
+/// Kinds of lines.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Kind {
+    /// A line of the script: a command, an expectation, a beat.
+    Script,
+    /// A server changed its role or phase.
+    State,
+    /// A turning point, with its reason.
+    Reason,
+    /// The leader numbered a transaction.
+    Propose,
+    /// The leader committed.
+    Commit,
+    /// What a client was told.
+    Client,
+    /// A server died, and what it lost.
+    Crash,
+    /// A connection broke.
+    Link,
+    /// A lamp or a property turned red.
+    Violation,
+    /// An election message.
+    Vote,
+    /// A message between servers.
+    Message,
+    /// A file changed, or became durable.
+    Disk,
+    /// A server applied a transaction.
+    Apply,
+    /// A smaller choice: votes kept, late acks, group commits.
+    Choice,
+    /// A message between a client and its server.
+    Request,
+    /// Everything else, but for noise.
+    Detail,
+}
+
+impl Kind {
+    /// Every kind.
+    pub const ALL: [Self; 16] = [
+        Self::Script,
+        Self::State,
+        Self::Reason,
+        Self::Propose,
+        Self::Commit,
+        Self::Client,
+        Self::Crash,
+        Self::Link,
+        Self::Violation,
+        Self::Vote,
+        Self::Message,
+        Self::Disk,
+        Self::Apply,
+        Self::Choice,
+        Self::Request,
+        Self::Detail,
+    ];
+
+    /// Its name on a command line.
+    pub const fn word(self) -> &'static str {
+        match self {
+            Self::Script => "script",
+            Self::State => "state",
+            Self::Reason => "reason",
+            Self::Propose => "propose",
+            Self::Commit => "commit",
+            Self::Client => "client",
+            Self::Crash => "crash",
+            Self::Link => "link",
+            Self::Violation => "violation",
+            Self::Vote => "vote",
+            Self::Message => "message",
+            Self::Disk => "disk",
+            Self::Apply => "apply",
+            Self::Choice => "choice",
+            Self::Request => "request",
+            Self::Detail => "detail",
+        }
+    }
+
+    /// The kind of that name.
+    pub fn from_word(word: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|k| k.word() == word)
+    }
+}
+
+/// A set of kinds.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Filter(u32);
+
+impl Filter {
+    /// The story: what a reader needs to follow a run.
+    pub fn notable() -> Self {
+        let kinds = [
+            Kind::Script,
+            Kind::State,
+            Kind::Reason,
+            Kind::Propose,
+            Kind::Commit,
+            Kind::Client,
+            Kind::Crash,
+            Kind::Violation,
+        ];
+        kinds.into_iter().fold(Self(0), Self::with)
+    }
+
+    /// What no reader may miss: lines of the script, and broken properties.
+    pub fn always() -> Self {
+        Self(0).with(Kind::Script).with(Kind::Violation)
+    }
+
+    /// Every kind.
+    pub fn everything() -> Self {
+        Kind::ALL.into_iter().fold(Self(0), Self::with)
+    }
+
+    /// These kinds too.
+    #[must_use]
+    pub const fn with(self, kind: Kind) -> Self {
+        Self(self.0 | 1 << kind as u32)
+    }
+
+    /// True when lines of this kind are wanted.
+    pub const fn wants(self, kind: Kind) -> bool {
+        self.0 & 1 << kind as u32 != 0
+    }
+}
+
+/// The kind of the line that says a message is sent.
+pub fn of_message(payload: &Payload) -> Kind {
+    match payload {
+        p if is_background_message(p) => Kind::Detail,
+        Payload::Peer(Packet::Notification { .. }) => Kind::Vote,
+        Payload::Peer(_) => Kind::Message,
+        _ => Kind::Request,
+    }
+}
+
+/// The kind of the line that says a message is lost.
+pub fn of_lost(payload: &Payload) -> Kind {
+    match payload {
+        p if is_background_message(p) => Kind::Detail,
+        _ => Kind::Link,
+    }
+}
+
+/// The kind of the line that gives a reason.
+const fn of_decision(decision: &Decision) -> Kind {
+    match decision {
+        Decision::StartedRound { .. }
+        | Decision::AdoptedVote { .. }
+        | Decision::KeptVote { .. }
+        | Decision::JoinedRound { .. }
+        | Decision::IgnoredOldRound { .. }
+        | Decision::QuorumOfVotes { .. }
+        | Decision::BetterVoteCame { .. }
+        | Decision::RepeatedVote
+        | Decision::AcceptedEpoch { .. }
+        | Decision::AckedNewLeader { .. }
+        | Decision::Serving
+        | Decision::LateAck { .. }
+        | Decision::ForwardedWrite { .. }
+        | Decision::GroupCommit { .. }
+        | Decision::TooBusyToSnap
+        | Decision::SessionRevalidated { valid: true, .. } => Kind::Choice,
+        _ => Kind::Reason,
+    }
+}
+
+/// The kind of the line that a caption is. None where the trace or the script has that line already, and for
+/// what is no news.
+pub fn of_caption(caption: &Caption) -> Option<Kind> {
+    Some(match caption {
+        Caption::Decided(_, decision) | Caption::DecidedByHalf(_, decision) => {
+            of_decision(decision)
+        }
+        Caption::Expects(..) => Kind::Choice,
+        Caption::Vault(_) => Kind::Reason,
+        Caption::Proposed { .. } => Kind::Propose,
+        Caption::Quorum { .. } | Caption::Committed { .. } => Kind::Commit,
+        Caption::Applied(..) => Kind::Apply,
+        Caption::Forced(..) => Kind::Disk,
+        Caption::Died { .. } | Caption::Halted(..) => Kind::Crash,
+        Caption::Closed(..) | Caption::Disconnected(_) => Kind::Link,
+        Caption::Expired(_)
+        | Caption::Told { .. }
+        | Caption::Unknown { .. }
+        | Caption::NeverSent { .. }
+        | Caption::Notified { .. }
+        | Caption::Recipe { .. }
+        | Caption::Stored { .. } => Kind::Client,
+        Caption::TimerFired(..)
+        | Caption::TickedAlone(_)
+        | Caption::LinkUp(..)
+        | Caption::Opened(..)
+        | Caption::Passes { .. }
+        | Caption::Stranded(_)
+        | Caption::Woke(_) => Kind::Detail,
+        Caption::Command(_)
+        | Caption::Lost(_)
+        | Caption::Booted(_)
+        | Caption::Received(_)
+        | Caption::Dropped(_)
+        | Caption::Voted(..)
+        | Caption::NamedLeader(..)
+        | Caption::Appended(..)
+        | Caption::ForcedFile(_)
+        | Caption::Acked { .. }
+        | Caption::Answered { .. }
+        | Caption::Asked { .. }
+        | Caption::Dialled { .. }
+        | Caption::Connected { .. }
+        | Caption::Pinged(_)
+        | Caption::HeardPing { .. }
+        | Caption::DiskFailed(_) => return None,
+    })
+}

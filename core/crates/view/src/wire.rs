@@ -1,0 +1,243 @@
+//! Messages as marks: which shape, which words.
+
+use serde::Serialize;
+
+use zablab_sim::protocol::zab::packet::Packet;
+use zablab_sim::protocol::zab::state::Role;
+use zablab_sim::protocol::{ClientPacket, ServerPacket};
+use zablab_sim::world::client::PING_XID;
+use zablab_sim::world::{End, Message, Payload, World};
+use zablab_store::base::Text;
+use zablab_store::model::{Zx, Zxid};
+
+/// The mark that flies.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub enum Glyph {
+    /// PROPOSAL.
+    Proposal,
+    /// ACK.
+    Ack,
+    /// COMMIT.
+    Commit,
+    /// INFORM.
+    Inform,
+    /// A notification of an election.
+    Vote,
+    /// FOLLOWERINFO, OBSERVERINFO, LEADERINFO or ACKEPOCH.
+    Epoch,
+    /// NEWLEADER.
+    NewLeader,
+    /// UPTODATE.
+    UpToDate,
+    /// DIFF.
+    Diff,
+    /// TRUNC.
+    Trunc,
+    /// SNAP.
+    Snap,
+    /// A request, of a client or forwarded.
+    Request,
+    /// A reply.
+    Reply,
+    /// PING, its answer, and other small talk.
+    Ping,
+}
+
+/// A message on the wire.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+pub struct MessageView {
+    /// Its number in the run.
+    pub id: u64,
+    /// Sender.
+    pub from: End,
+    /// Receiver.
+    pub to: End,
+    /// Its mark.
+    pub glyph: Glyph,
+    /// What it says, in a word or two.
+    pub label: Text,
+    /// What it is about, in one sentence.
+    pub title: Text,
+    /// Its zxid, if it is about one.
+    pub zxid: Option<Zx>,
+    /// When it left.
+    pub sent_us: u64,
+    /// When it arrives, if nothing happens to it.
+    pub due_us: u64,
+    /// What happens to it.
+    pub fate: Fate,
+}
+
+/// What happens to a message.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
+pub enum Fate {
+    /// It flies.
+    #[default]
+    Flies,
+    /// It flies for much longer than others.
+    Late,
+    /// It was lost in this step.
+    Lost,
+}
+
+impl MessageView {
+    /// How much of its way it has gone at `now_us`, in thousandths.
+    pub fn progress(&self, now_us: u64) -> u32 {
+        let way = self.due_us.saturating_sub(self.sent_us).max(1);
+        let gone = now_us.saturating_sub(self.sent_us).min(way);
+        u32::try_from(gone * 1_000 / way).unwrap_or(1_000)
+    }
+}
+
+/// The name of an end: `S2`, `a`. A client that comes only later has none.
+pub(super) fn name(end: End, world: &World) -> String {
+    match end {
+        End::Server(id) => id.to_string(),
+        End::Client(id) => {
+            let client = world.clients().get(usize::from(id.0));
+            client.map(|client| client.name.clone()).unwrap_or_default()
+        }
+    }
+}
+
+impl Glyph {
+    /// Its mark has a whole word in it, and is twice as wide as the others.
+    pub const fn is_wide(self) -> bool {
+        matches!(self, Self::Diff | Self::Trunc | Self::Snap)
+    }
+}
+
+/// A message on the wire as the bench shows it.
+pub(super) fn view(message: &Message, world: &World, fate: Fate) -> MessageView {
+    let (from, to) = (name(message.from, world), name(message.to, world));
+    let zxid = zxid(&message.payload);
+    let word = match &message.payload {
+        Payload::ToServer(ClientPacket::Request { request, .. }) => request.word().to_owned(),
+        payload => payload.word().to_ascii_uppercase(),
+    };
+    let word = match zxid {
+        Some(zxid) => format!("{word} {}", zxid.on_page()),
+        None => word,
+    };
+    MessageView {
+        id: message.id,
+        from: message.from,
+        to: message.to,
+        glyph: glyph(&message.payload),
+        label: label(&message.payload),
+        title: text!("{word}, {from} to {to}", "{from} 发给 {to}：{word}"; word, from, to),
+        zxid: zxid.map(Into::into),
+        sent_us: message.sent.0,
+        due_us: message.due.0,
+        fate,
+    }
+}
+
+/// Does it take much longer than a message of its size may?
+pub(super) fn pace(message: &Message, world: &World) -> Fate {
+    let usual = world.config().latency.hi.0 * 4 + world.transfer_time(&message.payload).0;
+    if message.due.0 - message.sent.0 > usual {
+        Fate::Late
+    } else {
+        Fate::Flies
+    }
+}
+
+/// The transaction that a message is about.
+pub(super) fn zxid(payload: &Payload) -> Option<Zxid> {
+    payload.zxid().filter(|z| z.0 > 0 && !z.is_epoch_start())
+}
+
+/// The mark of a message.
+pub(super) fn glyph(payload: &Payload) -> Glyph {
+    match payload {
+        Payload::Peer(packet) => match packet {
+            Packet::Notification { .. } => Glyph::Vote,
+            Packet::FollowerInfo { .. }
+            | Packet::ObserverInfo { .. }
+            | Packet::LeaderInfo { .. }
+            | Packet::AckEpoch { .. } => Glyph::Epoch,
+            Packet::Diff { .. } => Glyph::Diff,
+            Packet::Trunc { .. } => Glyph::Trunc,
+            Packet::Snap { .. } => Glyph::Snap,
+            Packet::NewLeader { .. } => Glyph::NewLeader,
+            Packet::UpToDate => Glyph::UpToDate,
+            Packet::Proposal(_) => Glyph::Proposal,
+            Packet::Ack { .. } => Glyph::Ack,
+            Packet::Commit { .. } => Glyph::Commit,
+            Packet::Inform(_) => Glyph::Inform,
+            Packet::Request { .. } | Packet::Gossip(_) | Packet::Stamped(_) => Glyph::Request,
+            Packet::Ping { .. }
+            | Packet::PingReply { .. }
+            | Packet::Revalidate { .. }
+            | Packet::Revalidated { .. }
+            | Packet::Sync { .. } => Glyph::Ping,
+        },
+        Payload::ToServer(ClientPacket::Request { cxid, .. })
+        | Payload::ToClient(ServerPacket::Reply { cxid, .. })
+            if *cxid == PING_XID =>
+        {
+            Glyph::Ping
+        }
+        Payload::ToServer(_) => Glyph::Request,
+        Payload::ToClient(_) => Glyph::Reply,
+    }
+}
+
+/// A word or two beside the mark; the zxid is written below it.
+fn label(payload: &Payload) -> Text {
+    let Payload::Peer(packet) = payload else {
+        return Text::default();
+    };
+    match packet {
+        Packet::Notification {
+            vote,
+            state: Role::Looking,
+            ..
+        } if vote.leader.0 > 0 => text!("for {leader}", "投 {leader}"; leader = vote.leader),
+        Packet::Notification {
+            state: Role::Looking,
+            ..
+        } => text!("no vote", "无投票权"),
+        Packet::Notification { vote, .. } => {
+            text!("{leader} is leader", "{leader} 已当选"; leader = vote.leader)
+        }
+        Packet::FollowerInfo { accepted } | Packet::ObserverInfo { accepted } => {
+            text!("knows e{accepted}", "已知 e{accepted}"; accepted)
+        }
+        Packet::LeaderInfo { epoch } => text!("e{epoch}?", "e{epoch}？"; epoch),
+        Packet::AckEpoch { .. } => text!("has", "已有"),
+        Packet::NewLeader { epoch } => Text::same(format!("e{epoch}")),
+        Packet::Request { request, .. } => Text::same(request.word()),
+        Packet::Stamped(write) => Text::same(write.request.word()),
+        Packet::Gossip(news) => text!("{n} new", "{n} 条"; n = news.len()),
+        Packet::Ack { zxid } if zxid.is_epoch_start() => Text::same(format!("e{}", zxid.epoch())),
+        _ => Text::default(),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use zablab_store::base::ServerId;
+
+    #[test]
+    fn a_message_moves_from_its_sending_to_its_arrival() {
+        let message = MessageView {
+            id: 1,
+            from: End::Server(ServerId(1)),
+            to: End::Server(ServerId(2)),
+            glyph: Glyph::Ping,
+            label: Text::default(),
+            title: Text::default(),
+            zxid: None,
+            sent_us: 1_000,
+            due_us: 3_000,
+            fate: Fate::Flies,
+        };
+        assert_eq!(
+            [0, 2_000, 9_000].map(|t| message.progress(t)),
+            [0, 500, 1_000]
+        );
+    }
+}
