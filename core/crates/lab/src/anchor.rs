@@ -133,7 +133,7 @@ pub struct Offer {
 impl Lab {
     /// Where an anchor leads on the branch that is shown, or why it leads nowhere.
     pub fn find(&self, anchor: &Anchor) -> Result<u64, Text> {
-        let branch = self.branch_state();
+        let branch = self.run.branch();
         let len = branch.timeline.len();
         match anchor {
             Anchor::Beat(name) => branch.beat(name).ok_or_else(|| self.no_beat(name)),
@@ -215,7 +215,7 @@ impl Lab {
 
     /// What the moment that is shown is called best: by its meaning if it has one.
     pub fn anchor(&self) -> Anchor {
-        let (branch, at) = (self.branch_state(), self.at);
+        let (branch, at) = (self.run.branch(), self.run.at());
         let mut beats = branch.timeline.recording().beats.iter();
         if let Some(beat) = beats.find(|beat| beat.at_step == at) {
             return Anchor::Beat(beat.name.clone());

@@ -15,9 +15,9 @@
 use std::sync::Arc;
 
 use super::Lab;
-use super::branch::BranchState;
-use super::branch_index::BranchIndex;
 use super::picture::Picture;
+use super::run::BranchIndex;
+use super::run::BranchState;
 use super::scenarios::Scenario;
 use zablab_script::scenario::{Action, ScriptError, parse, print};
 use zablab_sim::history::{Keep, Recorded, Timeline};
@@ -97,9 +97,9 @@ impl OtherRun {
     }
 
     /// Shows of the other run what belongs to the moment that the run shows.
-    pub(super) fn follow(&mut self, run: &Lab) {
+    pub(super) fn follow(&mut self, first: &Lab) {
         match &mut self.way {
-            Way::Rules(rules, done) => follow_by_rules(&mut self.lab, (rules, done), run),
+            Way::Rules(rules, done) => follow_by_rules(&mut self.lab, (rules, done), first),
             Way::Script(scenario) => {
                 let lab = self.lab.get_or_insert_with(|| {
                     let mut lab =
@@ -107,7 +107,7 @@ impl OtherRun {
                     lab.set_scenario(Some(scenario));
                     Box::new(lab)
                 });
-                lab.show(same_place(run, lab));
+                lab.show(same_place(first, lab));
             }
         }
     }
@@ -117,9 +117,9 @@ impl OtherRun {
 fn follow_by_rules(
     lab: &mut Option<Box<Lab>>,
     (rules, done): (&str, &mut Vec<Recorded>),
-    run: &Lab,
+    first: &Lab,
 ) {
-    let branch = run.branch_state();
+    let branch = first.run.branch();
     let recording = branch.timeline.recording();
     let goes_on = recording.commands.starts_with(done);
     if !goes_on || lab.is_none() {
@@ -128,7 +128,7 @@ fn follow_by_rules(
         };
         let timeline = Timeline::new(Arc::new(config), Keep::Everything);
         let mut new = Lab::around(BranchState::main(timeline, BranchIndex::default()));
-        new.set_scenario(run.scenario);
+        new.set_scenario(first.run.scenario());
         new.beside = None;
         *lab = Some(Box::new(new));
         done.clear();
@@ -136,10 +136,10 @@ fn follow_by_rules(
     let Some(lab) = lab else {
         return;
     };
-    let other = Arc::make_mut(&mut lab.branches[0]);
+    let other = lab.run.branch_mut();
     let named = other.timeline.recording().beats.len();
     let mut beats = recording.beats.iter().skip(named).peekable();
-    let seen = recording.commands_before(run.at).max(done.len());
+    let seen = recording.commands_before(first.run.at()).max(done.len());
     for recorded in &recording.commands[done.len()..seen] {
         while let Some(beat) = beats.next_if(|beat| beat.at_step <= recorded.at_step) {
             other.go_with(branch, beat.at_step, None);
@@ -150,23 +150,23 @@ fn follow_by_rules(
         let _ = other.perform((*recorded.command).clone());
         done.push(recorded.clone());
     }
-    while let Some(beat) = beats.next_if(|beat| beat.at_step <= run.at) {
+    while let Some(beat) = beats.next_if(|beat| beat.at_step <= first.run.at()) {
         other.go_with(branch, beat.at_step, None);
         other.timeline.beat(&beat.name);
     }
-    let now = Instant(run.frame.now_us);
-    other.go_with(branch, run.at, Some(now));
-    let shown = match other.is_as(branch, run.at) {
-        true => run.at,
+    let now = Instant(first.frame.now_us);
+    other.go_with(branch, first.run.at(), Some(now));
+    let shown = match other.is_as(branch, first.run.at()) {
+        true => first.run.at(),
         false => other.timeline.briefs().first_at(Instant(now.0 + 1)),
     };
     lab.show(shown);
 }
 
 /// The place in a run with the same chapters: as long after the last one that both have, and before the next.
-fn same_place(run: &Lab, other: &Lab) -> u64 {
-    let (run, at, now) = (run.branch_state(), run.at, run.frame.now_us);
-    let other = other.branch_state();
+fn same_place(first: &Lab, other: &Lab) -> u64 {
+    let (run, at, now) = (first.run.branch(), first.run.at(), first.frame.now_us);
+    let other = other.run.branch();
     let beats = run.timeline.recording().beats.iter();
     let theirs = &other.timeline.recording().beats;
     let both = beats.filter_map(|beat| {
@@ -221,7 +221,7 @@ impl BranchState {
 impl Lab {
     /// Whether the corrected run stands beside this one; nothing, when there is none.
     pub fn compares(&self) -> Option<bool> {
-        let own = self.branch_state().source.is_none();
+        let own = self.run.branch().source.is_none();
         self.corrected.filter(|_| !own).map(|(_, wanted)| wanted)
     }
 
@@ -230,7 +230,7 @@ impl Lab {
         if let Some((_, wants)) = &mut self.corrected {
             *wants = wanted;
         }
-        self.show(self.at);
+        self.show(self.run.at());
     }
 
     /// Lets the other run follow to the moment shown.
@@ -268,12 +268,12 @@ impl Lab {
     fn parting(&self, other: &Self) -> Option<Parting> {
         let committed = |lab: &Self| {
             let zxid = lab.frame.followed.as_ref()?.zxid?;
-            let branch = lab.branch_state();
+            let branch = lab.run.branch();
             let (zxid, now) = (zxid.into(), branch.timeline.here()?);
             let step = branch.index.committed_in(zxid)?;
             let by = branch.timeline.index(step.checked_sub(1)?)?;
             let is_its = has_won(&now.world, branch.timeline.monitor(), zxid) != Some(false);
-            (step <= lab.at && is_its).then_some(by)
+            (step <= lab.run.at() && is_its).then_some(by)
         };
         let (by, lab) = match (committed(self), committed(other)) {
             (Some(by), None) => (by, self),

@@ -5,21 +5,13 @@
 
 use super::Lab;
 use super::action::Direction;
+use super::run::MarkedStep;
 use zablab_store::base::{Order, Text};
 
 /// Bookmarks that are kept.
 const MAX: usize = 64;
 /// Characters of a name.
 const NAME_MAX: usize = 60;
-
-/// A place that was marked.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Mark {
-    pub(super) branch: String,
-    pub(super) step: u64,
-    /// Empty as long as nobody gave it one.
-    pub(super) name: String,
-}
 
 /// A bookmark as it is listed.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -38,11 +30,11 @@ impl Lab {
     /// The bookmarks that are seen on the branch that is shown, in the order of their steps.
     pub fn bookmarks(&self) -> Vec<Bookmark> {
         let reach = self.reach();
-        let seen = |mark: &Mark| {
+        let seen = |mark: &MarkedStep| {
             let branch = reach.iter().find(|(name, _)| *name == mark.branch);
             branch.is_some_and(|(_, to)| mark.step <= *to)
         };
-        let all = self.bookmarks.iter().enumerate();
+        let all = self.run.bookmarks().iter().enumerate();
         let mut list: Vec<Bookmark> = all.filter(|(_, m)| seen(m)).map(listed).collect();
         list.order_by_key(|bookmark| bookmark.step);
         list
@@ -50,14 +42,14 @@ impl Lab {
 
     /// The branches whose moments are also moments of the one that is shown, and up to which step.
     fn reach(&self) -> Vec<(String, u64)> {
-        let mut reach = vec![(self.branch_state().name.clone(), u64::MAX)];
-        let (mut line, mut to) = (self.branch_state(), u64::MAX);
+        let mut reach = vec![(self.run.branch().name.clone(), u64::MAX)];
+        let (mut line, mut to) = (self.run.branch(), u64::MAX);
         while let Some(parent) = &line.parent
-            && reach.len() <= self.branches.len()
+            && reach.len() <= self.run.branches().len()
         {
             to = to.min(line.from);
             reach.push((parent.clone(), to));
-            match self.branches.iter().find(|l| l.name == *parent) {
+            match self.run.branches().iter().find(|l| l.name == *parent) {
                 Some(found) => line = found,
                 None => break,
             }
@@ -67,28 +59,27 @@ impl Lab {
 
     /// Sets a bookmark at the moment that is shown, or takes the one there away.
     pub(super) fn toggle_bookmark(&mut self) {
-        let step = self.at;
+        let step = self.run.at();
         if let Some(here) = self.bookmarks().iter().find(|b| b.step == step) {
-            self.bookmarks.remove(here.id);
-        } else if self.bookmarks.len() < MAX {
-            let branch = self.branch_state().name.clone();
+            self.run.edit_bookmarks().remove(here.id);
+        } else if self.run.bookmarks().len() < MAX {
+            let branch = self.run.branch().name.clone();
             let name = String::new();
-            self.bookmarks.push(Mark { branch, step, name });
+            self.run
+                .edit_bookmarks()
+                .push(MarkedStep { branch, step, name });
         }
-        self.edition += 1;
     }
 
     pub(super) fn name_bookmark(&mut self, id: usize, name: &str) {
-        if let Some(mark) = self.bookmarks.get_mut(id) {
+        if let Some(mark) = self.run.edit_bookmarks().get_mut(id) {
             mark.name = tidy(name);
-            self.edition += 1;
         }
     }
 
     pub(super) fn remove_bookmark(&mut self, id: usize) {
-        if id < self.bookmarks.len() {
-            self.bookmarks.remove(id);
-            self.edition += 1;
+        if id < self.run.bookmarks().len() {
+            self.run.edit_bookmarks().remove(id);
         }
     }
 
@@ -97,8 +88,10 @@ impl Lab {
         let list = self.bookmarks();
         let steps = || list.iter().map(|b| b.step);
         let found = match direction {
-            Direction::Forward => steps().find(|s| *s > self.at).or(steps().next()),
-            Direction::Back => steps().rfind(|s| *s < self.at).or(steps().next_back()),
+            Direction::Forward => steps().find(|s| *s > self.run.at()).or(steps().next()),
+            Direction::Back => steps()
+                .rfind(|s| *s < self.run.at())
+                .or(steps().next_back()),
         };
         if let Some(step) = found {
             self.playing = false;
@@ -113,7 +106,7 @@ pub(super) fn tidy(name: &str) -> String {
     words.join(" ").chars().take(NAME_MAX).collect()
 }
 
-fn listed((id, mark): (usize, &Mark)) -> Bookmark {
+fn listed((id, mark): (usize, &MarkedStep)) -> Bookmark {
     let text = if mark.name.is_empty() {
         text!("step {step}", "第 {step} 步"; step = mark.step)
     } else {

@@ -11,7 +11,7 @@ use std::fmt;
 
 use self::Condition::Reached;
 use super::Lab;
-use super::branch::BranchState;
+use super::run::BranchState;
 use super::trace::words;
 use zablab_script::scenario::parse_zxid;
 use zablab_sim::history::StepKind;
@@ -241,7 +241,7 @@ impl Lab {
 
     /// Judges what happened since it was asked last.
     pub(super) fn hits(&mut self) -> &[(u64, usize)] {
-        self.breakpoints.judge(&self.branches[self.branch]);
+        self.breakpoints.judge(self.run.branch());
         &self.breakpoints.hits
     }
 
@@ -256,7 +256,7 @@ impl Lab {
             set.push(condition);
         }
         self.breakpoints.replace(set);
-        self.edition += 1;
+        self.run.next_edition();
     }
 
     /// The list of breakpoints: those without a parameter, then those of one's own.
@@ -270,7 +270,7 @@ impl Lab {
             id: condition.to_string(),
             text: condition.text(),
             on: set.contains(condition),
-            hits: u32::try_from(condition.hits(self.branch_state(), 0).len()).unwrap_or(u32::MAX),
+            hits: u32::try_from(condition.hits(self.run.branch(), 0).len()).unwrap_or(u32::MAX),
         };
         plain.clone().chain(own).map(listed).collect()
     }

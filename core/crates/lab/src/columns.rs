@@ -15,7 +15,7 @@ impl Lab {
             Some(by) if by < 0 => self.older(by.unsigned_abs() as usize).or(self.until),
             Some(by) => self.newer(by as usize),
         };
-        self.show(self.at);
+        self.show(self.run.at());
     }
 
     fn older(&self, by: usize) -> Option<Zxid> {
@@ -30,7 +30,7 @@ impl Lab {
     /// The column so many behind the newest one shown; none when there are fewer.
     fn newer(&mut self, by: usize) -> Option<Zxid> {
         let until = self.until?;
-        let branch = &self.branches[self.branch];
+        let branch = self.run.branch();
         let hosts = branch.timeline.here()?.world.hosts();
         let mut behind = std::collections::BTreeSet::new();
         for host in hosts {

@@ -8,8 +8,8 @@
 //! a branch may go on for a while exactly as the one it left.
 
 use super::Lab;
-use super::branch::BranchState;
 use super::events::event;
+use super::run::BranchState;
 use super::transport::EventLine;
 use super::unit::Unit;
 use zablab_sim::check::verdict::Verdict;
@@ -70,7 +70,10 @@ impl End {
 impl Lab {
     /// Two branches side by side. `None` when there are no such two.
     pub fn compare(&self, left: usize, right: usize) -> Option<Comparison> {
-        let sides = [self.branches.get(left)?, self.branches.get(right)?];
+        let sides = [
+            self.run.branches().get(left)?,
+            self.run.branches().get(right)?,
+        ];
         let traces = sides.map(|branch| &branch.index.traces);
         let differs = traces[0].first_difference(traces[1]);
         let rows = differs.map(|from| rows(sides.map(|branch| events(branch, from))));
@@ -85,26 +88,31 @@ impl Lab {
 
     /// Chooses the two branches that are compared, or none any more.
     pub(super) fn choose_compared(&mut self, pair: Option<(usize, usize)>) {
-        let name = |at: usize| self.branches.get(at).map(|branch| branch.name.clone());
+        let name = |at: usize| {
+            self.run
+                .branches()
+                .get(at)
+                .map(|branch| branch.name.clone())
+        };
         self.compared = pair.and_then(|(left, right)| Some([name(left)?, name(right)?]));
     }
 
     /// The two branches that are compared.
     pub fn compared(&self) -> Option<(usize, usize)> {
         let [left, right] = self.compared.as_ref()?;
-        Some((self.branch_named(left)?, self.branch_named(right)?))
+        Some((self.run.branch_named(left)?, self.run.branch_named(right)?))
     }
 
     /// The first step of the branch that is shown that differs from the one it is compared with.
     pub fn differs_from(&self) -> Option<u64> {
         let (left, right) = self.compared()?;
-        let other = match self.branch {
+        let other = match self.run.shown() {
             shown if shown == left => right,
             shown if shown == right => left,
             _ => return None,
         };
-        let other = &self.branches[other].index.traces;
-        self.branch_state().index.traces.first_difference(other)
+        let other = &self.run.branches()[other].index.traces;
+        self.run.branch().index.traces.first_difference(other)
     }
 }
 

@@ -76,8 +76,8 @@ impl Lab {
     /// The challenge is won: a write is lost although its client got an OK. The assumption that broke says how.
     fn lost_an_answered_write(&self, frame: &Frame) -> Option<Consequence> {
         // What a restore has given up is no surprise.
-        let monitor = self.branch_state().timeline.monitor();
-        let surprises = |zxid: &&Zx| !monitor.is_declared(Zxid::from(**zxid), self.at);
+        let monitor = self.run.branch().timeline.monitor();
+        let surprises = |zxid: &&Zx| !monitor.is_declared(Zxid::from(**zxid), self.run.at());
         let lost = frame.columns.lost.iter();
         let mut lost = lost.filter_map(|at| frame.columns.shown.get(*at));
         let zxid = lost.find(surprises)?;
@@ -95,7 +95,7 @@ impl Lab {
 
     /// Is everything so that a line of the lesson claims?
     fn holds(&self, line: &Free) -> bool {
-        let here = self.branch_state().timeline.fork_at(self.at);
+        let here = self.run.branch().timeline.fork_at(self.run.at());
         let mut book = Book::default();
         for step in here.steps(0..here.len()) {
             book.note(&step);

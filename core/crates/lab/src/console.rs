@@ -227,7 +227,7 @@ impl Lab {
 
     /// Has a client ask something now. The first request of a line is an edit.
     fn ask(&mut self, id: ClientId, request: Request, first: bool) {
-        if !first && !self.is_at_head() {
+        if !first && !self.run.is_at_head() {
             self.refuse(
                 id,
                 text!(
@@ -257,7 +257,7 @@ impl Lab {
     fn act(&mut self, commands: Vec<Command>, edit: bool) -> Result<(), Text> {
         self.carry_out(commands, edit).map_err(|(_, why)| why)?;
         // Own steps are no going about.
-        self.consoles.heard = (self.branch, self.at);
+        self.consoles.heard = (self.run.shown(), self.run.at());
         if !self.playing {
             self.consoles.plays = true;
             self.play();
@@ -376,11 +376,11 @@ impl Lab {
     }
 
     fn hear_once(&mut self) -> bool {
-        let branch = &self.branches[self.branch];
+        let branch = self.run.branch();
         let Some(moment) = branch.timeline.here() else {
             return false;
         };
-        let at = (self.branch, self.at);
+        let at = (self.run.shown(), self.run.at());
         let asks = self.consoles.hear(&moment.world, at, &branch.name);
         let all = self.consoles.all.iter_mut();
         let lines: Vec<_> = all

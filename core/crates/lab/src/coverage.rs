@@ -133,7 +133,7 @@ impl Coverage {
 impl Lab {
     /// Every backup of the run, in the order in which they were begun.
     pub(super) fn covers(&self) -> Vec<Cover> {
-        let branch = self.branch_state();
+        let branch = self.run.branch();
         let copies = branch.index.coverage.copies.iter();
         let cover = |copy: &Span| {
             let zxid = copy.end.and_then(|(_, zxid)| zxid);
@@ -153,14 +153,14 @@ impl Lab {
     pub(super) fn cover_gap(&self) -> Option<CoverGap> {
         let gap = self.frame.gap?;
         let after = Zxid::from(gap.after);
-        let index = &self.branch_state().index;
+        let index = &self.run.branch().index;
         // What a joint restore has ended is missed by nobody.
-        let stands = |zxid: Zxid| index.is_committed(zxid, self.at) && index.is_write(zxid);
+        let stands = |zxid: Zxid| index.is_committed(zxid, self.run.at()) && index.is_write(zxid);
         let mut beyond = index.commits().iter();
         let (from, _) = beyond.find(|(_, zxid)| *zxid > after && stands(*zxid))?;
         Some(CoverGap {
             from: *from,
-            to: self.at,
+            to: self.run.at(),
             count: gap.count,
         })
     }

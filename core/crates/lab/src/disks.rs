@@ -69,13 +69,13 @@ enum State {
 impl Lab {
     /// The files of a server's disk at the moment shown.
     pub fn disk(&self, server: ServerId) -> Option<DiskView> {
-        let moment = self.branch_state().timeline.here()?;
+        let moment = self.run.branch().timeline.here()?;
         DiskView::of(&moment.world, server, moment.step.as_ref())
     }
 
     /// A file of a server's disk at the moment shown, as much of it as is asked for.
     pub fn file(&mut self, server: ServerId, ask: &FileAsk) -> Option<FileView> {
-        let world = &self.branches[self.branch].timeline.here()?.world;
+        let world = &self.run.branch().timeline.here()?.world;
         let disk = &host(world, server)?.disk;
         let name = wanted(disk, ask, self.disk(server)?)?;
         let content = disk.content(&name)?.clone();
@@ -97,7 +97,7 @@ impl Lab {
 
     /// What the server would make of its bytes if it died or started now.
     pub fn outlook(&mut self, server: ServerId) -> Option<OutlookView> {
-        let world = &self.branches[self.branch].timeline.here()?.world;
+        let world = &self.run.branch().timeline.here()?.world;
         let host = host(world, server)?;
         if self.is_asking() {
             return Some(OutlookView {

@@ -19,8 +19,8 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::sync::Arc;
 
 use super::Lab;
-use super::branch::BranchState;
 use super::edits::BRANCHES_MAX;
+use super::run::BranchState;
 use super::service::{Shown, ledger_of};
 use super::transport::NoticeKind;
 use zablab_script::scenario::print;
@@ -218,7 +218,7 @@ impl Lab {
         let before = Before {
             lost: lost.map(|row| (row.client, row.entry)).gather(),
             lost_count: ledger.lost,
-            red: red(self.branch_state().timeline.monitor(), self.at),
+            red: red(self.run.branch().timeline.monitor(), self.run.at()),
             at: world.now(),
             tree: served(world).map(|db| (db.last_zxid, db.tree.clone())),
         };
@@ -267,7 +267,7 @@ impl Lab {
                 let variation = drill.variations[drill.view.done.len()];
                 Trial {
                     variation,
-                    branch: self.branch_state().fork(self.at, String::new()),
+                    branch: self.run.branch().fork(self.run.at(), String::new()),
                     parts: varied(variation, &drill.parts),
                     waits: None,
                     serves: None,
@@ -293,7 +293,7 @@ impl Lab {
         let Some(kept) = drill.and_then(|drill| drill.kept.get(at)).cloned() else {
             return self.say(NoticeKind::Refused, gone());
         };
-        if self.branches.len() >= BRANCHES_MAX {
+        if self.run.branches().len() >= BRANCHES_MAX {
             return self.say_too_many_branches();
         }
         self.drill = None;

@@ -1,9 +1,7 @@
 //! What a user does to the world: at the head it goes on, in the past it starts a branch.
 
-use std::sync::Arc;
-
 use super::Lab;
-use super::branch::BranchState;
+use super::run::BranchState;
 use super::transport::NoticeKind;
 use zablab_sim::world::{Command, Endpoint, Step, World};
 use zablab_store::base::ServerId;
@@ -27,20 +25,22 @@ impl Lab {
         commands: Vec<Command>,
         edit: bool,
     ) -> Result<(), (NoticeKind, Text)> {
-        let now = self.branch_state();
-        let at_head = self.is_at_head() && now.rest.is_none();
+        let now = self.run.branch();
+        let at_head = self.run.is_at_head() && now.rest.is_none();
         // Nobody has done anything behind the moment shown: it was only played ahead.
-        let foreseen = now.foreseen.is_some_and(|from| self.at >= from);
+        let foreseen = now.foreseen.is_some_and(|from| self.run.at() >= from);
         let goes_on = at_head || foreseen;
-        if !goes_on && self.branches.len() == BRANCHES_MAX {
+        if !goes_on && self.run.branches().len() == BRANCHES_MAX {
             return Err((NoticeKind::Limit, too_many_branches()));
         }
         let mut branch = if at_head {
             now.clone()
         } else if foreseen {
-            now.cut(self.at)
+            now.cut(self.run.at())
         } else {
-            self.branch_state().fork(self.at, self.free_branch_name())
+            self.run
+                .branch()
+                .fork(self.run.at(), self.run.free_branch_name())
         };
         let mut done = Text::default();
         for command in commands {
@@ -51,13 +51,11 @@ impl Lab {
             }
         }
         if edit {
-            let before = self.undo_state(done.clone());
-            self.past.edit(before);
+            self.run.begin_edit(done.clone());
         }
-        self.edition += 1;
         let shown = branch.timeline.len();
         if goes_on {
-            self.branches[self.branch] = Arc::new(branch);
+            self.run.extend_branch(branch);
         } else {
             branch.title = done;
             self.begin_branch(branch);
@@ -66,10 +64,6 @@ impl Lab {
         Ok(())
     }
 
-    /// Is the moment shown the last one of its branch?
-    pub(super) fn is_at_head(&self) -> bool {
-        self.at == self.branch_state().timeline.len()
-    }
     pub(super) fn say_too_many_branches(&mut self) {
         self.say(NoticeKind::Limit, too_many_branches());
     }
@@ -82,22 +76,18 @@ impl Lab {
         shown: u64,
         told: impl FnOnce(&BranchState, &str) -> Text,
     ) {
-        branch.name = self.free_branch_name();
-        let before = self.undo_state(branch.title.clone());
-        self.past.edit(before);
-        self.edition += 1;
-        let text = told(&branch, &self.branch_state().name);
-        self.branches.push(Arc::new(branch));
-        self.branch = self.branches.len() - 1;
+        branch.name = self.run.free_branch_name();
+        self.run.begin_edit(branch.title.clone());
+        let text = told(&branch, &self.run.branch().name);
+        self.run.add_branch(branch);
         self.jump(shown);
         self.say(NoticeKind::Branched, text);
     }
 
     fn begin_branch(&mut self, branch: BranchState) {
-        let (name, old) = (branch.name.clone(), self.branch_state().name.clone());
+        let (name, old) = (branch.name.clone(), self.run.branch().name.clone());
         let from = branch.from;
-        self.branches.push(Arc::new(branch));
-        self.branch = self.branches.len() - 1;
+        self.run.add_branch(branch);
         self.say(
             NoticeKind::Branched,
             text!(
@@ -110,8 +100,8 @@ impl Lab {
 
     /// Cuts a server off from every other end.
     pub(super) fn isolate(&mut self, server: ServerId) {
-        let at = self.at;
-        let world = &self.branch_state_mut().timeline.seek(at).world;
+        let at = self.run.at();
+        let world = &self.run.branch_mut().timeline.seek(at).world;
         let command = isolation(world, server);
         self.perform(vec![command]);
     }

@@ -250,14 +250,14 @@ impl Lab {
             Some(search) => EventPage {
                 past: search.found.iter().cloned().collect(),
                 ahead: search.ahead.iter().cloned().collect(),
-                searching: search.is_open(self.branch_state().timeline.len()),
+                searching: search.is_open(self.run.branch().timeline.len()),
             },
         }
     }
 
     /// Looks through one more chunk of the run. True while there is more to do.
     pub(super) fn work_on_search(&mut self) -> bool {
-        let timeline = &self.branches[self.branch].timeline;
+        let timeline = &self.run.branch().timeline;
         let Some(search) = self.search.as_mut().filter(|s| s.is_open(timeline.len())) else {
             return false;
         };

@@ -98,20 +98,20 @@ impl Lab {
         cache: &InspectCache,
         make: impl FnOnce(&Look<'_>) -> Option<R>,
     ) -> Option<R> {
-        let branch = self.branch_state();
+        let branch = self.run.branch();
         let moment = branch.timeline.here()?;
         let frame = self.frame();
         let look = Look {
             world: &moment.world,
             frame: &frame,
-            at: self.at,
+            at: self.run.at(),
             trace: cache.trace.as_ref(),
             step: cache.step.as_ref().map(|step| Seen {
                 step,
                 sender: branch.timeline.index(step.id.0).and_then(|b| b.sender),
                 before: before_on_line(&branch.timeline, step.id.0),
             }),
-            txn: transaction(branch.timeline.monitor(), target, self.at),
+            txn: transaction(branch.timeline.monitor(), target, self.run.at()),
             decisions: &cache.decisions[cache.decisions.len().saturating_sub(DECISIONS)..],
         };
         make(&look)
@@ -137,14 +137,14 @@ impl Lab {
         };
         cache.of = Some((target.clone(), shown));
         if let Target::Server(server) = target {
-            cache.decisions = self.branch_state().index.decisions(*server, self.at);
+            cache.decisions = self.run.branch().index.decisions(*server, self.run.at());
         }
         cache
     }
 
     /// One more step is shown.
     fn gone_on(&self, mut cache: InspectCache, target: &Target) -> InspectCache {
-        let timeline = &self.branch_state().timeline;
+        let timeline = &self.run.branch().timeline;
         if let Some(moment) = timeline.here()
             && let Some(step) = &moment.step
         {
@@ -154,19 +154,19 @@ impl Lab {
             if cache.trace.as_ref().is_none_or(|p| p.end.is_none()) {
                 cache.trace = timeline.message_trace(*id);
             }
-            let own = own_steps(cache.trace.as_ref(), self.at);
+            let own = own_steps(cache.trace.as_ref(), self.run.at());
             if own.len() != cache.history.len() {
                 cache.history = self.past_steps(&own);
             }
         }
-        if !self.playing && cache.next.is_none_or(|next| next < self.at) {
+        if !self.playing && cache.next.is_none_or(|next| next < self.run.at()) {
             cache.next = self.next_step(&cache, target);
         }
         cache
     }
 
     fn searched(&self, target: &Target) -> InspectCache {
-        let (timeline, at) = (&self.branch_state().timeline, self.at);
+        let (timeline, at) = (&self.run.branch().timeline, self.run.at());
         let mut cache = InspectCache::default();
         match target {
             Target::Message(id) => {
@@ -195,7 +195,7 @@ impl Lab {
 
     /// Walks over the last steps, and those around the commit of a transaction.
     fn look_up(&self, cache: &mut InspectCache, target: &Target) {
-        let (timeline, at) = (&self.branch_state().timeline, self.at);
+        let (timeline, at) = (&self.run.branch().timeline, self.run.at());
         let recent = at.saturating_sub(WINDOW);
         let txn = transaction(timeline.monitor(), target, at);
         if let Some(txn) = txn.filter(|txn| txn.seen < recent) {
@@ -209,7 +209,7 @@ impl Lab {
 
     /// The first step behind the moment shown that concerns the target, unless it is far.
     fn next_step(&self, cache: &InspectCache, target: &Target) -> Option<u64> {
-        let (timeline, at) = (&self.branch_state().timeline, self.at);
+        let (timeline, at) = (&self.run.branch().timeline, self.run.at());
         if let Some(trace) = &cache.trace {
             let own = own_steps(Some(trace), u64::MAX);
             return own.into_iter().find(|step| *step >= at);
@@ -231,8 +231,8 @@ impl Lab {
         if from >= end {
             return;
         }
-        let world = self.branch_state().timeline.world();
-        self.branch_state().timeline.replay_from(from, &mut |step| {
+        let world = self.run.branch().timeline.world();
+        self.run.branch().timeline.replay_from(from, &mut |step| {
             if step.id.0 < end {
                 cache.note(step, target, world);
             }
@@ -242,7 +242,7 @@ impl Lab {
 
     /// These steps as lines of a history, ascending.
     fn past_steps(&self, numbers: &[u64]) -> Vec<PastStep> {
-        let timeline = &self.branch_state().timeline;
+        let timeline = &self.run.branch().timeline;
         let mut wanted = numbers.to_vec();
         wanted.order();
         wanted.dedup();
@@ -256,7 +256,7 @@ impl Lab {
 
     /// Says of each operation which line it writes, or why it cannot be done.
     fn judge_offers(&self, groups: &mut [Offers], cache: &mut InspectCache) {
-        let Some(moment) = self.branch_state().timeline.here() else {
+        let Some(moment) = self.run.branch().timeline.here() else {
             return;
         };
         let offers = groups.iter_mut().flat_map(|group| &mut group.all);
@@ -298,7 +298,7 @@ impl Lab {
         if let Some((.., result)) = known.find(|(at, it, _)| *at == begin.after && *it == command) {
             return result.clone();
         }
-        let then = self.branch_state().timeline.world_at(begin.after);
+        let then = self.run.branch().timeline.world_at(begin.after);
         let result = tried(&then, std::slice::from_ref(&command));
         cache.trials.push((begin.after, command, result.clone()));
         result

@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::Lab;
-use super::branch::BranchState;
+use super::run::BranchState;
 use zablab_script::scenario::ast::Action;
 use zablab_script::scenario::{Program, parse, print};
 use zablab_sim::world::Command;
@@ -77,16 +77,16 @@ impl Lab {
     pub fn download_run(&self) -> Download {
         let mut places = BTreeMap::new();
         let mut files = Vec::new();
-        for (server, image) in loaded(self.branch_state()) {
+        for (server, image) in loaded(self.run.branch()) {
             let dir = format!("disks/{}", server.0);
             if !places.contains_key(&image.name) {
                 files.extend(version_2(&format!("{dir}/"), &**image));
                 places.insert(image.name.clone(), dir);
             }
         }
-        let script = match parse(&self.branch_state().script()) {
+        let script = match parse(&self.run.branch().script()) {
             Ok(program) if !places.is_empty() => print::program(&placed(&program, &places)),
-            _ => self.branch_state().script(),
+            _ => self.run.branch().script(),
         };
         files.insert(0, ("run.zab".to_owned(), Content::from(script.as_bytes())));
         self.download("zablab-run.tar".to_owned(), files)
@@ -97,7 +97,7 @@ impl Lab {
     pub fn download_disks(&self) -> Download {
         let mut names: Vec<&str> = Vec::new();
         let mut files = Vec::new();
-        let branches = self.branches.iter();
+        let branches = self.run.branches().iter();
         for (_, image) in branches.flat_map(|branch| loaded(branch)) {
             if !names.contains(&image.name.as_str()) {
                 names.push(&image.name);
@@ -109,7 +109,7 @@ impl Lab {
 
     /// True when the branch that is shown began with disks that were brought in.
     pub fn has_disks(&self) -> bool {
-        loaded(self.branch_state()).next().is_some()
+        loaded(self.run.branch()).next().is_some()
     }
 
     pub(super) fn disk_of(&self, server: ServerId) -> Option<&Disk> {
@@ -118,7 +118,7 @@ impl Lab {
     }
 
     fn download(&self, name: String, files: Vec<(String, Content)>) -> Download {
-        let config = &self.branch_state().timeline.recording().config;
+        let config = &self.run.branch().timeline.recording().config;
         let now_s =
             config.clock_ms / 1_000 + i64::try_from(self.frame().now_us / 1_000_000).unwrap_or(0);
         Download {

@@ -13,11 +13,9 @@
 //!
 //! Not here: when steps are shown. That is [`super::playback`], which tells this about each message.
 
-use std::collections::BTreeMap;
-use std::sync::Arc;
-
 use super::Lab;
 use super::playback::{FLIGHT_US, Playback};
+use std::collections::BTreeMap;
 use zablab_view::Frame;
 use zablab_view::backup_transfers::Pace;
 
@@ -209,8 +207,9 @@ impl Lab {
     /// Plans playback from the moment that is shown. Messages start where an older plan has them, or
     /// where they are in simulated time.
     pub(super) fn plan(&mut self, older: Option<&Playback>) {
-        let branch = Arc::make_mut(&mut self.branches[self.branch]);
-        let moment = branch.timeline.seek(self.at);
+        let at = self.run.at();
+        let branch = self.run.branch_mut();
+        let moment = branch.timeline.seek(at);
         let frame = &self.frame;
         let seen = |journey: Journey| {
             let flight = older.and_then(|older| older.flight(journey.id));

@@ -5,8 +5,7 @@ use std::sync::Arc;
 
 use super::action::Action;
 use super::beside::OtherRun;
-use super::bookmarks;
-use super::branch::BranchState;
+use super::branches;
 use super::breaches::{self, Breach};
 use super::breakpoints::Breakpoints;
 use super::consequence::Consequence;
@@ -22,10 +21,10 @@ use super::lamps::lamps;
 use super::lesson::Lesson;
 use super::open_question::Given;
 use super::playback::Playback;
+use super::run::Run;
 use super::scenarios::{Beat, Scenario};
 use super::space_time::SpaceTimes;
 use super::transport::{EventLine, Notice, NoticeKind, Transport};
-use super::undo::UndoHistory;
 use super::unit::Unit;
 use super::work::Job;
 use zablab_script::scenario::Images;
@@ -48,8 +47,8 @@ const AT_ONCE: u64 = 64;
 /// A run in the hands of a user.
 #[derive(Clone, Debug)]
 pub struct Lab {
-    pub(super) scenario: Option<&'static Scenario>,
-    /// Its beats, as their author tells them.
+    pub(super) run: Run,
+    /// The beats of the scenario, as their author tells them.
     pub(super) beats: BTreeMap<String, Beat>,
     pub(super) group: Option<Group>,
     /// What makes a lesson of it.
@@ -66,10 +65,6 @@ pub struct Lab {
     pub(super) corrected: Option<(&'static Scenario, bool)>,
     /// What the reader's own deeds came to, while the run stands still.
     pub(super) consequence: Option<Consequence>,
-    pub(super) branches: Vec<Arc<BranchState>>,
-    pub(super) branch: usize,
-    /// Steps shown.
-    pub(super) at: u64,
     pub(super) speed: super::Speed,
     pub(super) playback: Option<Playback>,
     pub(super) playing: bool,
@@ -91,12 +86,10 @@ pub struct Lab {
     pub(super) job: Option<Job>,
     /// A restore that is tried, or was.
     pub(super) drill: Option<Drill>,
-    pub(super) past: UndoHistory,
     pub(super) consoles: Consoles,
     /// How far one step goes, when the reader chose it.
     pub(super) unit: Option<Unit>,
     pub(super) breakpoints: Breakpoints,
-    pub(super) bookmarks: Vec<bookmarks::Mark>,
     /// The branches that are compared, by name.
     pub(super) compared: Option<[String; 2]>,
     pub(super) imports: Imports,
@@ -105,13 +98,12 @@ pub struct Lab {
     pub(super) cache: InspectCache,
     pub(super) shelves: Shelves,
     pub(super) version: u64,
-    pub(super) edition: u64,
 }
 
 impl Lab {
     /// The id of the scenario that is shown; none for a script of one's own.
     pub fn scenario(&self) -> Option<String> {
-        self.scenario.map(|s| s.id.to_owned())
+        self.run.scenario().map(|s| s.id.to_owned())
     }
 
     /// The theme of that scenario.
@@ -126,11 +118,12 @@ impl Lab {
 
     /// Is the moment shown one that the transport stops at as notable?
     pub fn is_turning_point(&self) -> bool {
-        self.branch_state()
+        self.run
+            .branch()
             .index
             .traces
-            .previous(Unit::Notable, self.at + 1)
-            == Some(self.at)
+            .previous(Unit::Notable, self.run.at() + 1)
+            == Some(self.run.at())
     }
 
     /// Changes whenever something else is to be shown.
@@ -140,7 +133,7 @@ impl Lab {
 
     /// Changes with every edit: then [`Lab::saved`] says something else.
     pub fn edition(&self) -> u64 {
-        self.edition
+        self.run.edition()
     }
 
     /// What the bench shows.
@@ -161,14 +154,17 @@ impl Lab {
     /// The last line of the script that has been carried out at the moment shown, or is under way;
     /// from 1.
     pub fn script_line(&self) -> Option<u32> {
-        self.lines.up_to(self.at).last().map(|(_, line)| *line)
+        self.lines
+            .up_to(self.run.at())
+            .last()
+            .map(|(_, line)| *line)
     }
 
     /// The state of the controls.
     pub fn transport(&self) -> Transport {
         Transport {
-            step: self.at,
-            total: self.branch_state().timeline.len(),
+            step: self.run.at(),
+            total: self.run.branch().timeline.len(),
             playing: self.playing,
             speed: self.speed,
             unit: self.unit(),
@@ -179,16 +175,16 @@ impl Lab {
             marks: self.marks(),
             covers: self.covers(),
             gap: self.cover_gap(),
-            branches: self.branch_list(),
-            branch: self.branch,
-            undo: self.past.undo.last().map(|state| state.name.clone()),
-            redo: self.past.redo.last().map(|state| state.name.clone()),
+            branches: branches::list(&self.run),
+            branch: self.run.shown(),
+            undo: self.run.undo_name().cloned(),
+            redo: self.run.redo_name().cloned(),
         }
     }
 
     /// What is broken at the moment that is shown, with the steps that show it.
     pub fn breaches(&self) -> Arc<[Breach]> {
-        match self.branch_state().rest {
+        match self.run.branch().rest {
             // The checks would answer the question that is open.
             Some(_) => Arc::default(),
             None => Arc::clone(&self.breaches.shown),
@@ -198,7 +194,7 @@ impl Lab {
     /// I1 to I6 at the moment shown. While a question is open, none says yet that it is broken.
     pub fn lamps(&self) -> Vec<Lamp> {
         let mut lamps = self.frame.lamps.clone();
-        if self.branch_state().rest.is_some() {
+        if self.run.branch().rest.is_some() {
             for lamp in lamps.iter_mut().filter(|lamp| lamp.holds == Some(false)) {
                 (lamp.holds, lamp.broken) = (None, None);
             }
@@ -208,7 +204,7 @@ impl Lab {
 
     /// The named moments of the branch that is shown.
     pub fn beats(&self) -> Vec<String> {
-        let beats = &self.branch_state().timeline.recording().beats;
+        let beats = &self.run.branch().timeline.recording().beats;
         beats.iter().map(|beat| beat.name.clone()).collect()
     }
 
@@ -286,15 +282,14 @@ impl Lab {
             Action::UseDisks(plan) => self.use_disks(&plan),
             Action::CloseImport => self.close_import(),
             Action::FilterEvents(filter) => {
-                self.search = Search::new(filter, self.at, self.edition);
+                self.search = Search::new(filter, self.run.at(), self.run.edition());
             }
             Action::Undo => self.undo(),
             Action::Redo => self.redo(),
             Action::Columns(by) => self.turn_columns(by),
-            Action::SwitchBranch(to) if to < self.branches.len() => {
-                self.branch = to;
-                self.edition += 1;
-                self.jump(self.at);
+            Action::SwitchBranch(to) if to < self.run.branches().len() => {
+                self.run.switch_to(to);
+                self.jump(self.run.at());
             }
             Action::NameBranch(at, name) => self.name_branch(at, &name),
             Action::DeleteBranch(at) => self.delete_branch(at),
@@ -313,7 +308,7 @@ impl Lab {
             self.tour = None;
             self.consequence = self
                 .own_consequence()
-                .filter(|_| self.branch_state().source.is_none());
+                .filter(|_| self.run.branch().source.is_none());
         }
         self.note_script();
     }
@@ -321,7 +316,7 @@ impl Lab {
     /// Writes the run down as a script, when it stands still.
     pub(super) fn note_script(&mut self) {
         if !self.playing {
-            let (script, lines) = self.branch_state().script_with_places();
+            let (script, lines) = self.run.branch().script_with_places();
             self.script = script.into();
             self.lines = lines;
         }
@@ -329,20 +324,12 @@ impl Lab {
 
     /// Shows a named moment, if there is one of that name.
     pub(super) fn seek_beat(&mut self, name: &str) {
-        if let Some(at) = self.branch_state().beat(name) {
+        if let Some(at) = self.run.branch().beat(name) {
             self.jump(at);
         }
     }
 
     // --- where we are ---
-
-    pub(super) fn branch_state(&self) -> &BranchState {
-        &self.branches[self.branch]
-    }
-
-    pub(super) fn branch_state_mut(&mut self) -> &mut BranchState {
-        Arc::make_mut(&mut self.branches[self.branch])
-    }
 
     /// Makes the frame of the moment after `steps` steps.
     pub(super) fn show(&mut self, steps: u64) {
@@ -350,11 +337,11 @@ impl Lab {
         let writes = self.lesson.iter().flat_map(|lesson| &lesson.writes);
         let named: Vec<Follow> = writes.map(|write| write.follow.clone()).collect();
         let told = self.told_writes(steps);
-        let branch = Arc::make_mut(&mut self.branches[self.branch]);
-        branch.timeline.seek(steps);
+        let before = self.run.at();
+        self.run.seek(steps);
+        let branch = self.run.branch();
         let moment = branch.timeline.here().expect("it was sought just now");
-        let goes_on = self.at + 1 == moment.world.steps();
-        self.at = moment.world.steps();
+        let goes_on = before + 1 == self.run.at();
         match &moment.step {
             Some(step) if goes_on && !self.events.is_empty() => {
                 self.events.push_back(event(step, &moment.world));
@@ -366,9 +353,9 @@ impl Lab {
         }
         if let Some(search) = &mut self.search {
             let step = moment.step.as_ref().filter(|_| goes_on);
-            search.follow(self.at, step, self.edition, &moment.world);
+            search.follow(self.run.at(), step, self.run.edition(), &moment.world);
         }
-        let (at, index) = (self.at, &branch.index);
+        let (at, index) = (self.run.at(), &branch.index);
         let monitor = branch.timeline.monitor();
         let answered = monitor.ledger().rev().take(TOLD);
         let answered = answered.filter(|(record, committed, told)| match record.txn.body {
@@ -419,7 +406,7 @@ impl Lab {
 
     /// Goes to a place and stays there.
     pub(super) fn jump(&mut self, steps: u64) {
-        let steps = steps.min(self.branch_state().timeline.len());
+        let steps = steps.min(self.run.branch().timeline.len());
         self.playback = None;
         self.show(steps);
         if self.playing {
@@ -429,8 +416,8 @@ impl Lab {
 
     /// Makes the run at least so long. False when nothing can happen any more, or a question comes first.
     pub(super) fn grow_to(&mut self, steps: u64) -> bool {
-        if self.branch_state().rest.is_some() {
-            return self.branch_state().timeline.len() >= steps;
+        if self.run.branch().rest.is_some() {
+            return self.run.branch().timeline.len() >= steps;
         }
         if steps > STEPS_MAX {
             self.say(
@@ -442,8 +429,8 @@ impl Lab {
             );
             return false;
         }
-        while self.branch_state().timeline.len() < steps {
-            if !self.branch_state_mut().step() {
+        while self.run.branch().timeline.len() < steps {
+            if !self.run.branch_mut().step() {
                 return false;
             }
         }
@@ -452,7 +439,7 @@ impl Lab {
 
     /// How far one step goes: as the reader chose, else as suits the run.
     fn unit(&self) -> Unit {
-        let usual = match self.scenario {
+        let usual = match self.run.scenario() {
             Some(_) => Unit::Beat,
             None => Unit::Message,
         };
@@ -463,8 +450,8 @@ impl Lab {
 
     fn step(&mut self, by: i64) {
         self.playing = false;
-        let to = self.at.saturating_add_signed(by);
-        if to > self.branch_state().timeline.len() + AT_ONCE {
+        let to = self.run.at().saturating_add_signed(by);
+        if to > self.run.branch().timeline.len() + AT_ONCE {
             self.job = Some(Job::Grow { to, search: None });
             return;
         }

@@ -12,7 +12,7 @@ const FLAGS: u64 = 240;
 impl Lab {
     /// Every mark, ascending.
     pub(super) fn marks(&self) -> Vec<Mark> {
-        let branch = self.branch_state();
+        let branch = self.run.branch();
         let beats = branch.timeline.recording().beats.iter().map(|beat| Mark {
             step: beat.at_step,
             kind: MarkKind::Beat,
@@ -45,7 +45,7 @@ impl Lab {
 
     /// One flag for each small part of the run.
     fn thin_flags(&self) -> Vec<Mark> {
-        let total = self.branch_state().timeline.len().max(1);
+        let total = self.run.branch().timeline.len().max(1);
         let mut last = None;
         let begins_part = |(step, _): &(u64, _)| {
             let part = step * FLAGS / total;

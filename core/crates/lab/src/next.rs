@@ -11,8 +11,8 @@
 use std::sync::Arc;
 
 use super::Lab;
-use super::branch::BranchState;
 use super::lesson::Write;
+use super::run::BranchState;
 use super::transport::NoticeKind;
 use super::unit::Unit;
 use zablab_sim::history::classify::Milestone;
@@ -47,7 +47,7 @@ impl Lab {
         if self.is_asking() {
             return self.say_answer_first();
         }
-        match self.branch_state().next_stop(Unit::Beat, self.at) {
+        match self.run.branch().next_stop(Unit::Beat, self.run.at()) {
             Some(chapter) => self.tour_to(chapter, watch),
             None => self.go_to_next_news(watch),
         }
@@ -55,9 +55,12 @@ impl Lab {
 
     /// Shows the last chapter's way again.
     pub(super) fn again(&mut self, watch: bool) {
-        let chapter = self.branch_state().previous_stop(Unit::Beat, self.at + 1);
+        let chapter = self
+            .run
+            .branch()
+            .previous_stop(Unit::Beat, self.run.at() + 1);
         let end = self.tour.take().unwrap_or(chapter);
-        let start = self.branch_state().previous_stop(Unit::Beat, end);
+        let start = self.run.branch().previous_stop(Unit::Beat, end);
         self.playing = false;
         self.jump(start);
         self.tour_to(end, watch);
@@ -79,7 +82,7 @@ impl Lab {
 
     /// A run of the reader's own, from the first chapter of the lesson on.
     pub(super) fn begin_free_play(&mut self) {
-        let main = Arc::clone(&self.branches[0]);
+        let main = Arc::clone(&self.run.branches()[0]);
         let from = self.lesson.as_ref().and_then(|lesson| lesson.from.as_ref());
         let named = from.and_then(|from| main.beat(from));
         let first = main.timeline.recording().beats.first();
@@ -89,7 +92,7 @@ impl Lab {
         let title = text!("your own run", "你自己的运行");
         let line = BranchState {
             title,
-            ..main.fork(start, self.free_branch_name())
+            ..main.fork(start, self.run.free_branch_name())
         };
         self.playing = false;
         self.adopt(line, start, |_, _| Text::default());
@@ -110,7 +113,7 @@ impl Lab {
             }
             return;
         };
-        let main = self.branches[0].whole();
+        let main = self.run.branches()[0].whole();
         let commands = &main.timeline.recording().commands;
         let asked = |write: &Write| {
             let mut asked = commands.iter().filter(|recorded| match &*recorded.command {
@@ -138,13 +141,13 @@ impl Lab {
 
     /// Where something is found behind the moment shown. The run grows up to there, or stays as it is.
     pub(super) fn look_ahead(&mut self, find: fn(&BranchState, u64) -> Option<u64>) -> Option<u64> {
-        let before = Arc::clone(&self.branches[self.branch]);
-        let (at, len) = (self.at, before.timeline.len());
+        let before = self.run.keep_branch();
+        let (at, len) = (self.run.at(), before.timeline.len());
         for steps in len..=len + AHEAD {
-            if let Some(found) = find(self.branch_state(), at) {
+            if let Some(found) = find(self.run.branch(), at) {
                 if steps > len {
                     let seen = before.foreseen.unwrap_or(len).min(len);
-                    self.branch_state_mut().foreseen = Some(seen.max(at));
+                    self.run.branch_mut().foreseen = Some(seen.max(at));
                 }
                 return Some(found);
             }
@@ -152,7 +155,7 @@ impl Lab {
                 break;
             }
         }
-        self.branches[self.branch] = before;
+        self.run.swap_branch(self.run.shown(), before);
         None
     }
 
@@ -164,7 +167,7 @@ impl Lab {
         }
         let older = self.playback.take();
         self.plan(older.as_ref());
-        let line = &self.branches[self.branch];
+        let line = self.run.branch();
         if let Some(playback) = &mut self.playback {
             playback.tour(end, line.timeline.recording());
         }
@@ -186,8 +189,7 @@ impl Lab {
     /// The lesson again, where it ends.
     pub(super) fn back_to_lesson(&mut self) {
         self.playing = false;
-        self.branch = 0;
-        self.edition += 1;
+        self.run.switch_to(0);
         self.jump(u64::MAX);
     }
 }

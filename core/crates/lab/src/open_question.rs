@@ -12,8 +12,8 @@
 use std::sync::Arc;
 
 use super::Lab;
-use super::branch::BranchState;
 use super::lesson::{Lesson, Question};
+use super::run::BranchState;
 use super::transport::NoticeKind;
 
 /// What a reader made of a question.
@@ -49,9 +49,9 @@ impl BranchState {
 impl Lab {
     /// The question that is asked at the moment shown, or explained there.
     pub(super) fn question_here(&self) -> Option<&Question> {
-        let lesson = self.lesson.as_ref().filter(|_| self.branch == 0)?;
-        let beats = &self.branch_state().timeline.recording().beats;
-        let here = beats.iter().filter(|beat| beat.at_step == self.at);
+        let lesson = self.lesson.as_ref().filter(|_| self.run.shown() == 0)?;
+        let beats = &self.run.branch().timeline.recording().beats;
+        let here = beats.iter().filter(|beat| beat.at_step == self.run.at());
         let is_at = |question: &&Question, beat: &str| {
             let answered = matches!(self.given.get(&question.at), Some(Given::Answer(_)));
             match answered && !question.then.is_empty() {
@@ -72,7 +72,7 @@ impl Lab {
 
     /// The lesson ends at its first open question, or is whole again.
     pub(super) fn hold_back(&mut self) {
-        let Some(main) = self.branches.first() else {
+        let Some(main) = self.run.branches().first() else {
             return;
         };
         let whole = main.rest.as_ref().unwrap_or(main);
@@ -85,7 +85,7 @@ impl Lab {
             None if main.rest.is_none() => return,
             None => Arc::clone(whole),
         };
-        self.branches[0] = main;
+        self.run.swap_branch(0, main);
         self.breakpoints.forget();
     }
 
@@ -95,13 +95,13 @@ impl Lab {
         if std::mem::replace(&mut self.asks, asks) == asks {
             return;
         }
-        let lesson = self.scenario.and_then(Lesson::of);
+        let lesson = self.run.scenario().and_then(Lesson::of);
         let Some(lesson) = lesson.filter(|lesson| !lesson.has_write()) else {
             return;
         };
         self.lesson = asks.then_some(lesson);
-        self.skip_before(self.at);
-        self.jump(self.at);
+        self.skip_before(self.run.at());
+        self.jump(self.run.at());
     }
 
     /// A reader answers the question that is open, or skips it.
@@ -112,18 +112,18 @@ impl Lab {
         let at = question.at.clone();
         self.given.insert(at, given);
         self.hold_back();
-        self.jump(self.at);
+        self.jump(self.run.at());
     }
 
     /// Who asks for a later moment by its name has skipped the questions before it.
     pub(super) fn skip_to(&mut self, anchor: &str) {
-        let main = Arc::clone(&self.branches[self.branch]);
+        let main = self.run.keep_branch();
         let Some(rest) = main.rest.clone().filter(|_| self.place_of(anchor).is_err()) else {
             return;
         };
-        self.branches[self.branch] = rest;
+        self.run.swap_branch(self.run.shown(), rest);
         let Ok(place) = self.place_of(anchor) else {
-            self.branches[self.branch] = main;
+            self.run.swap_branch(self.run.shown(), main);
             return;
         };
         self.skip_before(place);
@@ -131,7 +131,7 @@ impl Lab {
 
     /// What is asked before a moment that was seen counts as skipped.
     fn skip_before(&mut self, place: u64) {
-        let beats = &self.branches[0].whole().timeline.recording().beats;
+        let beats = &self.run.branches()[0].whole().timeline.recording().beats;
         for beat in beats.iter().filter(|beat| beat.at_step < place) {
             let given = self.given.entry(beat.name.clone());
             given.or_insert(Given::Skipped);

@@ -4,7 +4,6 @@ use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 
 use super::beside::OtherRun;
-use super::branch::BranchState;
 use super::breakpoints::Breakpoints;
 use super::console::Consoles;
 use super::disks::Shelves;
@@ -12,9 +11,9 @@ use super::explain::InspectCache;
 use super::gallery::Group;
 use super::import::Imports;
 use super::lesson::Lesson;
+use super::run::{BranchState, Run};
 use super::scenarios::{SCENARIOS, Scenario};
 use super::space_time::SpaceTimes;
-use super::undo::UndoHistory;
 use super::work::{ScriptRun, Slice};
 use super::{Lab, beside, breaches};
 use zablab_script::scenario::{Images, ScriptError};
@@ -70,7 +69,6 @@ impl Lab {
     /// A run that is not shown yet.
     pub(super) fn around(main: BranchState) -> Self {
         Self {
-            scenario: None,
             beats: BTreeMap::new(),
             group: None,
             lesson: None,
@@ -80,9 +78,7 @@ impl Lab {
             beside: None,
             corrected: None,
             consequence: None,
-            branches: vec![Arc::new(main)],
-            branch: 0,
-            at: 0,
+            run: Run::new(main),
             speed: super::Speed::default(),
             playback: None,
             playing: false,
@@ -97,27 +93,31 @@ impl Lab {
             notice: None,
             job: None,
             drill: None,
-            past: UndoHistory::default(),
             consoles: Consoles::default(),
             unit: None,
             breakpoints: Breakpoints::default(),
-            bookmarks: Vec::new(),
             compared: None,
             imports: Imports::default(),
             space_times: SpaceTimes::default(),
             cache: InspectCache::default(),
             shelves: Shelves::default(),
             version: 0,
-            edition: 0,
         }
     }
 
     pub(super) fn set_scenario(&mut self, scenario: Option<&'static Scenario>) {
-        if self.scenario.map(|s| s.id) != scenario.map(|s| s.id) {
+        let before = self.run.scenario();
+        self.run.set_scenario(scenario);
+        self.read_scenario(before);
+    }
+
+    /// Reads the texts and the lesson of the run's scenario. Answers are kept if that is still the one from `before`.
+    pub(super) fn read_scenario(&mut self, before: Option<&'static Scenario>) {
+        let scenario = self.run.scenario();
+        if before.map(|s| s.id) != scenario.map(|s| s.id) {
             self.given.clear();
             self.corrected = scenario.and_then(beside::corrected);
         }
-        self.scenario = scenario;
         let lesson = scenario.and_then(Lesson::of);
         self.lesson = lesson.filter(|it| self.asks || it.has_write());
         self.beats = scenario.map(Scenario::beats).unwrap_or_default();
@@ -131,7 +131,7 @@ impl Lab {
         if let Some(first) = self.beats().into_iter().next().filter(|_| only_asks) {
             // A question is about what was seen before it.
             self.seek_beat(&first);
-        } else if let Some(start) = self.scenario.and_then(Scenario::start) {
+        } else if let Some(start) = self.run.scenario().and_then(Scenario::start) {
             self.seek_beat(start.trim_start_matches("beat:"));
         }
     }

@@ -93,19 +93,22 @@ impl Lab {
         };
         let frame = self.frame();
         Picture {
-            columns: columns(lesson, self.lit_write(self.at), &frame),
-            people: people(lesson, self.lit_write(self.at), &frame),
+            columns: columns(lesson, self.lit_write(self.run.at()), &frame),
+            people: people(lesson, self.lit_write(self.run.at()), &frame),
             backups: self.kept(lesson, &frame),
             client: None,
         }
     }
 
     fn kept(&self, lesson: &Lesson, frame: &Frame) -> Vec<Kept> {
-        let recording = self.branch_state().timeline.recording();
-        let since = recording.beats.iter().rfind(|beat| beat.at_step < self.at);
+        let recording = self.run.branch().timeline.recording();
+        let since = recording
+            .beats
+            .iter()
+            .rfind(|beat| beat.at_step < self.run.at());
         let since = since.map_or(0, |beat| beat.at_step);
         let recent = recording.commands.iter();
-        let recent = recent.filter(|it| (since..self.at).contains(&it.at_step));
+        let recent = recent.filter(|it| (since..self.run.at()).contains(&it.at_step));
         let copied: Vec<(&str, ServerId)> = recent
             .filter_map(|it| match &*it.command {
                 Command::Copy { name, to } => Some((name.as_str(), *to)),

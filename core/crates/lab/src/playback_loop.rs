@@ -19,9 +19,9 @@ impl Lab {
             return false;
         }
         let mut time_us = wall_us * self.pace() / 1_000;
-        let mut shown = self.at;
+        let mut shown = self.run.at();
         for _ in 0..SHOWN_AT_ONCE {
-            let branch = &self.branches[self.branch];
+            let branch = self.run.branch();
             let Some(playback) = &mut self.playback else {
                 return self.playing;
             };
@@ -49,7 +49,7 @@ impl Lab {
                 }
             }
         }
-        if shown != self.at {
+        if shown != self.run.at() {
             self.version += 1;
             self.show(shown);
             self.print_replies();
@@ -74,20 +74,23 @@ impl Lab {
         if self.tour.is_some() {
             return self.tour == Some(steps);
         }
-        let branch = self.branch_state();
+        let branch = self.run.branch();
         let beats = &branch.timeline.recording().beats;
-        self.scenario.is_some()
+        self.run.scenario().is_some()
             && branch.source.is_some()
             && beats.iter().any(|beat| beat.at_step == steps)
     }
 
     /// Pauses, and says why, when nothing but heartbeats has been seen for long: for a page, whose reader waits.
     pub fn rest_when_quiet(&mut self) {
-        let branch = self.branch_state();
-        if !self.playing || self.at < branch.timeline.len() {
+        let branch = self.run.branch();
+        if !self.playing || self.run.at() < branch.timeline.len() {
             return;
         }
-        let last = branch.index.traces.previous(Unit::Message, self.at + 1);
+        let last = branch
+            .index
+            .traces
+            .previous(Unit::Message, self.run.at() + 1);
         let last = branch.timeline.index(last.unwrap_or(0));
         let silence = last.map(|last| branch.timeline.now().since(last.at).as_us());
         if silence >= Some(QUIET_US) {
@@ -98,6 +101,6 @@ impl Lab {
 
     /// Did a lamp turn red with the last of so many steps?
     fn breaks_at(&self, steps: u64) -> bool {
-        self.branch_state().broken().any(|broken| broken == steps)
+        self.run.branch().broken().any(|broken| broken == steps)
     }
 }

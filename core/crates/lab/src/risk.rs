@@ -134,7 +134,12 @@ impl Lab {
         let end = |row: &ServerRow| match puts.iter().find(|put| put.server == row.id) {
             Some(put) => put.clone(),
             None => {
-                let put = self.branch_state().index.coverage.put_on(row.id, self.at);
+                let put = self
+                    .run
+                    .branch()
+                    .index
+                    .coverage
+                    .put_on(row.id, self.run.at());
                 let put = put.filter(|_| !row.power.has_memory());
                 let known = |zxid: &Zx| zxid.counter > 0 || zxid.epoch > 0;
                 End {

@@ -19,11 +19,9 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use super::Lab;
-use super::bookmarks::Mark;
-use super::branch::BranchState;
 use super::breakpoints::Condition;
+use super::run::{BranchState, MarkedStep, RunState};
 use super::scenarios::Scenario;
-use super::undo::UndoState;
 use zablab_store::base::Text;
 
 /// Beyond so many bytes only the branch that is shown is kept.
@@ -33,7 +31,7 @@ const HEAD: &str = "zablab-run 1";
 /// What was kept. Its branches come back one by one, as their scripts run.
 #[derive(Clone, Debug)]
 pub(super) struct SavedRun {
-    pub(super) state: UndoState,
+    pub(super) state: RunState,
     pub(super) breakpoints: Vec<Condition>,
     /// Branches that are still to run.
     pub(super) left: VecDeque<SavedLine>,
@@ -53,30 +51,32 @@ impl Lab {
     /// The run as text for [`super::Action::Restore`]; `None` while it is a built-in scenario as it
     /// comes.
     pub fn saved(&self) -> Option<String> {
-        let source = &self.branch_state().whole().source;
+        let source = &self.run.branch().whole().source;
         let untouched = |s: &Scenario| source.as_deref() == Some(s.script());
-        let unmarked = self.bookmarks.is_empty() && self.breakpoints.set.is_empty();
-        if self.branches.len() == 1 && unmarked && self.scenario.is_some_and(untouched) {
+        let unmarked = self.run.bookmarks().is_empty() && self.breakpoints.set.is_empty();
+        if self.run.branches().len() == 1 && unmarked && self.run.scenario().is_some_and(untouched)
+        {
             return None;
         }
-        let all = self.written(&self.branches, self.branch);
+        let all = self.written(self.run.branches(), self.run.shown());
         if all.len() <= BYTES_MAX {
             return Some(all);
         }
-        let shown = Arc::clone(&self.branches[self.branch]);
+        let shown = self.run.keep_branch();
         Some(self.written(&[shown], 0))
     }
 
     fn written(&self, branches: &[Arc<BranchState>], shown: usize) -> String {
         let mut lines = vec![HEAD.to_owned()];
         lines.extend(
-            self.scenario
+            self.run
+                .scenario()
                 .map(|scenario| format!("scenario {}", scenario.id)),
         );
-        lines.push(format!("shown {shown} {}", self.at));
+        lines.push(format!("shown {shown} {}", self.run.at()));
         let set = self.breakpoints.set.iter();
         lines.extend(set.map(|condition| format!("break {condition}")));
-        for Mark { branch, step, name } in &self.bookmarks {
+        for MarkedStep { branch, step, name } in self.run.bookmarks() {
             lines.push(format!("bookmark {branch} {step} {name}"));
         }
         for branch in branches {
@@ -144,11 +144,10 @@ impl SavedRun {
             });
         }
         let last = left.len().checked_sub(1)?;
-        let state = UndoState {
-            name: Text::default(),
+        let state = RunState {
             scenario,
             branches: Vec::new(),
-            branch: branch.min(last),
+            shown: branch.min(last),
             at,
             bookmarks: Some(bookmarks),
         };
@@ -160,9 +159,9 @@ impl SavedRun {
     }
 }
 
-fn read_mark(text: &str) -> Option<Mark> {
+fn read_mark(text: &str) -> Option<MarkedStep> {
     let mut words = text.splitn(3, ' ');
-    Some(Mark {
+    Some(MarkedStep {
         branch: words.next()?.to_owned(),
         step: words.next()?.parse().ok()?,
         name: words.next()?.to_owned(),

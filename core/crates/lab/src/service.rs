@@ -9,7 +9,7 @@
 use std::collections::BTreeSet;
 
 use super::Lab;
-use super::branch::BranchState;
+use super::run::BranchState;
 use zablab_sim::history::Moment;
 use zablab_sim::world::{Outcome, RequestOutcome, Step, World};
 use zablab_store::base::{ClientId, Instant, ServerId};
@@ -37,9 +37,9 @@ impl Lab {
     /// Which moment is shown.
     pub fn shown(&self) -> Shown {
         Shown {
-            edition: self.edition,
-            branch: self.branch,
-            step: self.at,
+            edition: self.run.edition(),
+            branch: self.run.shown(),
+            step: self.run.at(),
         }
     }
 
@@ -57,15 +57,15 @@ impl Lab {
 
     /// In what the trees of two servers differ. `None` when the memory of either is gone.
     pub fn tree_difference(&self, left: ServerId, right: ServerId) -> Option<TreeDifference> {
-        let index = &self.branch_state().index;
-        let between = |after: Zxid, to: Zxid| index.committed_between(after, to, self.at);
-        let monitor = self.branch_state().timeline.monitor();
+        let index = &self.run.branch().index;
+        let between = |after: Zxid, to: Zxid| index.committed_between(after, to, self.run.at());
+        let monitor = self.run.branch().timeline.monitor();
         TreeDifference::of(self.now()?, [left, right], between, monitor)
     }
 
     /// What clients were told of their writes, and where those are at the moment shown.
     pub fn ledger(&mut self) -> LedgerView {
-        let branch = &self.branches[self.branch];
+        let branch = self.run.branch();
         match branch.timeline.here() {
             Some(moment) => ledger_of(branch, &moment.world, &mut self.logs),
             None => LedgerView::default(),
@@ -74,12 +74,12 @@ impl Lab {
 
     /// The vault at the moment shown, and what the ledger says was lost by then.
     pub fn vault(&mut self) -> VaultView {
-        let branch = &self.branches[self.branch];
+        let branch = self.run.branch();
         let Some(moment) = branch.timeline.here() else {
             return VaultView::default();
         };
         let lost = LedgerView::lost(&books(branch, &moment.world), &mut self.logs);
-        let (index, at) = (&branch.index, self.at);
+        let (index, at) = (&branch.index, self.run.at());
         let behind = |reached: Zxid| index.writes_after(reached, at);
         let gap = cover::gap(&moment.world, index.committed(at), &behind);
         // What a restore has ended is committed no longer.
@@ -106,7 +106,7 @@ impl Lab {
 
     /// The steps of that instant are few; they are played again to find the one.
     fn step_told(&self, client: ClientId, entry: u32) -> Option<u64> {
-        let timeline = &self.branch_state().timeline;
+        let timeline = &self.run.branch().timeline;
         let asked = timeline.world().clients().get(usize::from(client.0))?;
         let at = match asked.history.get(entry as usize)?.outcome {
             RequestOutcome::Told { at, .. } | RequestOutcome::Unknown { at } => at,
@@ -121,7 +121,7 @@ impl Lab {
 
     /// The moment that is shown.
     fn moment(&self) -> Option<&Moment> {
-        self.branch_state().timeline.here()
+        self.run.branch().timeline.here()
     }
 
     /// The world at that moment.

@@ -98,22 +98,22 @@ impl Lab {
     pub fn shared(&self) -> Shared {
         Shared {
             scenario: self.scenario(),
-            script: self.branch_state().script(),
-            at: self.at,
+            script: self.run.branch().script(),
+            at: self.run.at(),
             digest: self.digest_here(),
         }
     }
 
     /// The upper half of the digest at the moment shown.
     fn digest_here(&self) -> u32 {
-        let moment = self.branch_state().timeline.here();
+        let moment = self.run.branch().timeline.here();
         moment.map_or(0, |moment| (moment.world.digest() >> 32) as u32)
     }
 
     /// The script of a link has run: shows its moment, and says so when that is not the one meant.
     pub(super) fn arrive(&mut self, at: u64, digest: u32) {
         self.jump(at);
-        if self.at != at || self.digest_here() != digest {
+        if self.run.at() != at || self.digest_here() != digest {
             self.say(
                 NoticeKind::Limit,
                 text!("This link was made with another version of the rules. Its commands ran again, but the run went differently.", "这个链接用的是另一版规则。其中的命令已重新执行，但运行过程与当时不同。"),

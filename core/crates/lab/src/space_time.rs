@@ -14,7 +14,7 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use super::Lab;
-use super::branch::BranchState;
+use super::run::BranchState;
 use zablab_sim::history::{StepIndex, Timeline, Walk, causality};
 use zablab_sim::world::Actor;
 use zablab_store::model::{Epoch, Zxid};
@@ -79,11 +79,11 @@ impl Lab {
         cells: Range<u64>,
         differs_from: Option<u64>,
     ) -> SpaceTime {
-        let Some(branch) = self.branches.get(number).map(Arc::clone) else {
+        let Some(branch) = self.run.branches().get(number).map(Arc::clone) else {
             return SpaceTime::default();
         };
         let index = branch.timeline.briefs();
-        let tiles = self.space_times.tiles(number, &branch, self.edition);
+        let tiles = self.space_times.tiles(number, &branch, self.run.edition());
         let all = index.cells();
         let first = cells.start.min(all.saturating_sub(1)) / TILE;
         let end = cells.end.min(all).div_ceil(TILE).min(first + WINDOW);
@@ -101,8 +101,8 @@ impl Lab {
             lanes: lanes::lay_out(branch.timeline.world()),
             now: now(
                 &branch,
-                self.at,
-                (number == self.branch).then_some(self.frame().now_us),
+                self.run.at(),
+                (number == self.run.shown()).then_some(self.frame().now_us),
             ),
             tiles: shown,
             open: open.unwrap_or_default(),
@@ -113,7 +113,7 @@ impl Lab {
 
     /// What led to a step, and what came of it.
     pub fn cone(&self, branch: usize, step: u64) -> Option<ConeView> {
-        let index = self.branches.get(branch)?.timeline.briefs();
+        let index = self.run.branches().get(branch)?.timeline.briefs();
         index.get(step)?;
         let past = causality::past(index, step, step.saturating_sub(REACH));
         let future = causality::future(index, step, step.saturating_add(REACH));
@@ -137,7 +137,7 @@ impl Lab {
 
     /// The life of a write, as far as this branch has it.
     pub fn life(&self, branch: usize, zx: Zx) -> Option<Life> {
-        let branch = self.branches.get(branch)?;
+        let branch = self.run.branches().get(branch)?;
         let zxid = Zxid::new(Epoch(zx.epoch), zx.counter);
         let proposed = branch.timeline.monitor().first_seen(zxid)?.0;
         let mut life = Life {

@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use super::Lab;
 use super::action::Direction;
-use super::branch::BranchState;
+use super::run::BranchState;
 use super::transport::{EventLine, NoticeKind};
 use super::unit::Unit;
 use super::work::{Job, Search};
@@ -81,16 +81,16 @@ impl Lab {
     /// One step in a unit. Where nothing more is recorded the run goes on until there is a stop.
     pub(super) fn step_by(&mut self, unit: Unit, direction: Direction) {
         self.playing = false;
-        let at = self.at;
+        let at = self.run.at();
         if direction == Direction::Back {
-            return self.jump(self.branch_state().previous_stop(unit, at));
+            return self.jump(self.run.branch().previous_stop(unit, at));
         }
-        if unit != Unit::Beat || self.branch_state().next_stop(unit, at).is_some() {
+        if unit != Unit::Beat || self.run.branch().next_stop(unit, at).is_some() {
             return self.search(Search::Stop { unit, since: at });
         }
         // No beat will come behind the last one: the end is where the script led, and then it goes on by event.
         let hit = self.next_hit(at);
-        if hit.is_some() || !self.is_at_head() {
+        if hit.is_some() || !self.run.is_at_head() {
             return self.jump(hit.unwrap_or(u64::MAX));
         }
         self.search(Search::Stop {
@@ -110,9 +110,11 @@ impl Lab {
     pub(super) fn step_hit(&mut self, direction: Direction) {
         self.playing = false;
         match direction {
-            Direction::Forward => self.search(Search::Hit { since: self.at }),
+            Direction::Forward => self.search(Search::Hit {
+                since: self.run.at(),
+            }),
             Direction::Back => {
-                if let Some(hit) = self.previous_hit(self.at) {
+                if let Some(hit) = self.previous_hit(self.run.at()) {
                     self.jump(hit);
                 }
             }
@@ -123,7 +125,7 @@ impl Lab {
     pub(super) fn found(&mut self, search: Search) -> Option<u64> {
         match search {
             Search::Stop { unit, since } => {
-                let stop = self.branch_state().next_stop(unit, since);
+                let stop = self.run.branch().next_stop(unit, since);
                 stop.into_iter().chain(self.next_hit(since)).min()
             }
             Search::Hit { since } => self.next_hit(since),
@@ -131,17 +133,17 @@ impl Lab {
     }
 
     fn search(&mut self, search: Search) {
-        if self.is_at_head() && self.branch_state().rest.is_some() {
+        if self.run.is_at_head() && self.run.branch().rest.is_some() {
             return self.say_answer_first();
         }
-        let before = Arc::clone(&self.branches[self.branch]);
+        let before = self.run.keep_branch();
         let near = matches!(search, Search::Stop { unit, .. } if unit < Unit::Notable);
         let at_once = if near { AT_ONCE } else { 0 };
         for _ in 0..=at_once {
             if let Some(place) = self.found(search) {
                 return self.jump(place);
             }
-            let len = self.branch_state().timeline.len();
+            let len = self.run.branch().timeline.len();
             if near && !self.grow_to(len + 1) {
                 return self.found_nothing(Some(before));
             }
@@ -155,7 +157,7 @@ impl Lab {
     /// A search came to its end without a stop: the run is no longer than `before`.
     pub(super) fn found_nothing(&mut self, before: Option<Arc<BranchState>>) {
         if let Some(before) = before {
-            self.branches[self.branch] = before;
+            self.run.swap_branch(self.run.shown(), before);
             self.breakpoints.forget();
         }
         self.jump(u64::MAX);
@@ -164,8 +166,8 @@ impl Lab {
 
     /// The events of the instant that is shown, when there are several.
     pub fn concurrent(&self) -> Vec<EventLine> {
-        let branch = self.branch_state();
-        let instant = branch.instant(self.at);
+        let branch = self.run.branch();
+        let instant = branch.instant(self.run.at());
         if instant.end <= instant.start + 1 {
             return Vec::new();
         }
@@ -179,7 +181,7 @@ impl Lab {
 
     /// How many events happened at the instant of the one that is shown, beside it.
     pub(super) fn concurrent_with(&self) -> u32 {
-        let instant = self.branch_state().instant(self.at);
+        let instant = self.run.branch().instant(self.run.at());
         u32::try_from((instant.end - instant.start).saturating_sub(1)).unwrap_or(u32::MAX)
     }
 }

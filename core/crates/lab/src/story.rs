@@ -30,7 +30,12 @@ impl Lab {
     /// matters most last. On the way to the next chapter it turns to a newer write of that one as soon as there is one.
     /// A run of the reader's own tells no story.
     pub(super) fn told_writes(&self, steps: u64) -> Vec<Zxid> {
-        let Some(main) = self.branches.first().filter(|_| self.branch == 0) else {
+        let Some(main) = self
+            .run
+            .branches()
+            .first()
+            .filter(|_| self.run.shown() == 0)
+        else {
             return Vec::new();
         };
         let beats = main.timeline.recording().beats.iter();
@@ -58,10 +63,12 @@ impl Lab {
 
     /// What the author says here; nothing between the beats.
     pub fn story(&self) -> Option<Story> {
-        let beats = &self.branch_state().timeline.recording().beats;
-        let at = beats.iter().rposition(|beat| beat.at_step == self.at)?;
+        let beats = &self.run.branch().timeline.recording().beats;
+        let at = beats
+            .iter()
+            .rposition(|beat| beat.at_step == self.run.at())?;
         let told = self.beats.get(&beats[at].name)?;
-        if self.branch != 0 || told.caption.is_empty() {
+        if self.run.shown() != 0 || told.caption.is_empty() {
             return None;
         }
         let frame = self.frame();

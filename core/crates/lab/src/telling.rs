@@ -87,7 +87,7 @@ impl Telling {
 impl Lab {
     /// The name of what is shown.
     pub fn title(&self) -> Text {
-        self.scenario.map_or_else(
+        self.run.scenario().map_or_else(
             || text!("Your own script", "你的脚本"),
             |scenario| scenario.title(),
         )
@@ -95,7 +95,7 @@ impl Lab {
 
     /// What is said at the moment shown.
     pub fn telling(&self) -> Telling {
-        let (branch, main) = (self.branch_state(), self.branches[0].whole());
+        let (branch, main) = (self.run.branch(), self.run.branches()[0].whole());
         let own = branch.source.is_none();
         let shown = if own { branch } else { main };
         let len = branch.timeline.len();
@@ -108,9 +108,12 @@ impl Lab {
             false => Chapter::default(),
         };
         let chapters: Vec<Chapter> = beats.iter().map(chapter).collect();
-        let number = beats.iter().filter(|beat| beat.at_step <= self.at).count();
+        let number = beats
+            .iter()
+            .filter(|beat| beat.at_step <= self.run.at())
+            .count();
         let beat = number.checked_sub(1).map(|at| &beats[at]);
-        let here = beat.is_some_and(|beat| beat.at_step == self.at);
+        let here = beat.is_some_and(|beat| beat.at_step == self.run.at());
         let told = beat
             .and_then(|beat| self.beats.get(&beat.name))
             .filter(|_| here);
@@ -126,7 +129,7 @@ impl Lab {
         });
         let asks = self.lesson.as_ref();
         let lesson = asks.filter(|lesson| lesson.has_write());
-        let plays = own || asks.is_none() && branch.next_stop(Unit::Beat, self.at).is_none();
+        let plays = own || asks.is_none() && branch.next_stop(Unit::Beat, self.run.at()).is_none();
         let last = number == chapters.len() && here && !own;
         Telling {
             title: self.title(),
@@ -185,7 +188,9 @@ impl Lab {
 
     /// Its place among those of the lesson.
     pub(super) fn lit_write(&self, steps: u64) -> usize {
-        let (Some(lesson), Some(branch)) = (&self.lesson, self.branches.get(self.branch)) else {
+        let (Some(lesson), Some(branch)) =
+            (&self.lesson, self.run.branches().get(self.run.shown()))
+        else {
             return 0;
         };
         let beats = &branch.timeline.recording().beats;
@@ -197,7 +202,7 @@ impl Lab {
     }
 
     fn next_lesson(&self) -> Option<Card> {
-        let this = self.scenario?;
+        let this = self.run.scenario()?;
         let mut lessons = Self::gallery().into_iter().filter(|card| {
             let of_start = card.group == Group::Start;
             of_start && Scenario::find(&card.id).is_some_and(Scenario::is_lesson)
@@ -208,7 +213,7 @@ impl Lab {
 
     /// Has the reader done nothing yet in his own run?
     pub(super) fn is_fresh(&self) -> bool {
-        let branch = self.branch_state();
+        let branch = self.run.branch();
         let mut commands = branch.timeline.recording().commands.iter();
         branch.parent.is_some()
             && branch.source.is_none()

@@ -17,8 +17,8 @@ use std::collections::VecDeque;
 use std::sync::Arc;
 
 use super::Lab;
-use super::branch::BranchState;
 use super::edits::BRANCHES_MAX;
+use super::run::BranchState;
 use super::transport::NoticeKind;
 use super::work::{Job, Work, WorkKind};
 use zablab_script::scenario::print;
@@ -68,14 +68,14 @@ impl Lab {
     /// Begins a branch in which one thing goes otherwise.
     pub(super) fn what_if(&mut self, change: Change) {
         self.playing = false;
-        if self.branches.len() >= BRANCHES_MAX {
+        if self.run.branches().len() >= BRANCHES_MAX {
             return self.say_too_many_branches();
         }
         let begin = match self.beginning(change) {
             Ok(begin) => begin,
             Err(why) => return self.say(NoticeKind::Refused, why),
         };
-        let old = self.branch_state();
+        let old = self.run.branch();
         let mut branch = old.fork(begin.after, String::new());
         let without = usize::from(begin.command.is_none());
         if let Some(command) = begin.command
@@ -109,7 +109,7 @@ impl Lab {
                 (Command::Late { packet, by }, name)
             }),
             Change::Without(step) => {
-                let recording = self.branch_state().timeline.recording();
+                let recording = self.run.branch().timeline.recording();
                 let found = recording.commands.iter().find(|c| c.at_step == step);
                 let without = what(&found.ok_or_else(no_command)?.command);
                 Ok(Begin {
@@ -120,7 +120,7 @@ impl Lab {
                 })
             }
             Change::Done { after, command } => Ok(Begin {
-                after: after.min(self.branch_state().timeline.len()),
+                after: after.min(self.run.branch().timeline.len()),
                 name: what(&command),
                 command: Some(command),
                 message: None,
@@ -134,7 +134,7 @@ impl Lab {
         message: u64,
         done: impl Fn(PacketMatch, String) -> (Command, Text),
     ) -> Result<Begin, Text> {
-        let trace = self.branch_state().timeline.message_trace(message);
+        let trace = self.run.branch().timeline.message_trace(message);
         let trace = trace.ok_or_else(no_message)?;
         let (packet, said) = self.match_of(&trace);
         let (command, name) = done(packet, said);
@@ -149,7 +149,7 @@ impl Lab {
     /// A packet trap for exactly that message, set just before it is sent; and its name: `ACK S2→S1
     /// e1·7`.
     fn match_of(&self, trace: &MessageTrace) -> (PacketMatch, String) {
-        let world = self.branch_state().timeline.world();
+        let world = self.run.branch().timeline.world();
         let message = &trace.message;
         let packet = PacketMatch {
             from: world.endpoint(message.from),

@@ -10,13 +10,13 @@
 use std::sync::Arc;
 
 use super::Lab;
-use super::branch::BranchState;
-use super::branch_index::BranchIndex;
 use super::console::Consoles;
+use super::run::BranchIndex;
+use super::run::BranchState;
+use super::run::RunState;
 use super::saved_run::SavedRun;
 use super::scenarios::Scenario;
 use super::transport::{Notice, NoticeKind};
-use super::undo::UndoState;
 use super::unit::Unit;
 use super::what_if::Replay;
 use zablab_script::scenario::{
@@ -179,8 +179,8 @@ impl Lab {
                 kind: WorkKind::Search,
                 line: 0,
                 lines: 0,
-                steps: self.branch_state().timeline.len(),
-                now_us: self.branch_state().timeline.now().0,
+                steps: self.run.branch().timeline.len(),
+                now_us: self.run.branch().timeline.now().0,
             }),
         }
     }
@@ -195,7 +195,7 @@ impl Lab {
         self.version += 1;
         match job {
             Job::Script { run, then } => match (run.advance(steps), then) {
-                (Slice::More(run), then) => self.run(run, then),
+                (Slice::More(run), then) => self.go_on_with(run, then),
                 (Slice::Done(branch, notice), Then::Show { scenario, link }) => {
                     self.put(branch, notice, scenario);
                     if let Some((at, digest)) = link {
@@ -223,7 +223,7 @@ impl Lab {
         self.job.is_some() || self.is_importing()
     }
 
-    fn run(&mut self, run: ScriptRun, then: Then) {
+    fn go_on_with(&mut self, run: ScriptRun, then: Then) {
         let run = Box::new(run);
         self.job = Some(Job::Script { run, then });
     }
@@ -239,7 +239,7 @@ impl Lab {
         let mut all = self.images();
         all.extend(images);
         match ScriptRun::start(script, all) {
-            Ok(run) => self.run(run, Then::Show { scenario, link }),
+            Ok(run) => self.go_on_with(run, Then::Show { scenario, link }),
             Err(error) => self.say_wrong_script(&error),
         }
     }
@@ -252,20 +252,18 @@ impl Lab {
         scenario: Option<&'static Scenario>,
     ) {
         let name = scenario.map_or_else(|| text!("another script", "另一个脚本"), Scenario::title);
-        let mut before = self.undo_state(name.clone());
-        before.bookmarks = Some(self.bookmarks.clone());
-        let end = branch.timeline.len();
-        self.past.edit(before);
+        let (before, end) = (self.run.scenario(), branch.timeline.len());
         self.consoles = Consoles::default();
         self.playing = false;
-        self.set_undo_state(UndoState {
-            name,
+        let state = RunState {
             scenario,
             branches: vec![Arc::new(branch)],
-            branch: 0,
+            shown: 0,
             at: end,
             bookmarks: Some(Vec::new()),
-        });
+        };
+        self.run.replace(name, state);
+        self.show_replaced_run(before, end);
         self.unit = None;
         self.compared = None;
         self.go_to_opening();
@@ -284,7 +282,7 @@ impl Lab {
     fn restore_next(&mut self, saved: Box<SavedRun>) {
         if let Some(next) = saved.left.front() {
             match ScriptRun::start(&next.script, self.images()) {
-                Ok(run) => self.run(run, Then::Restore(saved)),
+                Ok(run) => self.go_on_with(run, Then::Restore(saved)),
                 Err(_) => self.say_unreadable(),
             }
             return;
@@ -292,9 +290,11 @@ impl Lab {
         let SavedRun {
             state, breakpoints, ..
         } = *saved;
-        let (at, len) = (state.at, state.branches[state.branch].timeline.len());
+        let (at, len) = (state.at, state.branches[state.shown].timeline.len());
         self.breakpoints.replace(breakpoints);
-        self.set_undo_state(state);
+        let before = self.run.scenario();
+        self.run.restore(state);
+        self.show_replaced_run(before, at);
         if at > len {
             // The head had gone on by itself.
             self.job = Some(Job::Grow {
@@ -330,7 +330,7 @@ impl Lab {
     fn grow(&mut self, to: u64, search: Option<(Search, Arc<BranchState>)>, steps: u64) {
         let mut left = steps;
         loop {
-            let len = self.branch_state().timeline.len();
+            let len = self.run.branch().timeline.len();
             let found = match &search {
                 Some((search, _)) => self.found(*search),
                 None => (len >= to).then_some(to),

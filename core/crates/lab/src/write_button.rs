@@ -11,8 +11,8 @@ use zablab_store::model::{Acl, Request};
 impl Lab {
     /// A client connected to `server` creates a node; a client is made when there is none.
     pub(super) fn write(&mut self, server: ServerId) {
-        let at = self.at;
-        let world = &self.branch_state_mut().timeline.seek(at).world;
+        let at = self.run.at();
+        let world = &self.run.branch_mut().timeline.seek(at).world;
         let commands = writing(world, server);
         self.perform(commands);
     }

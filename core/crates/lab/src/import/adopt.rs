@@ -53,7 +53,7 @@ impl Lab {
 
     /// Every disk that a script may load: those of all branches and edits, and those just brought in.
     pub(crate) fn images(&self) -> Images {
-        let branches = self.past.branches().chain(&self.branches);
+        let branches = self.run.reachable_branches();
         let used = branches.flat_map(|branch| loaded(branch).map(|(_, image)| image));
         let brought = self.imports.attic.values().chain(&self.imports.images);
         // A name means the disk that a branch has loaded, else the one that came first.

@@ -275,7 +275,7 @@ fn a_cache_that_grows_step_by_step_is_the_one_that_is_searched_anew() {
     let lab = at_end(SCRIPT);
     let total = lab.transport().total;
     let zx = lab.frame().columns.shown.last().copied().expect("a column");
-    let message = lab.branch_state().timeline.world().messages_sent() - 5;
+    let message = lab.run.branch().timeline.world().messages_sent() - 5;
     for target in [
         Target::Server(ServerId(1)),
         Target::Client(ClientId(0)),

@@ -192,7 +192,7 @@ fn the_picture_says_what_data_disks_and_roles_say() {
     for scenario in SCENARIOS {
         at_each_beat(scenario.id, |beat, lab| {
             let frame = lab.frame();
-            let timeline = &lab.branch_state().timeline;
+            let timeline = &lab.run.branch().timeline;
             let here = timeline.here().expect("a beat is a moment");
             let monitor = timeline.monitor();
             let shown = frame.columns.shown.iter().map(|zx| Zxid::from(*zx));
@@ -217,8 +217,8 @@ fn the_picture_says_what_data_disks_and_roles_say() {
 /// Where the bench, the story and the list of writes say different things of one write.
 fn disagreements(lab: &mut Lab) -> Vec<String> {
     let (frame, ledger) = (lab.frame(), lab.ledger());
-    let monitor = lab.branch_state().timeline.monitor();
-    let world = &lab.branch_state().timeline.here().expect("a moment").world;
+    let monitor = lab.run.branch().timeline.monitor();
+    let world = &lab.run.branch().timeline.here().expect("a moment").world;
     let mut wrong = Vec::new();
     for story in frame.followed.iter().chain(frame.named.iter().flatten()) {
         let mut rows = ledger.rows.iter().filter(|it| it.zxid.is_some());

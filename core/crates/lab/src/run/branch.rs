@@ -10,30 +10,30 @@ use zablab_store::base::{Instant, Text};
 
 /// A future of the run.
 #[derive(Clone, Debug)]
-pub(super) struct BranchState {
+pub(crate) struct BranchState {
     /// `main`, `b2`, `b3`.
-    pub(super) name: String,
+    pub(crate) name: String,
     /// What was done to start it.
-    pub(super) title: Text,
+    pub(crate) title: Text,
     /// Where it left another one.
-    pub(super) from: u64,
+    pub(crate) from: u64,
     /// Which one it left, by name.
-    pub(super) parent: Option<String>,
+    pub(crate) parent: Option<String>,
     /// The run.
-    pub(super) timeline: Timeline,
+    pub(crate) timeline: Timeline,
     /// The notes.
-    pub(super) index: BranchIndex,
+    pub(crate) index: BranchIndex,
     /// The text it was loaded from, as long as nothing was added to it by hand.
-    pub(super) source: Option<Arc<str>>,
+    pub(crate) source: Option<Arc<str>>,
     /// The whole run, while an open question hides what comes behind the end of this one.
-    pub(super) rest: Option<Arc<BranchState>>,
+    pub(crate) rest: Option<Arc<BranchState>>,
     /// Steps behind this one were played ahead, to find something; nobody has done anything there.
-    pub(super) foreseen: Option<u64>,
+    pub(crate) foreseen: Option<u64>,
 }
 
 impl BranchState {
     /// The line that left no other one.
-    pub(super) fn main(timeline: Timeline, index: BranchIndex) -> Self {
+    pub(crate) fn main(timeline: Timeline, index: BranchIndex) -> Self {
         Self {
             name: "main".to_owned(),
             title: Text::default(),
@@ -48,12 +48,12 @@ impl BranchState {
     }
 
     /// Lets the next event happen at the head.
-    pub(super) fn step(&mut self) -> bool {
+    pub(crate) fn step(&mut self) -> bool {
         self.step_until(Instant(u64::MAX))
     }
 
     /// Lets the next event happen at the head if it is due by then.
-    pub(super) fn step_until(&mut self, limit: Instant) -> bool {
+    pub(crate) fn step_until(&mut self, limit: Instant) -> bool {
         let Some(step) = self.timeline.step_until(limit).cloned() else {
             return false;
         };
@@ -62,7 +62,7 @@ impl BranchState {
     }
 
     /// Does what the user asks, at the head.
-    pub(super) fn perform(&mut self, command: Command) -> Result<Step, Refusal> {
+    pub(crate) fn perform(&mut self, command: Command) -> Result<Step, Refusal> {
         let step = self.timeline.perform(command)?.clone();
         self.index.note(&step, &self.timeline);
         self.source = None;
@@ -71,7 +71,7 @@ impl BranchState {
     }
 
     /// A line that leaves this one behind `steps` steps.
-    pub(super) fn fork(&self, steps: u64, name: String) -> Self {
+    pub(crate) fn fork(&self, steps: u64, name: String) -> Self {
         Self {
             name,
             from: steps,
@@ -81,13 +81,13 @@ impl BranchState {
     }
 
     /// Behind so many steps is the named moment.
-    pub(super) fn beat(&self, name: &str) -> Option<u64> {
+    pub(crate) fn beat(&self, name: &str) -> Option<u64> {
         let mut beats = self.timeline.recording().beats.iter();
         Some(beats.find(|beat| beat.name == name)?.at_step)
     }
 
     /// This line without what lies behind `steps` steps.
-    pub(super) fn cut(&self, steps: u64) -> Self {
+    pub(crate) fn cut(&self, steps: u64) -> Self {
         Self {
             title: self.title.clone(),
             from: self.from,
@@ -97,13 +97,13 @@ impl BranchState {
     }
 
     /// The run as a script: its own text, or the recording.
-    pub(super) fn script(&self) -> String {
+    pub(crate) fn script(&self) -> String {
         self.script_with_places().0
     }
 
     /// The script, and for its lines the number of steps from which on they have been carried out,
     /// both ascending.
-    pub(super) fn script_with_places(&self) -> (String, Vec<(u64, u32)>) {
+    pub(crate) fn script_with_places(&self) -> (String, Vec<(u64, u32)>) {
         match &self.source {
             Some(source) => (source.to_string(), self.index.lines().to_vec()),
             None => self.recorded(),

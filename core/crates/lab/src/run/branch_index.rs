@@ -5,10 +5,10 @@
 
 use std::sync::Arc;
 
-use super::coverage::Coverage;
-use super::milestones::Milestones;
-use super::recoveries::Recoveries;
-use super::trace::Traces;
+use crate::coverage::Coverage;
+use crate::milestones::Milestones;
+use crate::recoveries::Recoveries;
+use crate::trace::Traces;
 use zablab_script::scenario::ast::Line;
 use zablab_script::scenario::{Action, Witness};
 use zablab_sim::check::{LAMPS, Monitor};
@@ -28,15 +28,15 @@ const TURNS: usize = 4;
 
 /// The notes of one branch.
 #[derive(Clone, Debug, Default)]
-pub(super) struct BranchIndex {
+pub(crate) struct BranchIndex {
     /// Every step in short.
-    pub(super) traces: Traces,
+    pub(crate) traces: Traces,
     /// What breakpoints look for.
-    pub(super) milestones: Milestones,
+    pub(crate) milestones: Milestones,
     /// How servers came back.
-    pub(super) recoveries: Recoveries,
+    pub(crate) recoveries: Recoveries,
     /// When backups were copied.
-    pub(super) coverage: Coverage,
+    pub(crate) coverage: Coverage,
     /// How servers came to be what they are.
     decisions: Vec<(u64, (ServerId, Decision))>,
     /// Lines of the script that it was loaded from, with the number of steps from which on they have
@@ -64,18 +64,18 @@ pub(super) struct BranchIndex {
 
 /// A snapshot or a backup.
 #[derive(Clone, Debug)]
-pub(super) struct Copied {
+pub(crate) struct Copied {
     /// The last transaction that it holds for sure.
-    pub(super) to: Zxid,
+    pub(crate) to: Zxid,
     /// Whose it is.
-    pub(super) server: ServerId,
+    pub(crate) server: ServerId,
     /// The name of a backup.
-    pub(super) backup: Option<Arc<str>>,
+    pub(crate) backup: Option<Arc<str>>,
 }
 
 impl BranchIndex {
     /// Takes a step in; `timeline` is behind it.
-    pub(super) fn note(&mut self, step: &Step, timeline: &Timeline) {
+    pub(crate) fn note(&mut self, step: &Step, timeline: &Timeline) {
         let shown = step.id.0 + 1;
         self.steps = shown;
         let weight = classify::weight(step);
@@ -114,7 +114,7 @@ impl BranchIndex {
     }
 
     /// The run is at the end of its script: some checks are made only there.
-    pub(super) fn close(&mut self, timeline: &Timeline) {
+    pub(crate) fn close(&mut self, timeline: &Timeline) {
         self.take_lamps(timeline.monitor(), timeline.len());
     }
 
@@ -152,7 +152,7 @@ impl BranchIndex {
     }
 
     /// The last turning points of a server in the first `steps` steps, each with its step, oldest first.
-    pub(super) fn decisions(&self, of: ServerId, steps: u64) -> Vec<(u64, ServerId, Decision)> {
+    pub(crate) fn decisions(&self, of: ServerId, steps: u64) -> Vec<(u64, ServerId, Decision)> {
         let newest = self.decisions.up_to(steps).iter().rev();
         let theirs = newest.filter(|(_, (server, _))| *server == of).take(TURNS);
         let turns = theirs.map(|(shown, (_, turn))| (shown - 1, of, turn.clone()));
@@ -170,7 +170,7 @@ impl BranchIndex {
     }
 
     /// Which lamps had something to say when `steps` steps were shown.
-    pub(super) fn lamps_at(&self, steps: u64) -> [bool; 6] {
+    pub(crate) fn lamps_at(&self, steps: u64) -> [bool; 6] {
         self.lamps.map(|since| since.is_some_and(|at| at <= steps))
     }
 
@@ -197,7 +197,7 @@ impl BranchIndex {
 
     /// The part that a fork behind `steps` steps keeps.
     #[must_use]
-    pub(super) fn before(&self, steps: u64) -> Self {
+    pub(crate) fn before(&self, steps: u64) -> Self {
         Self {
             traces: self.traces.before(steps),
             milestones: self.milestones.before(steps),
@@ -218,7 +218,7 @@ impl BranchIndex {
     }
 
     /// The last transaction that was committed when `steps` steps were shown.
-    pub(super) fn committed(&self, steps: u64) -> Zxid {
+    pub(crate) fn committed(&self, steps: u64) -> Zxid {
         let newest = self.commits.up_to(steps).iter().rev();
         let mut standing = newest.map(|(_, zxid)| *zxid);
         let last = standing.find(|zxid| !self.has_ended(*zxid, steps));
@@ -232,7 +232,7 @@ impl BranchIndex {
     }
 
     /// Was that transaction committed by then?
-    pub(super) fn is_committed(&self, zxid: Zxid, steps: u64) -> bool {
+    pub(crate) fn is_committed(&self, zxid: Zxid, steps: u64) -> bool {
         if zxid <= self.inherited_by(steps) {
             return true;
         }
@@ -240,13 +240,13 @@ impl BranchIndex {
     }
 
     /// After how many steps that transaction was committed.
-    pub(super) fn committed_in(&self, zxid: Zxid) -> Option<u64> {
+    pub(crate) fn committed_in(&self, zxid: Zxid) -> Option<u64> {
         let found = self.commits.binary_search_by_key(&zxid, |(_, z)| *z);
         found.ok().map(|at| self.commits[at].0)
     }
 
     /// Number of transactions after `from`, up to and including `to`, that were committed by then.
-    pub(super) fn committed_between(&self, from: Zxid, to: Zxid, steps: u64) -> u64 {
+    pub(crate) fn committed_between(&self, from: Zxid, to: Zxid, steps: u64) -> u64 {
         let known = self.commits.up_to(steps);
         let start = known.partition_point(|(_, zxid)| *zxid <= from);
         let between = known[start..].iter().take_while(|(_, zxid)| *zxid <= to);
@@ -255,13 +255,13 @@ impl BranchIndex {
     }
 
     /// Does that transaction change data? Opening and closing a session does not.
-    pub(super) fn is_write(&self, zxid: Zxid) -> bool {
+    pub(crate) fn is_write(&self, zxid: Zxid) -> bool {
         let found = self.sessions.binary_search_by_key(&zxid, |(_, z)| *z);
         found.is_err()
     }
 
     /// Committed writes after `from`: what would be missed if all ended there.
-    pub(super) fn writes_after(&self, from: Zxid, steps: u64) -> u64 {
+    pub(crate) fn writes_after(&self, from: Zxid, steps: u64) -> u64 {
         let all = self.committed_between(from, Zxid(i64::MAX), steps);
         let start = self.sessions.partition_point(|(_, zxid)| *zxid <= from);
         let sessions = self.sessions[start..].iter();
@@ -269,41 +269,41 @@ impl BranchIndex {
         all - counted.count() as u64
     }
 
-    /// The lines of its script, see [`super::branch::BranchState::script_with_places`].
-    pub(super) fn lines(&self) -> &[(u64, u32)] {
+    /// The lines of its script, see [`super::BranchState::script_with_places`].
+    pub(crate) fn lines(&self) -> &[(u64, u32)] {
         &self.lines
     }
 
     /// What the bench remembers when `steps` steps are shown.
-    pub(super) fn recall(&self, steps: u64) -> Recall<'_> {
+    pub(crate) fn recall(&self, steps: u64) -> Recall<'_> {
         self.memory.at(steps)
     }
 
     /// Deaths with the number of steps shown then.
-    pub(super) fn deaths(&self) -> &[(u64, (ServerId, Text))] {
+    pub(crate) fn deaths(&self) -> &[(u64, (ServerId, Text))] {
         &self.deaths
     }
 
     /// Snapshots and backups, in the order in which they were finished.
-    pub(super) fn copies(&self) -> &[(u64, Copied)] {
+    pub(crate) fn copies(&self) -> &[(u64, Copied)] {
         &self.copies
     }
 
     /// When that server died.
-    pub(super) fn deaths_of(&self, server: ServerId) -> impl Iterator<Item = u64> {
+    pub(crate) fn deaths_of(&self, server: ServerId) -> impl Iterator<Item = u64> {
         let deaths = self.deaths.iter();
         deaths.filter_map(move |(at, (died, _))| (*died == server).then_some(*at))
     }
 
     /// Who died with the last of so many steps, and for which time.
-    pub(super) fn death_at(&self, steps: u64) -> Option<(ServerId, u32)> {
+    pub(crate) fn death_at(&self, steps: u64) -> Option<(ServerId, u32)> {
         let (_, (server, _)) = self.deaths.iter().find(|(at, _)| *at == steps)?;
         let before = self.deaths_of(*server).take_while(|at| *at <= steps);
         Some((*server, u32::try_from(before.count()).ok()?))
     }
 
     /// Committed transactions, each with the number of steps after which it is.
-    pub(super) fn commits(&self) -> &[(u64, Zxid)] {
+    pub(crate) fn commits(&self) -> &[(u64, Zxid)] {
         &self.commits
     }
 }

@@ -1,0 +1,199 @@
+//! A run: its branches, the position that is shown, and the edits that can be undone.
+//!
+//! `Run` holds what an undo brings back, and nothing that can be derived from that. It calls no feature: a feature keeps
+//! its own state in its own struct and reads the run through `&Run`. [`crate::Lab`] owns both, and updates the features
+//! after the run has changed.
+
+mod branch;
+mod branch_index;
+mod undo;
+
+use std::sync::Arc;
+
+use zablab_store::base::Text;
+
+pub(crate) use self::branch::BranchState;
+pub(crate) use self::branch_index::BranchIndex;
+pub(crate) use self::undo::RunState;
+use self::undo::UndoHistory;
+use crate::scenarios::Scenario;
+
+/// A position that the reader has bookmarked.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct MarkedStep {
+    pub(crate) branch: String,
+    pub(crate) step: u64,
+    /// Empty until the reader gives it a name.
+    pub(crate) name: String,
+}
+
+/// There is always at least one branch, and exactly one is shown.
+#[derive(Clone, Debug)]
+pub(crate) struct Run {
+    scenario: Option<&'static Scenario>,
+    branches: Vec<Arc<BranchState>>,
+    shown: usize,
+    at: u64,
+    bookmarks: Vec<MarkedStep>,
+    history: UndoHistory,
+    edition: u64,
+}
+
+impl Run {
+    pub(crate) fn new(main: BranchState) -> Self {
+        Self {
+            scenario: None,
+            branches: vec![Arc::new(main)],
+            shown: 0,
+            at: 0,
+            bookmarks: Vec::new(),
+            history: UndoHistory::default(),
+            edition: 0,
+        }
+    }
+
+    /// The built-in scenario that the run began with; none for a script of the reader's own.
+    pub(crate) const fn scenario(&self) -> Option<&'static Scenario> {
+        self.scenario
+    }
+
+    pub(crate) const fn set_scenario(&mut self, scenario: Option<&'static Scenario>) {
+        self.scenario = scenario;
+    }
+
+    /// A number that grows with every edit, so that a cache can tell when it is stale. Moving about is no edit.
+    pub(crate) const fn edition(&self) -> u64 {
+        self.edition
+    }
+
+    /// Counts an edit of something that is saved with the run but kept elsewhere.
+    pub(crate) const fn next_edition(&mut self) {
+        self.edition += 1;
+    }
+
+    /// How many steps of the shown branch have happened at the position that is shown.
+    pub(crate) const fn at(&self) -> u64 {
+        self.at
+    }
+
+    /// Moves the position within the shown branch, at most to its end.
+    pub(crate) fn seek(&mut self, steps: u64) {
+        self.at = self.branch_mut().timeline.seek(steps).world.steps();
+    }
+
+    pub(crate) fn is_at_head(&self) -> bool {
+        self.at == self.branch().timeline.len()
+    }
+
+    /// Every branch, in the order in which they were begun.
+    pub(crate) fn branches(&self) -> &[Arc<BranchState>] {
+        &self.branches
+    }
+
+    /// The index of the shown branch in [`Self::branches`].
+    pub(crate) const fn shown(&self) -> usize {
+        self.shown
+    }
+
+    /// The shown branch.
+    pub(crate) fn branch(&self) -> &BranchState {
+        &self.branches[self.shown]
+    }
+
+    /// The shown branch, which is copied first if the undo history shares it.
+    pub(crate) fn branch_mut(&mut self) -> &mut BranchState {
+        Arc::make_mut(&mut self.branches[self.shown])
+    }
+
+    /// The shown branch as it is now, so that [`Self::swap_branch`] can put it back after a search.
+    pub(crate) fn keep_branch(&self) -> Arc<BranchState> {
+        Arc::clone(&self.branches[self.shown])
+    }
+
+    /// Puts a longer or shorter form of the same branch at `index`. That is no edit.
+    pub(crate) fn swap_branch(&mut self, index: usize, branch: Arc<BranchState>) {
+        self.branches[index] = branch;
+    }
+
+    pub(crate) fn branch_named(&self, name: &str) -> Option<usize> {
+        self.branches.iter().position(|branch| branch.name == name)
+    }
+
+    /// Every branch, and every one that an undo or a redo could bring back.
+    pub(crate) fn reachable_branches(&self) -> impl Iterator<Item = &Arc<BranchState>> {
+        self.history.branches().chain(&self.branches)
+    }
+
+    /// A name that no reachable branch has.
+    pub(crate) fn free_branch_name(&self) -> String {
+        let number = |branch: &Arc<BranchState>| branch.name.strip_prefix('b')?.parse::<u32>().ok();
+        let last = self.reachable_branches().filter_map(number).max();
+        format!("b{}", last.unwrap_or(1) + 1)
+    }
+
+    /// Shows another branch, which must exist. The caller seeks afterwards.
+    pub(crate) fn switch_to(&mut self, index: usize) {
+        assert!(index < self.branches.len(), "there is no branch {index}");
+        self.shown = index;
+        self.edition += 1;
+    }
+
+    /// Adds a branch and shows it. The caller seeks afterwards.
+    pub(crate) fn add_branch(&mut self, branch: BranchState) {
+        self.branches.push(Arc::new(branch));
+        self.switch_to(self.branches.len() - 1);
+    }
+
+    /// Replaces the shown branch by one in which more has been done.
+    pub(crate) fn extend_branch(&mut self, branch: BranchState) {
+        self.branches[self.shown] = Arc::new(branch);
+        self.edition += 1;
+    }
+
+    pub(crate) fn set_branch_title(&mut self, index: usize, title: Text) {
+        if let Some(branch) = self.branches.get_mut(index) {
+            Arc::make_mut(branch).title = title;
+            self.edition += 1;
+        }
+    }
+
+    /// Deletes a branch unless it is the last one; its children become children of its parent. When it was the shown
+    /// one, its parent is shown, and the result is the step to seek there.
+    pub(crate) fn delete_branch(&mut self, index: usize) -> Option<u64> {
+        if index >= self.branches.len() || self.branches.len() == 1 {
+            return None;
+        }
+        let name = self.branches[index].name.clone();
+        self.begin_edit(text!("branch {name} deleted", "删除分支 {name}"; name));
+        let gone = self.branches.remove(index);
+        for branch in &mut self.branches {
+            if branch.parent.as_ref() == Some(&name) {
+                let branch = Arc::make_mut(branch);
+                branch.parent.clone_from(&gone.parent);
+                branch.from = match gone.parent {
+                    Some(_) => branch.from.min(gone.from),
+                    None => 0,
+                };
+            }
+        }
+        self.edition += 1;
+        if self.shown != index {
+            self.shown -= usize::from(self.shown > index);
+            return None;
+        }
+        let parent = gone.parent.as_ref().and_then(|it| self.branch_named(it));
+        self.shown = parent.unwrap_or(0);
+        Some(self.at.min(gone.from))
+    }
+
+    /// The bookmarks of all branches.
+    pub(crate) fn bookmarks(&self) -> &[MarkedStep] {
+        &self.bookmarks
+    }
+
+    /// A change of the bookmarks is saved with the run, but it cannot be undone.
+    pub(crate) const fn edit_bookmarks(&mut self) -> &mut Vec<MarkedStep> {
+        self.edition += 1;
+        &mut self.bookmarks
+    }
+}

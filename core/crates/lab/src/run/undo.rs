@@ -1,0 +1,110 @@
+//! Undo and redo.
+//!
+//! An edit is undone by bringing back what was there before: all branches, and the position in them. Branches are shared
+//! between the states, so a state costs little until one of its branches grows.
+
+use std::sync::Arc;
+
+use zablab_store::base::Text;
+
+use super::{BranchState, MarkedStep, Run};
+use crate::scenarios::Scenario;
+
+/// How many edits can be undone.
+const DEPTH: usize = 32;
+
+/// A run without its undo history.
+#[derive(Clone, Debug)]
+pub(crate) struct RunState {
+    pub(crate) scenario: Option<&'static Scenario>,
+    pub(crate) branches: Vec<Arc<BranchState>>,
+    pub(crate) shown: usize,
+    pub(crate) at: u64,
+    /// Set only when the state belongs to another run. Within one run, an undo leaves the bookmarks alone.
+    pub(crate) bookmarks: Option<Vec<MarkedStep>>,
+}
+
+/// The name of an edit, and the state on its other side.
+type Edit = (Text, RunState);
+
+/// In both lists the nearest edit is the last.
+#[derive(Clone, Debug, Default)]
+pub(super) struct UndoHistory {
+    undo: Vec<Edit>,
+    redo: Vec<Edit>,
+}
+
+impl UndoHistory {
+    pub(super) fn branches(&self) -> impl Iterator<Item = &Arc<BranchState>> {
+        let edits = self.undo.iter().chain(&self.redo);
+        edits.flat_map(|(_, state)| &state.branches)
+    }
+
+    fn record(&mut self, edit: Edit) {
+        self.redo.clear();
+        if self.undo.len() == DEPTH {
+            self.undo.remove(0);
+        }
+        self.undo.push(edit);
+    }
+}
+
+impl Run {
+    /// Remembers the run as it is now, so that the changes that follow can be undone under this name.
+    pub(crate) fn begin_edit(&mut self, name: Text) {
+        self.history.record((name, self.state(false)));
+    }
+
+    /// Replaces the whole run, as an edit that can be undone. The caller seeks afterwards.
+    pub(crate) fn replace(&mut self, name: Text, state: RunState) {
+        self.history.record((name, self.state(true)));
+        self.restore(state);
+    }
+
+    /// Takes on a state without recording an edit. The caller seeks to `state.at` afterwards.
+    pub(crate) fn restore(&mut self, state: RunState) {
+        self.scenario = state.scenario;
+        self.branches = state.branches;
+        self.shown = state.shown;
+        if let Some(bookmarks) = state.bookmarks {
+            self.bookmarks = bookmarks;
+        }
+        self.edition += 1;
+    }
+
+    pub(crate) fn undo_name(&self) -> Option<&Text> {
+        self.history.undo.last().map(|(name, _)| name)
+    }
+
+    pub(crate) fn redo_name(&self) -> Option<&Text> {
+        self.history.redo.last().map(|(name, _)| name)
+    }
+
+    /// Takes the last edit back. Returns its name and the step to seek.
+    pub(crate) fn undo(&mut self) -> Option<(Text, u64)> {
+        let (name, state) = self.history.undo.pop()?;
+        let (at, now) = (state.at, self.state(state.bookmarks.is_some()));
+        self.history.redo.push((name.clone(), now));
+        self.restore(state);
+        Some((name, at))
+    }
+
+    /// Repeats the edit that was undone last. Returns its name and the step to seek.
+    pub(crate) fn redo(&mut self) -> Option<(Text, u64)> {
+        let (name, state) = self.history.redo.pop()?;
+        let (at, now) = (state.at, self.state(state.bookmarks.is_some()));
+        self.history.undo.push((name.clone(), now));
+        self.restore(state);
+        Some((name, at))
+    }
+
+    fn state(&self, with_bookmarks: bool) -> RunState {
+        RunState {
+            scenario: self.scenario,
+            branches: self.branches.clone(),
+            shown: self.shown,
+            at: self.at,
+            bookmarks: with_bookmarks.then(|| self.bookmarks.clone()),
+        }
+    }
+}
