@@ -67,7 +67,15 @@ fn parsers(program: &Path) -> Result<Vec<String>, String> {
 }
 
 fn build_plain() -> Result<PathBuf, String> {
-    let args = ["build", "--release", "-p", "zablab-tests", "--bin", "fuzz"];
+    let args = [
+        "build",
+        "--release",
+        "-p",
+        "zablab-tests",
+        "--features=tools",
+        "--bin",
+        "fuzz",
+    ];
     shell::run(&mut shell::cargo(&args))?;
     Ok(places::root().join("target/release/fuzz"))
 }

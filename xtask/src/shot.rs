@@ -33,7 +33,7 @@ fn start(bin: &str, profile: &str, args: &[String]) -> Result<(), String> {
             "-p",
             "zablab-tests",
             "--features",
-            "page",
+            "page,tools",
             "--bin",
         ])
         .args([bin, "--"])

@@ -6,9 +6,9 @@ use std::path::Path;
 
 use serde_json::Value;
 
-use super::datadirs::scratch;
-use super::program::program;
 use super::{Told, backup, data_dir, state, text, told, told_by};
+use crate::datadirs::scratch;
+use crate::program::program;
 
 /// Somebody who may do nothing that is not allowed to all.
 const NOBODY: u32 = 65_534;

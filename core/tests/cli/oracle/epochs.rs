@@ -10,7 +10,7 @@ use zablab_core::storage::{Content, FileName};
 
 use super::RELEASES;
 use super::damage::Homes;
-use super::datadirs::recordings;
+use crate::datadirs::recordings;
 
 /// The last transaction of the directory that all cases begin with.
 const LAST: Zxid = Zxid(0x3_0000_0013);

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use data_encoding::HEXLOWER;
 use serde_json::Value;
 
-use super::datadirs::{scratch, unpacked};
+use crate::datadirs::{scratch, unpacked};
 
 /// The homes of one server: `data` with the snapshots, `txn` with the logs when they lie apart.
 pub struct Homes {

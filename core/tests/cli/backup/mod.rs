@@ -6,21 +6,10 @@
 //!   in a vault without having been put there (`odd`).
 #![cfg(unix)]
 
-#[path = "backup_cli/bar.rs"]
 mod bar;
-#[path = "backup_cli/odd.rs"]
 mod odd;
-#[path = "backup_cli/sources.rs"]
 mod sources;
-#[path = "backup_cli/vaults.rs"]
 mod vaults;
-
-#[path = "oracle/datadirs.rs"]
-#[allow(dead_code)]
-mod datadirs;
-#[path = "oracle/program.rs"]
-#[allow(dead_code)]
-mod program;
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -33,8 +22,8 @@ use zablab_core::model::{Acl, Txn, TxnBody, TxnHeader, Zxid};
 use zablab_core::storage::{encode_txn, log_writer, snapshot};
 use zablab_core::tree::Database;
 
-use datadirs::scratch;
-use program::{program, zablab};
+use crate::datadirs::scratch;
+use crate::program::{program, zablab};
 
 /// Moments at which a command is killed.
 const KILLS: u32 = 20;

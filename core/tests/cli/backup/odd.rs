@@ -7,8 +7,8 @@ use std::time::Duration;
 
 use serde_json::{Value, json};
 
-use super::datadirs::scratch;
 use super::{NODES, add_log, backup, data_dir, killed, state, text, told};
+use crate::datadirs::scratch;
 
 /// The manifest of a backup, changed by hand.
 fn tamper(vault: &Path, id: &str, change: impl FnOnce(&mut Value)) {

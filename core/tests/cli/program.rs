@@ -2,36 +2,12 @@
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::sync::OnceLock;
 
 use serde_json::Value;
 
 /// The program, built as the tests are.
 pub fn program() -> &'static Path {
-    static BUILT: OnceLock<PathBuf> = OnceLock::new();
-    BUILT.get_or_init(|| {
-        let test = std::env::current_exe().expect("a test knows itself");
-        let folder = test
-            .ancestors()
-            .nth(2)
-            .expect("tests lie in target/debug/deps");
-        let target = folder.parent().expect("profiles lie in a target folder");
-        let profile = match folder.file_name().and_then(|name| name.to_str()) {
-            Some("debug") | None => "test",
-            Some(name) => name,
-        };
-        let built = Command::new(env!("CARGO"))
-            .args(["build", "--quiet", "--workspace", "--all-features"])
-            // With a test among the targets the packages have the features that they have in all tests: nothing
-            // but the program is left to be built.
-            .args(["--profile", profile, "--bin", "zablab", "--test", "golden"])
-            .arg("--target-dir")
-            .arg(target)
-            .current_dir(env!("CARGO_MANIFEST_DIR"))
-            .status();
-        assert!(built.expect("cargo runs").success(), "zablab is not built");
-        folder.join(format!("zablab{}", std::env::consts::EXE_SUFFIX))
-    })
+    Path::new(env!("CARGO_BIN_EXE_zablab"))
 }
 
 /// Runs `zablab VERB … --json`; its answer, or what it complained of.

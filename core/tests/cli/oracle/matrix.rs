@@ -9,8 +9,8 @@ use sha1_smol::Sha1;
 
 use super::RELEASES;
 use super::damage::Homes;
-use super::datadirs::{recordings, unpacked};
-use super::program::{differences, zablab};
+use crate::datadirs::{recordings, unpacked};
+use crate::program::{differences, zablab};
 
 /// Directories with the whole tree that was served from them.
 const WITH_TREE: [&str; 5] = ["trace", "mix", "s1", "killed", "tail"];

@@ -1,62 +1,33 @@
 //! The built page in Chromium: what a person does to it, and what must be seen then.
 
-#[path = "page/bench.rs"]
 mod bench;
-#[path = "page/beside.rs"]
 mod beside;
-#[path = "page/clients.rs"]
 mod clients;
-#[path = "page/console.rs"]
 mod console;
-#[path = "page/course.rs"]
 mod course;
-#[path = "page/disk_pane.rs"]
 mod disk_pane;
-#[path = "page/disks.rs"]
 mod disks;
-#[path = "page/examples.rs"]
 mod examples;
-#[path = "page/faults.rs"]
 mod faults;
-#[path = "page/first.rs"]
 mod first;
-#[path = "page/fit.rs"]
 mod fit;
-#[path = "page/framed.rs"]
 mod framed;
-#[path = "page/gallery.rs"]
 mod gallery;
-#[path = "page/inspect.rs"]
 mod inspect;
-#[path = "page/lessons.rs"]
 mod lessons;
-#[path = "page/loading.rs"]
 mod loading;
-#[path = "page/long_flow.rs"]
 mod long_flow;
-#[path = "page/matrix.rs"]
 mod matrix;
-#[path = "page/motion.rs"]
 mod motion;
-#[path = "page/parcels.rs"]
 mod parcels;
-#[path = "page/scripts.rs"]
 mod scripts;
-#[path = "page/service.rs"]
 mod service;
-#[path = "page/share.rs"]
 mod share;
-#[path = "page/sizes.rs"]
 mod sizes;
-#[path = "page/space_time.rs"]
 mod space_time;
-#[path = "page/story.rs"]
 mod story;
-#[path = "page/time.rs"]
 mod time;
-#[path = "page/transport.rs"]
 mod transport;
-#[path = "page/vault.rs"]
 mod vault;
 
 use zablab_core::scenario::{Action, parse};

@@ -10,9 +10,9 @@ use zablab_core::model::Zxid;
 use zablab_core::storage::{encode_txn, log_writer, snapshot};
 use zablab_core::tree::{Database, TreeRules};
 
-use super::datadirs::{scratch, unpacked};
-use super::program::{differences, zablab};
 use super::{NODES, add_log, backup, create, data_dir, log_bytes, state, text, told};
+use crate::datadirs::{scratch, unpacked};
+use crate::program::{differences, zablab};
 
 /// A log as a server preallocates it.
 const PRE_ALLOCATED: u64 = 64 << 20;

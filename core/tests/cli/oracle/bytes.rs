@@ -12,7 +12,7 @@ use zablab_core::storage::{
     scan,
 };
 
-use super::datadirs::unpacked;
+use crate::datadirs::unpacked;
 
 /// Every plain file of that kind in the recorded directories.
 fn files(kind: &str) -> Vec<PathBuf> {

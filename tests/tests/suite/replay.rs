@@ -2,7 +2,6 @@
 //!
 //! `tests/traces` holds what real 3.8.0 and 3.9.4 servers answered, request by request; its README says
 //! how they were recorded and what is compared.
-#![cfg(not(target_arch = "wasm32"))]
 
 use std::path::{Path, PathBuf};
 

@@ -8,7 +8,7 @@ use std::sync::Arc;
 use zablab_core::scenario::{Images, Options, Progress, Runner, parse};
 use zablab_core::storage::{Content, FileName, Image};
 
-use super::datadirs::unpacked;
+use crate::datadirs::unpacked;
 
 /// What is done with the disks once they are loaded.
 const STORY: &str = r#"

@@ -2,9 +2,9 @@
 
 use std::process::Command;
 
-use super::datadirs::scratch;
-use super::program::program;
 use super::{data_dir, text, told};
+use crate::datadirs::scratch;
+use crate::program::program;
 
 #[test]
 fn a_pipe_gets_no_bar_unless_it_is_asked_for() {

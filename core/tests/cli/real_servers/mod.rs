@@ -7,14 +7,8 @@
 //!
 //! Needs Java, ZooKeeper's jars and Python: `cargo xtask test oracle` brings them. The servers are
 //! started by `tests/oracle/verify.py`, on loopback, on copies.
-#![cfg(not(target_arch = "wasm32"))]
 
-#[path = "oracle/datadirs.rs"]
-mod datadirs;
-#[path = "oracle/live.rs"]
 mod live;
-#[path = "oracle/program.rs"]
-mod program;
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -23,8 +17,9 @@ use std::thread;
 
 use serde_json::Value;
 
-use datadirs::{scratch, unpacked};
-use program::{differences, zablab};
+use crate::datadirs::test_data;
+use crate::datadirs::{scratch, unpacked};
+use crate::program::{differences, zablab};
 
 /// Scenarios, by what their disks show.
 const ENDS: [&str; 18] = [
@@ -102,6 +97,7 @@ const RESTORED: [(&str, &str, &[&str]); 5] = [
 ];
 
 #[test]
+#[ignore = "starts real servers: cargo xtask test oracle"]
 fn a_real_server_starts_from_every_disk() {
     let mut disks = Vec::new();
     for script in ENDS {
@@ -137,6 +133,7 @@ fn a_real_server_starts_from_every_disk() {
 }
 
 #[test]
+#[ignore = "starts real servers: cargo xtask test oracle"]
 fn a_real_server_refuses_what_3_8_0_never_forced() {
     let (_, disk) = export(UNFORCED, &["--durable"]).remove(0);
     let ours =
@@ -150,6 +147,7 @@ fn a_real_server_refuses_what_3_8_0_never_forced() {
 
 /// The comparison itself must be able to fail: a disk with a flipped bit in its newest log.
 #[test]
+#[ignore = "starts real servers: cargo xtask test oracle"]
 fn a_real_server_refuses_a_spoiled_disk() {
     let (_, disk) = export("export/three-disks-end-at-three-places", &[]).remove(1);
     let log = disk.join("version-2/log.100000001");
@@ -161,6 +159,7 @@ fn a_real_server_refuses_a_spoiled_disk() {
 }
 
 #[test]
+#[ignore = "starts real servers: cargo xtask test oracle"]
 fn a_real_ensemble_does_as_the_simulated_one() {
     let mut rooms = Vec::new();
     for (script, orders) in ENSEMBLES {
@@ -256,7 +255,7 @@ fn disks(script: &str, line: Option<&str>) -> Vec<PathBuf> {
 }
 
 fn path_of(script: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("scripts/{script}.zab"))
+    test_data().join(format!("scripts/{script}.zab"))
 }
 
 /// The disks of all servers at the end of a script, with a name for each.
@@ -281,7 +280,7 @@ fn export_from(path: &Path, script: &str, options: &[&str]) -> Vec<(String, Path
 
 /// What real servers say of directories.
 fn verify(disks: &[PathBuf], options: &[&str]) -> Result<Value, String> {
-    let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("oracle/verify.py");
+    let script = test_data().join("oracle/verify.py");
     let done = Command::new("python3")
         .arg(script)
         .args(disks)

@@ -1,8 +1,8 @@
 //! Golden scripts: each script under `scripts/` is run, and its text must be the text beside it.
 //!
 //! A `.zab` file never contains output. `NAME.golden` beside `NAME.zab` is what `zablab run` prints
-//! for it, byte for byte. `ZABLAB_ACCEPT=1 cargo test -p zablab-tests --test golden` writes the
-//! golden files anew; their difference is then read like code, and never accepted unexplained.
+//! for it, byte for byte. `ZABLAB_ACCEPT=1 cargo test -p zablab-tests --test suite golden` writes
+//! the golden files anew; their difference is then read like code, and never accepted unexplained.
 //!
 //! A scenario of the page is golden too when `scripts/scenarios/ID.golden` is there.
 //!

@@ -14,7 +14,9 @@ use zablab_core::model::{Acl, Txn, TxnBody, TxnHeader, Zxid};
 use zablab_core::storage::{encode_txn, log_writer, snapshot};
 use zablab_core::tree::{Database, TreeRules};
 
-use super::{ends, member_dirs, program::zablab, scratch};
+use super::{ends, member_dirs};
+use crate::datadirs::scratch;
+use crate::program::zablab;
 
 /// Longer than a server accepts with its defaults, and not with `jute.maxbuffer` at 4 MB.
 const LONG: usize = 3_000_000;

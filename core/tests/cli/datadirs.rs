@@ -9,9 +9,14 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 /// Archives with directories; a name is in one of them only.
 const ARCHIVES: [&str; 3] = ["standalone", "ensemble", "past"];
 
+/// The folder `tests/` of the repository, with scripts, recordings and the drivers of real servers.
+pub fn test_data() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests")
+}
+
 /// Where the recordings lie.
 pub fn recordings() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("datadirs")
+    test_data().join("datadirs")
 }
 
 /// All directories by name: unpacked once in a test run.

@@ -2,15 +2,7 @@
 //! What is odd about the files themselves is in `files`.
 #![cfg(unix)]
 
-#[path = "layouts/files.rs"]
 mod files;
-
-#[path = "oracle/datadirs.rs"]
-#[allow(dead_code)]
-mod datadirs;
-#[path = "oracle/program.rs"]
-#[allow(dead_code)]
-mod program;
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -22,13 +14,13 @@ use zablab_core::model::{Acl, Txn, TxnBody, TxnHeader, Zxid};
 use zablab_core::storage::snapshot;
 use zablab_core::tree::{Database, TreeRules};
 
-use datadirs::scratch;
-use program::{program, zablab};
+use crate::datadirs::scratch;
+use crate::datadirs::test_data;
+use crate::program::{program, zablab};
 
 /// Three servers whose logs end at three places; S3 has the longest.
 fn member_dirs(place: &str) -> Vec<PathBuf> {
-    let script = Path::new(env!("CARGO_MANIFEST_DIR"))
-        .join("scripts/export/three-disks-end-at-three-places.zab");
+    let script = test_data().join("scripts/export/three-disks-end-at-three-places.zab");
     let home = scratch(place);
     let member = |id: u8| {
         let out = home.join(format!("zk{id}"));

@@ -8,8 +8,9 @@ use std::time::Duration;
 
 use serde_json::Value;
 
-use super::datadirs::scratch;
-use super::program::{differences, zablab};
+use crate::datadirs::scratch;
+use crate::datadirs::test_data;
+use crate::program::{differences, zablab};
 
 /// The server and its writer.
 struct Live {
@@ -19,7 +20,7 @@ struct Live {
 
 impl Live {
     fn start(home: &Path) -> Self {
-        let script = Path::new(env!("CARGO_MANIFEST_DIR")).join("oracle/live.py");
+        let script = test_data().join("oracle/live.py");
         let mut process = Command::new("python3")
             .arg(script)
             .arg(home)
@@ -63,6 +64,7 @@ fn zxid(text: &Value) -> i64 {
 }
 
 #[test]
+#[ignore = "starts real servers: cargo xtask test oracle"]
 fn a_living_server_is_backed_up_and_restored_to_a_chosen_zxid() {
     let room = scratch("live");
     let (home, vault) = (room.join("home"), room.join("vault"));

@@ -1,0 +1,9 @@
+//! The program `zablab`, run as a person runs it. These tests lie here because only a test of the same package is told
+//! where Cargo has put the program.
+
+mod backup;
+mod datadirs;
+mod layouts;
+mod oracle;
+mod program;
+mod real_servers;

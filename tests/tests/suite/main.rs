@@ -1,0 +1,21 @@
+//! The native tests that use the engine from outside. They are one program, because each further one is linked with the
+//! whole engine again.
+
+mod contrast;
+mod decisions;
+mod defects;
+mod durability;
+mod golden;
+mod histories;
+mod imports;
+mod language;
+mod main_job;
+mod manual;
+mod properties;
+mod recipes;
+mod recorder;
+mod replay;
+mod restores;
+mod swarm;
+mod tidy;
+mod vault;
