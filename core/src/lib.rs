@@ -7,25 +7,23 @@
 //! What is *not* here: a clock, threads, sockets, files, a page. The front ends bring those: the
 //! command line (`src/bin/zablab`) and the page (package `zablab-web`).
 //!
-//! # The floors
+//! # The layers
 //!
-//! A file uses its own floor and those below it, never one above; a test reads every `use`.
+//! This crate only re-exports the modules of five others, which lie in `core/crates/`. A layer uses those below it.
 //!
 //! ```text
-//!            the page, the command line
-//!                │ actions   ▲ frames
-//!  lab        what a front end holds: branches, playback
-//!  console    zkCli.sh for a client of the run: lines in, requests and lines out
-//!  scenario   the script language: parse, run, print, generate, shrink
-//!  view       read-only pictures of a run: frames, captions, text
-//!  history    Recording ─► Timeline: checkpoints, seek, fork, causes
-//!  check      what must hold, with a ghost of the run; shares no code with the machines
-//!  world      the loop: the only clock, the only dice; network, disks, clients
-//!  protocol   a server as a pure machine: input in, effects out
-//!  storage    disk, log, snapshot, recovery: bytes in ZooKeeper's layout
-//!  tree       nodes, sessions, and how requests become transactions
-//!  model      zxid, transaction, request, quorum
-//!  base       time, dice, names, sentences in two languages
+//!  zablab-lab     lab       what a front end holds: branches, playback, lessons
+//!  zablab-script  console   zkCli.sh for a client of the run: lines in, requests and lines out
+//!                 scenario  the script language: parse, run, print, generate, shrink
+//!  zablab-view    view      read-only pictures of a run: frames, captions, text
+//!  zablab-sim     history   Recording ─► Timeline: checkpoints, seek, fork, causes
+//!                 check     what must hold, with a ghost of the run; shares no code with the machines
+//!                 world     the loop: the only clock, the only dice; network, disks, clients
+//!                 protocol  a server as a pure machine: input in, effects out
+//!  zablab-store   storage   disk, log, snapshot, recovery: bytes in ZooKeeper's layout
+//!                 tree      nodes, sessions, and how requests become transactions
+//!                 model     zxid, transaction, request, quorum
+//!                 base      time, dice, names, sentences in two languages
 //! ```
 //!
 //! # The road of one write

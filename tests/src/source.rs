@@ -25,11 +25,14 @@ impl File {
         self.path.ends_with(".rs")
     }
 
-    /// Its module path in the engine: `base/time.rs` is base, time.
-    pub fn module(&self) -> Vec<&str> {
-        let inside = self.path.strip_prefix("core/src/").unwrap_or_default();
-        let inside = inside.trim_end_matches(".rs").trim_end_matches("/mod");
-        inside.split('/').collect()
+    /// Its module path below a folder: `base/time.rs` is base, time. Empty for a file elsewhere, and for the
+    /// folder's own `mod.rs` or `lib.rs`.
+    pub fn module_below(&self, folder: &str) -> Vec<&str> {
+        let inside = self.path.strip_prefix(folder).unwrap_or_default();
+        let names = inside.trim_end_matches(".rs").split('/');
+        names
+            .filter(|it| !["", "mod", "lib"].contains(it))
+            .collect()
     }
 
     /// `path:line` of a place in it.
@@ -121,23 +124,6 @@ fn paths(rest: &mut &str, prefix: &mut Vec<String>, found: &mut impl FnMut(&[Str
         _ => found(prefix),
     }
     prefix.pop();
-}
-
-/// Every chain of `super::`, with its place, its length, and the name behind it.
-pub fn supers(code: &str) -> Vec<(usize, usize, String)> {
-    let mut found = Vec::new();
-    for (offset, rest) in places(code, "super::") {
-        if code[..offset].ends_with("super::") {
-            continue;
-        }
-        let chain = rest.len() - rest.trim_start_matches("super::").len();
-        let name = rest[chain..].chars();
-        let name = name
-            .take_while(|c| c.is_alphanumeric() || *c == '_')
-            .collect();
-        found.push((offset, chain / "super::".len(), name));
-    }
-    found
 }
 
 /// The code with comments, strings and characters blanked; every line stays where it is.
@@ -263,6 +249,5 @@ mod tests {
             "protocol::Timer",
         ];
         assert_eq!(found(nested), wanted);
-        assert_eq!(supers("super::super::lab::x"), [(0, 2, "lab".to_owned())]);
     }
 }

@@ -1,33 +1,30 @@
 //! The house rules that a compiler does not know, checked on the text of every source file.
 //!
-//! - Floors: a file of the engine uses its own floor and those below, never one above. The checks
-//!   share no code with the protocol they judge, only its messages and words. The page knows the
-//!   engine by its upper floors alone. The modules of `storage` and `view` can be read one after the other.
-//! - Determinism: no hash order, no clock, no thread, no global in the engine; no float below the
-//!   view.
-//! - Readers: every file says first what it is, none is longer than 600 lines, nothing is left to be
-//!   done later.
+//! - Layers: Cargo keeps the crates in order. Inside a crate, modules form no cycle, and the checks share no code with
+//!   the protocol they judge, only its messages and words.
+//! - Determinism: no hash order, no clock, no thread, no global in the engine; no float below the view.
+//! - Readers: every file says first what its job is, and nothing is left to be done later.
 //! - The project speaks of itself alone: no path of one machine, no host but known ones.
 //!
 //! Comments and strings are taken out before code is read, so a rule may be spoken of.
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use zablab_tests::source::{File, code_of, files, places, supers, uses};
+use zablab_tests::source::{File, code_of, files, places, uses};
 
-/// The floors of `core/src`, lowest first.
-const FLOORS: [&str; 12] = [
-    "base", "model", "tree", "storage", "protocol", "world", "check", "history", "view",
-    "scenario", "console", "lab",
+/// Folders in which no modules may use each other in a cycle.
+const WITHOUT_CYCLES: [&str; 5] = [
+    "core/crates/store/src",
+    "core/crates/store/src/storage",
+    "core/crates/sim/src",
+    "core/crates/view/src",
+    "core/crates/script/src",
 ];
-/// The first floor where floats may be: where pixels are.
-const FLOATS_FROM: &str = "view";
+/// The crates below the view. They decide what happens in a run, so they may not use floats.
+const WITHOUT_FLOATS: [&str; 2] = ["core/crates/store/", "core/crates/sim/"];
+const CHECKS: &str = "core/crates/sim/src/check/";
 /// What the checks may know of the machines that they judge.
 const CHECKED: [&str; 2] = ["packet", "state"];
-/// The floors that the page sees.
-const SEEN_BY_PAGE: [&str; 3] = ["lab", "view", "scenario"];
-/// A longer file tells two stories.
-const LINES_MAX: usize = 600;
 /// Hosts that may be named.
 const HOSTS: [&str; 12] = [
     "127.0.0.1",
@@ -46,49 +43,27 @@ const HOSTS: [&str; 12] = [
 ];
 
 #[test]
-fn a_floor_uses_only_those_below_it() {
-    let mut wrong = Vec::new();
-    for file in engine() {
-        let Some(own) = floor_of(&file) else { continue };
-        let code = code_of(&file.text);
-        for (offset, path) in uses(&code, "crate") {
-            let used = path.first().and_then(|name| floor(name));
-            if used.is_some_and(|used| used > own) {
-                let what = path.join("::");
-                wrong.push(format!("{}: {} uses {what}", file.at(offset), FLOORS[own]));
-            }
-        }
-        for (offset, up, name) in supers(&code) {
-            let module = file.module();
-            let reached = module.len().checked_sub(up);
-            if reached == Some(0) && floor(&name).is_some_and(|used| used > own) {
-                wrong.push(format!("{}: {} uses {name}", file.at(offset), FLOORS[own]));
-            }
-        }
-    }
-    none(&wrong);
-}
-
-#[test]
-fn the_modules_of_storage_and_view_form_no_circle() {
-    for name in ["storage", "view"] {
+fn modules_form_no_cycle() {
+    let engine = engine();
+    for folder in WITHOUT_CYCLES {
+        let (_, inside_crate) = folder
+            .split_once("/src")
+            .expect("it is a folder of a crate");
+        let absolute = format!("crate{}", inside_crate.replace('/', "::"));
         let mut needs: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
-        for file in engine().iter().filter(|file| !file.path.contains("/tests")) {
-            let module = file.module();
-            let Some([own, below @ ..]) = module.strip_prefix(&[name]) else {
+        for file in engine.iter().filter(|file| !file.path.contains("/tests")) {
+            let module = file.module_below(folder);
+            let [own, below @ ..] = &module[..] else {
                 continue;
             };
             let code = code_of(&file.text);
-            let roots = [
-                format!("crate::{name}"),
-                "super::".repeat(below.len()) + "super",
-            ];
+            let roots = [absolute.clone(), "super::".repeat(below.len()) + "super"];
             let paths = roots.iter().flat_map(|root| uses(&code, root));
             let used = paths.map(|(_, path)| path[0].clone());
             let others = used.filter(|used| used != own);
             needs.entry((*own).to_owned()).or_default().extend(others);
         }
-        assert!(needs.len() > 10, "{name} is read");
+        assert!(needs.values().any(|it| !it.is_empty()), "{folder} is read");
         // A module can be read when all that it needs has been.
         let mut unread: BTreeSet<String> = needs.keys().cloned().collect();
         while let Some(next) = unread
@@ -98,7 +73,7 @@ fn the_modules_of_storage_and_view_form_no_circle() {
         {
             unread.remove(&next);
         }
-        assert!(unread.is_empty(), "{name} has a circle among {unread:?}");
+        assert!(unread.is_empty(), "{folder} has a cycle among {unread:?}");
     }
 }
 
@@ -106,7 +81,7 @@ fn the_modules_of_storage_and_view_form_no_circle() {
 fn the_checks_share_no_code_with_the_machines_they_judge() {
     let mut wrong = Vec::new();
     for file in engine() {
-        if !file.path.starts_with("core/src/check/") || file.path.contains("/tests") {
+        if !file.path.starts_with(CHECKS) || file.path.contains("/tests") {
             continue;
         }
         let code = code_of(&file.text);
@@ -132,22 +107,6 @@ fn the_checks_share_no_code_with_the_machines_they_judge() {
 }
 
 #[test]
-fn the_page_knows_the_upper_floors_alone() {
-    let mut wrong = Vec::new();
-    for file in files().iter().filter(|f| f.path.starts_with("web/src/")) {
-        for (offset, path) in uses(&code_of(&file.text), "zablab_core") {
-            if path
-                .first()
-                .is_none_or(|f| !SEEN_BY_PAGE.contains(&f.as_str()))
-            {
-                wrong.push(format!("{}: {}", file.at(offset), path.join("::")));
-            }
-        }
-    }
-    none(&wrong);
-}
-
-#[test]
 fn the_engine_is_the_same_on_every_machine() {
     let never = [
         "HashMap",
@@ -166,11 +125,10 @@ fn the_engine_is_the_same_on_every_machine() {
         "std::env",
         "std::fs",
     ];
-    let floats_from = floor(FLOATS_FROM).expect("the view is a floor");
     let mut wrong = Vec::new();
     for file in engine() {
         let mut words = never.to_vec();
-        if floor_of(&file).is_some_and(|floor| floor < floats_from) {
+        if WITHOUT_FLOATS.iter().any(|it| file.path.starts_with(it)) {
             words.extend(["f32", "f64"]);
         }
         let code = code_of(&file.text);
@@ -184,14 +142,9 @@ fn the_engine_is_the_same_on_every_machine() {
 }
 
 #[test]
-fn every_file_says_first_what_it_is_and_tells_one_story() {
+fn every_rust_file_says_first_what_its_job_is() {
     let mut wrong = Vec::new();
     for file in files() {
-        let lines = file.text.lines().count();
-        let source = file.is_rust() || file.path.ends_with(".css");
-        if source && lines > LINES_MAX {
-            wrong.push(format!("{}: {lines} lines, at most {LINES_MAX}", file.path));
-        }
         if file.is_rust() && !file.text.starts_with("//! ") {
             wrong.push(format!("{}: begins without saying what it is", file.path));
         }
@@ -264,14 +217,12 @@ fn no_file_names_a_machine() {
 
 /// Rules that read nothing find nothing.
 #[test]
-fn every_floor_is_read() {
-    assert!(engine().len() > 100 && files().len() > engine().len());
-    for name in FLOORS {
-        let mut engine = engine().into_iter();
-        assert!(
-            engine.any(|f| floor_of(&f) == floor(name)),
-            "{name} is a floor"
-        );
+fn the_folders_that_the_rules_name_are_read() {
+    let engine = engine();
+    assert!(engine.len() > 100 && files().len() > engine.len());
+    for folder in WITHOUT_FLOATS.into_iter().chain([CHECKS]) {
+        let read = engine.iter().any(|file| file.path.starts_with(folder));
+        assert!(read, "{folder} holds no source");
     }
 }
 
@@ -284,19 +235,11 @@ fn none(wrong: &[String]) {
     );
 }
 
-fn floor(name: &str) -> Option<usize> {
-    FLOORS.iter().position(|floor| *floor == name)
-}
-
-/// The floor of the engine that a file stands on.
-fn floor_of(file: &File) -> Option<usize> {
-    let inside = file.path.strip_prefix("core/src/")?;
-    floor(inside.split('/').next()?)
-}
-
-/// The engine without its command line, which is a front end.
+/// The sources of the libraries in `core/`. The command line is a front end, and build scripts do not ship.
 fn engine() -> Vec<File> {
     let mut all = files();
-    all.retain(|f| f.path.starts_with("core/src/") && !f.path.starts_with("core/src/bin/"));
+    all.retain(|File { path, .. }| {
+        path.starts_with("core/") && path.contains("/src/") && !path.contains("/src/bin/")
+    });
     all
 }

@@ -1,4 +1,4 @@
-//! Floor 9: the one door of a front end. It sends [`Action`]s and receives frames.
+//! The one door of a front end. It sends [`Action`]s and receives frames.
 //!
 //! ```text
 //!   dispatch(Action) ──► branches of timelines, a place in one of them ──► frame(), transport(), events()

@@ -1,4 +1,4 @@
-//! Floor 7: what a reader sees, as plain data.
+//! What a reader sees, as plain data.
 //!
 //! A projection reads the world and never changes it; the same world gives the same [`Frame`], however
 //! it was reached. What is *not* here: playback, clicks, pixels. Texts are pairs of languages; a

@@ -83,8 +83,7 @@ fn parts(wasm: &[u8]) -> wasmparser::Result<Parts> {
 /// `_ZN10zablab_web6panels5vault4draw17h…E` → `zablab_web::panels::vault`. Of other packages only their name.
 fn module(function: &str) -> String {
     let name = format!("{:#}", rustc_demangle::demangle(function));
-    let ours = ["zablab_core::", "zablab_web::"].iter();
-    let at = ours.filter_map(|package| name.find(package)).min();
+    let at = name.find("zablab_");
     let path = match at {
         Some(at) => &name[at..],
         None => name.trim_start_matches(|c: char| !c.is_alphanumeric()),

@@ -1,4 +1,4 @@
-//! Floor 8: the script language.
+//! The script language.
 //!
 //! One language is scenario, lesson, test, bug report, command-line input and share link. A script is
 //! text; a [`Program`] is the same as data; a [`Runner`] lets it happen. What a script does *not*

@@ -1,4 +1,4 @@
-//! Floor 5: the invariants that must hold, watched at every step.
+//! The invariants that must hold, watched at every step.
 //!
 //! A monitor is fed every step of a run with the world after it. It keeps a *ghost*: what the run has
 //! shown so far, in a form in which the properties of ZooKeeper are easy to ask. It shares no code

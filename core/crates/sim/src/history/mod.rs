@@ -1,4 +1,4 @@
-//! Floor 6: history. A run is a recording; everything else is derived from it by replay.
+//! History. A run is a recording; everything else is derived from it by replay.
 //!
 //! ```text
 //!   Recording   config, commands with their instants, beats          the only truth

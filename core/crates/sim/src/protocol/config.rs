@@ -1,7 +1,7 @@
 //! The configuration of a run: everything that is fixed before the first event.
 //!
 //! Machines read the keys of a server (`zoo.cfg` in ZooKeeper); the world reads seed, latencies and
-//! clock. It lives on the machines' floor because they may not look up to the world.
+//! clock. It lives in the protocol layer because they may not look up to the world.
 
 use super::rules::Protocol;
 use super::switch::{Profile, Switch, Switches};

@@ -1,4 +1,4 @@
-//! Floor 3: a server as a pure machine: input in, effects out.
+//! A server as a pure machine: input in, effects out.
 //!
 //! What is *not* here: a clock, dice, sockets, files. A machine that wants to wait names a range of
 //! time; a machine that wants to write names the bytes; the world does the rest and answers with an

@@ -1,4 +1,4 @@
-//! Floor 4: the world. It owns the only clock, the only dice, the network, the disks and the clients.
+//! The world. It owns the only clock, the only dice, the network, the disks and the clients.
 //!
 //! ```text
 //!   agenda (instant, number) ──► one event ──► a machine's input ──► its effects ──► new events
@@ -43,7 +43,7 @@ pub mod watching;
 #[allow(clippy::module_inception)]
 pub mod world;
 
-/// The configuration lives on the machines' floor; this is its name up here.
+/// The configuration lives in the protocol layer; this is its name up here.
 pub mod config {
     pub use crate::protocol::config::*;
 }

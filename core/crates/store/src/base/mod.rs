@@ -1,4 +1,4 @@
-//! Floor 0: time, dice, names, sentences in two languages, and two collections that clone cheaply, one sort, lists
+//! Time, dice, names, sentences in two languages, and two collections that clone cheaply, one sort, lists
 //! that are cut at a step. Everything above stands on these and on nothing else.
 
 #[macro_use]

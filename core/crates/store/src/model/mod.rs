@@ -1,4 +1,4 @@
-//! Floor 1: the words of ZooKeeper's data plane: zxid, transaction, request, quorum.
+//! The words of ZooKeeper's data plane: zxid, transaction, request, quorum.
 
 pub mod acl;
 pub mod error;

@@ -1,4 +1,4 @@
-//! Floor 2b: disks, and ZooKeeper's files on them.
+//! Disks, and ZooKeeper's files on them.
 //!
 //! Bytes are the only truth here. What a server believes after a restart is what [`recovery`]
 //! parses from its disk; no second, logical log stands beside the bytes. The formats are those of

@@ -1,4 +1,4 @@
-//! Floor 2a: the data tree, the database around it, and the making of transactions.
+//! The data tree, the database around it, and the making of transactions.
 //!
 //! ```text
 //!   request ──▶ Prep ──▶ Txn ──(proposed, logged, committed)──▶ Database::apply ──▶ Applied
@@ -8,7 +8,7 @@
 //! ```
 //!
 //! It is not a store: nothing here knows of files, and it sends nothing. `Applied` lists what changed,
-//! [`Watches`] says who hears of it, and the floors above tell them.
+//! [`Watches`] says who hears of it, and the layers above tell them.
 //!
 //! # What holds
 //!

@@ -1,4 +1,4 @@
-//! Tests of the floor as a whole: bytes that real servers wrote, and disks that fail.
+//! Tests of the layer as a whole: bytes that real servers wrote, and disks that fail.
 
 mod anatomy;
 mod archive;

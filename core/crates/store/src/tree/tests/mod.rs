@@ -1,4 +1,4 @@
-//! Tests of the floor as a whole: a leader that prepares ahead of what it applies.
+//! Tests of the layer as a whole: a leader that prepares ahead of what it applies.
 
 mod multi;
 mod replay;
