@@ -8,7 +8,7 @@
 //! desk       language, layout, actions           panels     caption, events, disk, script, tree, console
 //! motion     the clock, marks that move             transport  play, step, slider, branches
 //! place      address and memory                  words      the page's own words, en and zh-CN
-//! session    the run over a reload               progress   long work, slice by slice
+//! saved_run  the run over a reload               progress   long work, slice by slice
 //! listen     keys, window, address, drops         shortcuts  which key does what
 //! popover    a button and the box that it opens
 //! live_region  what a screen reader hears
@@ -63,6 +63,8 @@ mod single;
 mod space_time;
 mod still;
 mod story;
+#[cfg(all(test, target_arch = "wasm32"))]
+mod tests;
 mod toast;
 mod top;
 mod transport;
@@ -70,12 +72,40 @@ mod upload;
 mod words;
 mod zip;
 
+use std::cell::Cell;
+use std::time::Duration;
+
+use wasm_bindgen::prelude::wasm_bindgen;
+use yew::AppHandle;
+
 pub use app::App;
 pub use single::single_file;
 pub use still::still;
 
+thread_local! {
+    static MOUNTED: Cell<Option<AppHandle<App>>> = const { Cell::new(None) };
+}
+
 /// Mounts [`App`] on the document's body.
 pub fn run() {
     projector::set_up();
-    yew::Renderer::<App>::new().render();
+    mount();
+}
+
+/// Starts the page anew from its address, as a reload would, but keeps the compiled code. Tests that visit every
+/// scenario spend most of their time on loading otherwise.
+#[wasm_bindgen]
+pub async fn restart() {
+    // The name is valid, so removing the attribute cannot fail.
+    let _ = gloo_utils::document_element().remove_attribute("data-ready");
+    if let Some(app) = MOUNTED.take() {
+        app.destroy();
+        // Yew removes the old elements in a task of its own, which must come before the body is cleared.
+        yew::platform::time::sleep(Duration::ZERO).await;
+    }
+    mount();
+}
+
+fn mount() {
+    MOUNTED.set(Some(yew::Renderer::<App>::new().render()));
 }

@@ -110,7 +110,7 @@ fn resized(css: &str) -> String {
 mod tests {
     use super::resized;
 
-    #[test]
+    #[wasm_bindgen_test::wasm_bindgen_test(unsupported = test)]
     fn a_sheet_is_made_for_a_smaller_window() {
         let css = "@media (max-width: 1000px) { .x2 { width: calc(70vw - 12px); height: 100dvh } } .h4 { top: 3px }";
         assert_eq!(

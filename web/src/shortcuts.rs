@@ -208,7 +208,7 @@ pub(crate) fn shortcut(ui: Ui, key: &str, shift: bool, ctrl: bool) -> Option<Sho
 mod tests {
     use super::*;
 
-    #[test]
+    #[wasm_bindgen_test::wasm_bindgen_test(unsupported = test)]
     fn no_key_does_two_things() {
         for ui in [Ui::Full, Ui::Story] {
             for line in keys(ui) {

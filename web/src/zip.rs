@@ -48,7 +48,7 @@ pub(crate) fn zip(files: &[(&str, &[u8])]) -> Vec<u8> {
 mod tests {
     use super::zip;
 
-    #[test]
+    #[wasm_bindgen_test::wasm_bindgen_test(unsupported = test)]
     fn a_zip_has_its_files_one_after_another_and_a_list() {
         let zip = zip(&[("a.txt", b"123456789"), ("\u{e9}", b"")]);
         let crc = 0xcbf4_3926_u32.to_le_bytes();

@@ -1,11 +1,13 @@
-//! One chromedriver with one window, both gone when the value is dropped, also when a test panics.
+//! One chromedriver with one window, both gone when the last clone is dropped, also when a test panics.
 
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
 use std::process::{Child, Command, Stdio};
+use std::sync::Arc;
 use std::thread;
 use std::time::Duration;
 
+use fantoccini::wd::WindowHandle;
 use fantoccini::{Client, ClientBuilder};
 use hyper_util::client::legacy::connect::HttpConnector;
 use serde_json::{Map, Value, json};
@@ -14,7 +16,7 @@ use super::command::Extra;
 use super::{Page, View};
 
 /// Arguments for a browser that nobody looks at and that talks to this machine only.
-const ARGS: [&str; 11] = [
+const ARGS: [&str; 10] = [
     "--headless",
     "--no-sandbox",
     "--disable-gpu",
@@ -25,32 +27,79 @@ const ARGS: [&str; 11] = [
     "--disable-sync",
     "--disable-dev-shm-usage",
     "--hide-scrollbars",
-    // Even unseen, Chromium builds its own toolbar as web pages: nearly a third of the work of a short test.
-    "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,InitialWebUI,WebUIReloadButton,\
-     PreloadTopChromeWebUI,SpareRendererForSitePerProcess",
 ];
+/// Even unseen, Chromium builds its own toolbar as web pages: nearly a third of the work of a short test.
+const NO_TOOLBAR: &str = "WebUIOmniboxPopup,WebUIOmniboxAimPopup,InitialWebUI,WebUIReloadButton,\
+    PreloadTopChromeWebUI,SpareRendererForSitePerProcess";
+/// Without these features a navigation stays in its process, which has compiled the page and axe already.
+const ONE_PROCESS: &str = "BackForwardCache,ProactivelySwapBrowsingInstance,RenderDocument";
+/// A test ends before the optimising compilers pay off, and a young heap of this size spares most collections.
+const SHORT_LIVED: &str = "--js-flags=--no-turbofan,--single-threaded-gc,--min-semi-space-size=64";
+
+/// Chromium would ignore some changes of the address when a sweep makes more than twenty in a second.
+const NO_THROTTLING: &str = "--disable-ipc-flooding-protection";
 
 /// A headless Chromium.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct Browser {
-    driver: Driver,
+    driver: Arc<Driver>,
     client: Client,
+    /// Shows the page for as long as the browser lives, which keeps its process and its compiled wasm for all tests.
+    first_tab: Option<WindowHandle>,
 }
 
 impl Browser {
-    /// Starts chromedriver and a window.
+    /// Starts chromedriver and a window that runs pages as a reader's browser does, so that they can be measured.
     ///
     /// # Panics
     /// When chromedriver or Chromium does not start.
     pub async fn start() -> Self {
+        Self::start_with(&[&format!("--disable-features={NO_TOOLBAR}")]).await
+    }
+
+    /// Starts one that needs much less processor time for tests of the page at `base`.
+    pub(super) async fn start_for_tests(base: &str) -> Self {
+        let features = format!("--disable-features={NO_TOOLBAR},{ONE_PROCESS}");
+        let args = [&features, "--process-per-site", SHORT_LIVED, NO_THROTTLING];
+        let mut browser = Self::start_with(&args).await;
+        browser.open(base, "ui=full", "", &View::default()).await;
+        browser.first_tab = Some(browser.client.window().await.expect("it has a tab"));
+        browser
+    }
+
+    async fn start_with(more_args: &[&str]) -> Self {
         let mut driver = Driver::start();
         let client = ClientBuilder::new(HttpConnector::new())
-            .capabilities(capabilities())
+            .capabilities(capabilities(&[&ARGS, more_args].concat()))
             .connect(&format!("http://127.0.0.1:{}/", driver.port))
             .await
             .expect("chromedriver opens a window");
         driver.session = client.session_id().await.expect("chromedriver answers");
-        Self { driver, client }
+        let driver = Arc::new(driver);
+        Self {
+            driver,
+            client,
+            first_tab: None,
+        }
+    }
+
+    /// Leaves nothing of the last test. Emulation, injected scripts and session storage end with their tab.
+    pub(super) async fn reset(&self, origin: &str) {
+        let client = &self.client;
+        let old = client.windows().await.expect("the browser has tabs");
+        let new = client.new_window(true).await.expect("a tab opens").handle;
+        for tab in old
+            .into_iter()
+            .filter(|tab| Some(tab) != self.first_tab.as_ref())
+        {
+            client.switch_to_window(tab).await.expect("it is open");
+            client.close_window().await.expect("a tab closes");
+        }
+        client.switch_to_window(new).await.expect("it is open");
+        // A new tab gives the keyboard to the address bar.
+        extra(client, Extra::devtools("Page.bringToFront", &json!({}))).await;
+        let all = json!({ "origin": origin, "storageTypes": "all" });
+        extra(client, Extra::devtools("Storage.clearDataForOrigin", &all)).await;
     }
 
     /// Opens `address` as `view` sees it and waits until the page says that it is ready.
@@ -60,6 +109,28 @@ impl Browser {
     pub async fn open(&self, base: &str, query: &str, hash: &str, view: &View) -> Page {
         let page = self.blank(view).await;
         page.go(&view.address(base, query, hash)).await;
+        page.wait_ready().await;
+        page
+    }
+
+    /// Like [`Self::open`], but when the page is there already, it starts anew at the other address without being
+    /// loaded and compiled again. What the test has changed in the page's globals stays changed, and `view.newcomer`
+    /// and `?density=` have no effect.
+    pub async fn switch(&self, base: &str, query: &str, hash: &str, view: &View) -> Page {
+        let page = Page::new(self.client.clone());
+        let here = format!(
+            "location.href.startsWith({}) && 'wasmBindings' in window",
+            json!(base)
+        );
+        if page.value(&here).await != true {
+            return self.open(base, query, hash, view).await;
+        }
+        page.emulate(view).await;
+        let address = json!(view.address(base, query, hash));
+        page.value(&format!(
+            "(history.replaceState(null, '', {address}), wasmBindings.restart())"
+        ))
+        .await;
         page.wait_ready().await;
         page
     }
@@ -81,10 +152,10 @@ impl Browser {
     }
 }
 
-fn capabilities() -> Map<String, Value> {
+fn capabilities(args: &[&str]) -> Map<String, Value> {
     let wish = json!({
         "browserName": "chrome",
-        "goog:chromeOptions": { "args": ARGS },
+        "goog:chromeOptions": { "args": args },
         "goog:loggingPrefs": { "browser": "ALL" },
     });
     match wish {

@@ -14,6 +14,7 @@
 mod command;
 mod driver;
 mod page;
+mod pool;
 mod site;
 mod view;
 
@@ -22,7 +23,7 @@ pub use page::Page;
 pub use site::{POLICY, Site};
 pub use view::View;
 
-/// Runs `test` on a fresh browser and the built page; says so loudly when there is no built page.
+/// Runs `test` in a fresh tab, on the built page; says so loudly when there is no built page.
 ///
 /// # Panics
 /// When the test does, and with `CI=true` when there is nothing to test.
@@ -30,10 +31,7 @@ pub fn in_browser<F: Future<Output = ()>>(test: impl FnOnce(Site, Browser) -> F)
     let Some(site) = Site::from_env() else {
         return;
     };
-    block_on(async {
-        let browser = Browser::start().await;
-        test(site, browser).await;
-    });
+    pool::with_browser(&site, |browser| test(site.clone(), browser));
 }
 
 /// Runs a future to its end on this thread.
@@ -41,15 +39,21 @@ pub fn in_browser<F: Future<Output = ()>>(test: impl FnOnce(Site, Browser) -> F)
 /// # Panics
 /// When the operating system gives no event queue.
 pub fn block_on<T>(future: impl Future<Output = T>) -> T {
+    runtime().block_on(future)
+}
+
+fn runtime() -> tokio::runtime::Runtime {
     tokio::runtime::Builder::new_current_thread()
         .enable_all()
         .build()
         .expect("an event queue for one thread")
-        .block_on(future)
 }
 
 /// Says that a check did not run; on a build server that is a failure.
-pub(crate) fn skip(what: &str, missing: &str) {
+///
+/// # Panics
+/// With `CI=true`.
+pub fn skip(what: &str, missing: &str) {
     let strict = std::env::var("CI").is_ok_and(|ci| !matches!(ci.as_str(), "" | "0" | "false"));
     assert!(!strict, "{what} cannot run: {missing}");
     eprintln!("\n*** SKIPPED: {what}: {missing} ***\n");

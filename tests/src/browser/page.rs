@@ -9,6 +9,7 @@ use serde_json::{Value, json};
 
 use super::command::Extra;
 use super::driver::extra;
+use super::site::AXE_PATH;
 use super::{View, skip};
 
 /// How long a condition may take to come true; ten times what it takes on a slow machine.
@@ -43,6 +44,20 @@ impl Page {
 
     /// Makes the window as `view` says.
     pub async fn look(&self, view: &View) {
+        self.emulate(view).await;
+        if !view.newcomer {
+            // A blank page has no storage.
+            let seen = "try { localStorage.setItem('zablab.hints', 'seen'); } catch {}";
+            self.devtools(
+                "Page.addScriptToEvaluateOnNewDocument",
+                &json!({ "source": seen }),
+            )
+            .await;
+        }
+    }
+
+    /// The size, theme and motion of `view`.
+    pub(super) async fn emulate(&self, view: &View) {
         let size = json!({
             "width": view.width,
             "height": view.height,
@@ -64,15 +79,12 @@ impl Page {
             { "name": "forced-colors", "value": colors },
         ]});
         self.devtools("Emulation.setEmulatedMedia", &media).await;
-        if !view.newcomer {
-            // A blank page has no storage.
-            let seen = "try { localStorage.setItem('zablab.hints', 'seen'); } catch {}";
-            self.devtools(
-                "Page.addScriptToEvaluateOnNewDocument",
-                &json!({ "source": seen }),
-            )
-            .await;
-        }
+    }
+
+    /// Stops the page's time. From now on it passes only through `testClock` of `clock.js`, so that a test of motion
+    /// sees the same frames on every machine. The page must be at rest.
+    pub async fn take_clock(&self) {
+        self.value(include_str!("clock.js")).await;
     }
 
     /// Sends a command of the DevTools protocol.
@@ -121,7 +133,10 @@ impl Page {
             if start.elapsed() > PATIENCE {
                 return false;
             }
-            tokio::time::sleep(Duration::from_millis(20)).await;
+            // Each look costs the browser milliseconds, so a long wait looks less often.
+            let pause =
+                (start.elapsed() / 4).clamp(Duration::from_millis(10), Duration::from_millis(80));
+            tokio::time::sleep(pause).await;
         }
     }
 
@@ -262,7 +277,13 @@ impl Page {
             skip("accessibility check", "ZABLAB_AXE names no axe.min.js");
             return None;
         };
-        if self.value("typeof axe").await == "undefined" {
+        let load = format!(
+            "typeof axe !== 'undefined' || location.hostname === '127.0.0.1' && new Promise(done => document.head.append(
+                Object.assign(document.createElement('script'),
+                    {{ src: '{AXE_PATH}', onload: () => done(true), onerror: () => done(false) }})))"
+        );
+        // A saved file has no site to fetch it from.
+        if self.value(&load).await != true {
             let source = std::fs::read_to_string(&file).expect("ZABLAB_AXE can be read");
             let loaded = self.client.execute(&source, Vec::new()).await;
             loaded.expect("axe loads");

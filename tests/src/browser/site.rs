@@ -9,7 +9,7 @@ use std::fs;
 use std::io::{BufRead, BufReader, Write};
 use std::net::{TcpListener, TcpStream};
 use std::path::{Path, PathBuf};
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 use std::thread;
 
 use flate2::Compression;
@@ -24,6 +24,13 @@ pub const POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eva
 /// For pages that are measured, those of others too: anything goes, but nothing comes from elsewhere.
 const OWN_FILES: &str = "default-src 'self' 'unsafe-inline' 'unsafe-eval' data: blob:";
 
+/// Values of `Cache-Control`.
+const CACHED: &str = "max-age=3600";
+const NOT_CACHED: &str = "no-store";
+
+/// Every site also offers the accessibility rules, so that a browser can keep them compiled.
+pub(super) const AXE_PATH: &str = "/axe.js";
+
 const MOUNT: &str = "/some/where/";
 
 /// A folder on a free port of this machine; its thread ends with the process.
@@ -33,7 +40,8 @@ pub struct Site {
 }
 
 impl Site {
-    /// Offers the folder that `ZABLAB_DIST` names; `None`, and a loud line, when it names none.
+    /// Offers the folder that `ZABLAB_DIST` names; `None`, and a loud line, when it names none. All tests share
+    /// this site and browsers may cache its files, which do not change while the tests run.
     ///
     /// # Panics
     /// With `CI=true` when there is no built page.
@@ -51,7 +59,9 @@ impl Site {
             "{} holds no index.html",
             dist.display()
         );
-        Some(Self::new(&dist))
+        static BUILT: OnceLock<Site> = OnceLock::new();
+        let offer = || Self::offer(&dist, POLICY, CACHED, Packed::default());
+        Some(BUILT.get_or_init(offer).clone())
     }
 
     /// Offers `folder`.
@@ -60,7 +70,7 @@ impl Site {
     /// When this machine gives no port.
     #[must_use]
     pub fn new(folder: &Path) -> Self {
-        Self::offer(folder, POLICY, Packed::default())
+        Self::offer(folder, POLICY, NOT_CACHED, Packed::default())
     }
 
     /// Offers `folder` packed with gzip, as most web servers do.
@@ -71,7 +81,7 @@ impl Site {
     pub fn packed(folder: &Path) -> Self {
         let mut packed = Packed::new();
         pack(folder, &mut packed);
-        Self::offer(folder, OWN_FILES, packed)
+        Self::offer(folder, OWN_FILES, NOT_CACHED, packed)
     }
 
     /// Offers `folder` as a learning platform does: without a policy.
@@ -80,17 +90,18 @@ impl Site {
     /// When this machine gives no port.
     #[must_use]
     pub fn lenient(folder: &Path) -> Self {
-        Self::offer(folder, "frame-ancestors *", Packed::default())
+        Self::offer(folder, "frame-ancestors *", NOT_CACHED, Packed::default())
     }
 
-    fn offer(folder: &Path, policy: &'static str, packed: Packed) -> Self {
+    fn offer(folder: &Path, policy: &str, caching: &str, packed: Packed) -> Self {
         let listener = TcpListener::bind("127.0.0.1:0").expect("a free port on this machine");
         let port = listener.local_addr().expect("a bound port").port();
-        let offered = Arc::new((folder.to_path_buf(), packed));
+        let headers = format!("Content-Security-Policy: {policy}\r\nCache-Control: {caching}\r\n");
+        let offered = Arc::new((folder.to_path_buf(), packed, headers));
         thread::spawn(move || {
             for stream in listener.incoming().flatten() {
                 let offered = Arc::clone(&offered);
-                thread::spawn(move || answer(stream, &offered.0, &offered.1, policy));
+                thread::spawn(move || answer(stream, &offered.0, &offered.1, &offered.2));
             }
         });
         Self { port }
@@ -126,7 +137,7 @@ fn pack(path: &Path, packed: &mut Packed) -> Option<()> {
 }
 
 /// One request, one answer, then the connection closes; a browser that hangs up early is no error.
-fn answer(mut stream: TcpStream, folder: &Path, packed: &Packed, policy: &str) -> Option<()> {
+fn answer(mut stream: TcpStream, folder: &Path, packed: &Packed, headers: &str) -> Option<()> {
     let mut lines = BufReader::new(stream.try_clone().ok()?).lines();
     let request = lines.next()?.ok()?;
     for line in lines {
@@ -145,7 +156,7 @@ fn answer(mut stream: TcpStream, folder: &Path, packed: &Packed, policy: &str) -
     };
     let head = format!(
         "HTTP/1.1 {status}\r\nContent-Type: {kind}\r\nContent-Length: {}\r\n{packing}\
-         Content-Security-Policy: {policy}\r\nCache-Control: no-store\r\nConnection: close\r\n\r\n",
+         {headers}Connection: close\r\n\r\n",
         body.len()
     );
     stream.write_all(head.as_bytes()).ok()?;
@@ -154,6 +165,12 @@ fn answer(mut stream: TcpStream, folder: &Path, packed: &Packed, policy: &str) -
 
 /// A file below the mount point, with its type.
 fn find(target: &str, folder: &Path) -> Option<(&'static str, PathBuf)> {
+    if target == AXE_PATH {
+        return Some((
+            "text/javascript; charset=utf-8",
+            env::var_os("ZABLAB_AXE")?.into(),
+        ));
+    }
     let path = target.split(['?', '#']).next()?.strip_prefix(MOUNT)?;
     let path = if path.is_empty() { "index.html" } else { path };
     if path.split('/').any(|part| part.is_empty() || part == "..") {

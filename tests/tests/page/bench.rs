@@ -95,7 +95,7 @@ fn an_election_has_a_band_with_every_vote_and_a_reason() {
         for lang in ["en", "zh-CN"] {
             let view = View::sized(1440, 900).lang(lang);
             let page = browser
-                .open(
+                .switch(
                     &site.page(),
                     "s=leader-power-loss",
                     "at=beat:silence",
@@ -177,7 +177,7 @@ fn nine_servers_fit_and_every_one_can_be_pressed() {
     in_browser(async |site, browser| {
         for (width, height) in [(1440, 900), (1280, 720), (800, 500)] {
             let view = View::sized(width, height);
-            let page = browser.open(&site.page(), "ui=full", "", &view).await;
+            let page = browser.switch(&site.page(), "ui=full", "", &view).await;
             if page.count("[data-kind=script][data-id=text]").await == 0 {
                 page.press("tab", "script").await;
             }

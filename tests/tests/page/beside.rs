@@ -20,7 +20,7 @@ async fn play_all(site: &Site, browser: &Browser, theme: Group, look: impl Async
             let mut view = View::sized(width, height).lang(lang).theme(colours);
             view.reduced_motion = true;
             let (id, query) = (&card.id, format!("s={}", card.id));
-            let page = browser.open(&site.page(), &query, "", &view).await;
+            let page = browser.switch(&site.page(), &query, "", &view).await;
             let halves = u64::from(Lab::open(Some(id)).beside().is_some()) * 2;
             assert_eq!(page.count("[data-kind=half]").await, halves, "{id}");
             let (asked, wrong) = play(&page).await;

@@ -115,7 +115,7 @@ fn an_unknown_outcome_has_a_shape_and_a_word() {
         for (width, height, theme, lang) in VIEWS {
             let view = View::sized(width, height).theme(theme).lang(lang);
             let page = browser
-                .open(
+                .switch(
                     &site.page(),
                     "s=minority-partition",
                     "at=beat:two-sides",
@@ -152,7 +152,7 @@ fn a_lock_shows_its_holder_its_line_and_the_store() {
                 ("recipe-lock", "in-line", "in-order"),
             ] {
                 let page = browser
-                    .open(
+                    .switch(
                         &site.page(),
                         &format!("s={scenario}"),
                         &format!("at=beat:{beat}"),

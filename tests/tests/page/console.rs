@@ -54,8 +54,10 @@ fn a_line_is_answered_in_every_layout_theme_and_language() {
             ] {
                 let view = View::sized(width, height).theme(theme).lang(lang);
                 let page = browser
-                    .open(&site.page(), "s=happy-path", "at=beat:end", &view)
+                    .switch(&site.page(), "s=happy-path", "at=beat:end", &view)
                     .await;
+                // At four times the speed: only the answers matter here.
+                page.keys("]]").await;
                 open(&page).await;
                 enter(&page, "create /x", "Created /x").await;
                 page.wait_until("document.documentElement.dataset.playback === 'paused'")

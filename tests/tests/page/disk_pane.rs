@@ -58,7 +58,7 @@ fn the_pane_shows_the_newest_record_of_the_server_in_every_layout() {
         for (width, height, theme, lang) in VIEWS {
             let view = View::sized(width, height).theme(theme).lang(lang);
             let page = browser
-                .open(&site.page(), "s=happy-path", "at=beat:end", &view)
+                .switch(&site.page(), "s=happy-path", "at=beat:end", &view)
                 .await;
             page.press("tab", "disk").await;
             page.press("disk-server", "S2").await;
@@ -170,7 +170,7 @@ fn a_flipped_bit_is_seen_in_the_checksum_and_in_what_recovery_would_do() {
     in_browser(async |site, browser| {
         for lang in ["en", "zh-CN"] {
             let view = View::default().lang(lang);
-            let page = browser.open(&site.page(), "ui=full", "", &view).await;
+            let page = browser.switch(&site.page(), "ui=full", "", &view).await;
             for (flip, good) in [
                 ("", true),
                 ("disk 1 flip file=log.100000001 offset=130 bit=0\n", false),

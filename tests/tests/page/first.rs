@@ -4,7 +4,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use serde_json::json;
-use zablab_tests::browser::{Site, View, in_browser};
+use zablab_tests::browser::{Browser, Site, View, in_browser, skip};
 use zablab_tests::stills::{FILE, SIZES, stills};
 
 use super::lessons::play;
@@ -109,6 +109,36 @@ fn there_is_something_to_read_before_the_page_runs_and_when_it_fails() {
     });
 }
 
+/// Runs a test that needs what the quickly built page lacks: the wasm in two files, and the page as one file.
+fn on_release_page<F: Future<Output = ()>>(test: impl FnOnce(Site, Browser) -> F) {
+    let dist = std::env::var_os("ZABLAB_DIST").unwrap_or_default();
+    let index = fs::read_to_string(Path::new(&dist).join("index.html"));
+    if index.is_ok_and(|index| index.contains("zablab-rest")) {
+        in_browser(test);
+    } else {
+        skip("test of the release page", "add --release to the command");
+    }
+}
+
+#[test]
+fn the_single_file_of_the_release_opens_the_first_lesson_with_its_styles() {
+    on_release_page(async |site, browser| {
+        let view = View::default();
+        let looks = "[document.querySelector('h1').textContent, getComputedStyle(document.querySelector('.app')).display]";
+        let served = browser
+            .open(&site.page(), "", "", &view)
+            .await
+            .value(looks)
+            .await;
+        let dist = PathBuf::from(std::env::var_os("ZABLAB_DIST").expect("a page was built"));
+        let file = format!("file://{}", dist.join("zablab.html").display());
+        let page = browser.open(&file, "", "", &view).await;
+        assert_eq!(page.value(looks).await, served);
+        assert_eq!(page.root("data-chapter").await.as_deref(), Some("1/6"));
+        page.assert_console_clean().await;
+    });
+}
+
 /// How often the rest of the wasm was fetched.
 const FETCHED: &str =
     "performance.getEntriesByType('resource').filter(it => it.name.endsWith('_rest.wasm')).length";
@@ -116,7 +146,7 @@ const FULL_VIEW: &str = "document.documentElement.dataset.view === 'full'";
 
 #[test]
 fn the_rest_of_the_code_comes_with_the_end_of_the_first_lesson() {
-    in_browser(async |site, browser| {
+    on_release_page(async |site, browser| {
         for (lang, width, height) in [("en", 1440, 900), ("zh-CN", 390, 844)] {
             let view = View::sized(width, height).lang(lang);
             let page = browser.open(&site.page(), "", "", &view).await;
@@ -135,10 +165,15 @@ fn the_rest_of_the_code_comes_with_the_end_of_the_first_lesson() {
 
 #[test]
 fn on_a_slow_line_a_press_waits_for_the_rest_and_the_page_goes_on() {
-    in_browser(async |site, browser| {
+    on_release_page(async |site, browser| {
         let page = browser.blank(&View::default()).await;
         let line = json!({ "offline": false, "latency": 0, "downloadThroughput": 500_000, "uploadThroughput": -1 });
         page.devtools("Network.enable", &json!({})).await;
+        page.devtools(
+            "Network.setCacheDisabled",
+            &json!({ "cacheDisabled": true }),
+        )
+        .await;
         page.devtools("Network.emulateNetworkConditions", &line)
             .await;
         page.go(&site.page()).await;
@@ -154,7 +189,7 @@ fn on_a_slow_line_a_press_waits_for_the_rest_and_the_page_goes_on() {
 
 #[test]
 fn what_the_first_lesson_does_not_call_comes_when_it_is_missed_or_the_page_says_so() {
-    in_browser(async |site, browser| {
+    on_release_page(async |site, browser| {
         let (gone, folder) = halted("gone", |file| {
             if is(file, "", "_rest.wasm") {
                 fs::remove_file(file).expect("a file is removed");

@@ -3,7 +3,7 @@
 use zablab_core::lab::scenarios::SCENARIOS;
 use zablab_tests::browser::{Page, View, in_browser};
 
-use super::{assert_sound, chapters, of, play_until, run_script, story::PAUSED};
+use super::{assert_sound, at_each_chapter, of, play_until, run_script};
 
 /// Elements whose text is wider than their place, or that lie below the bar of transport.
 const CUT: &str = "(() => {
@@ -44,7 +44,7 @@ fn nothing_is_cut_off_in_any_scenario_size_or_language() {
                 ] {
                     let view = View::sized(width, height).lang(lang);
                     let query = format!("s={scenario}");
-                    let page = browser.open(&site.page(), &query, "", &view).await;
+                    let page = browser.switch(&site.page(), &query, "", &view).await;
                     let where_ = format!("{scenario} {width}x{height} {lang}");
                     assert_nothing_is_cut(&page, &where_).await;
                 }
@@ -94,15 +94,8 @@ const OVERPRINTED: &str = include_str!("overprinted.js");
 /// What cannot be read or pressed at the named moments of the script that the page shows.
 async fn flaws(page: &Page, script: &str, place: &str) -> Vec<String> {
     let mut wrong = Vec::new();
-    for beat in chapters(script) {
-        // Two frames later the page has followed the address.
-        page.value(&format!(
-            "(location.hash = 'at=beat:{beat}', new Promise(done =>
-                requestAnimationFrame(() => requestAnimationFrame(() => done(0)))))"
-        ))
-        .await;
-        page.wait_until(PAUSED).await;
-        let found = page.value(&format!("{HIDDEN} + {OVERPRINTED}")).await;
+    let look = format!("{HIDDEN} + {OVERPRINTED}");
+    for (beat, found) in at_each_chapter(page, script, &look).await {
         if found != "" {
             wrong.push(format!("{place}, {beat}: {found}"));
         }
@@ -120,7 +113,7 @@ fn five_and_nine_servers_can_be_read_and_pressed_in_every_window() {
             for (width, height) in [(1440, 900), (1280, 720), (800, 500), (390, 844)] {
                 for (lang, theme) in [("en", "light"), ("zh-CN", "dark")] {
                     let view = View::sized(width, height).lang(lang).theme(theme);
-                    let page = browser.open(&site.page(), "ui=full", "", &view).await;
+                    let page = browser.switch(&site.page(), "ui=full", "", &view).await;
                     run_script(&page, &script).await;
                     page.wait_until(&format!(
                         "document.querySelectorAll('[data-kind=server]').length === {servers}"
@@ -131,8 +124,6 @@ fn five_and_nine_servers_can_be_read_and_pressed_in_every_window() {
                     page.keys("v").await;
                     page.wait_until("document.documentElement.dataset.view === 'story' && !('growing' in document.documentElement.dataset)").await;
                     wrong.extend(flaws(&page, &script, &format!("{place} story")).await);
-                    page.value("(addEventListener('pagehide', () => sessionStorage.clear()), 0)")
-                        .await;
                 }
             }
         }
@@ -171,7 +162,7 @@ fn at_no_named_moment_a_text_is_cut_or_a_control_is_covered() {
                 let view = |&(width, height)| View::sized(width, height).lang(lang).theme(theme);
                 let query = format!("s={id}&ui={ui}");
                 let page = browser
-                    .open(&site.page(), &query, "", &view(&sizes[0]))
+                    .switch(&site.page(), &query, "", &view(&sizes[0]))
                     .await;
                 for size in sizes {
                     page.look(&view(size)).await;
@@ -189,7 +180,9 @@ fn a_red_lamp_leaves_room_for_the_script_and_its_buttons() {
     in_browser(async |site, browser| {
         for (width, height, lang) in [(1440, 900, "en"), (1280, 800, "zh-CN"), (1280, 640, "en")] {
             let view = View::sized(width, height).lang(lang);
-            let page = browser.open(&site.page(), "s=not-on-disk", "", &view).await;
+            let page = browser
+                .switch(&site.page(), "s=not-on-disk", "", &view)
+                .await;
             play_until(&page, &format!("{} !== null", of("breach-card", "S9"))).await;
             assert_nothing_is_cut(&page, &format!("{width}x{height} {lang}")).await;
             page.press("tab", "script").await;
@@ -209,7 +202,7 @@ fn who_has_only_a_small_window_can_act_beside_the_caption() {
     in_browser(async |site, browser| {
         for (width, height) in [(800, 500), (390, 844)] {
             let page = browser
-                .open(&site.page(), "ui=full", "", &View::sized(width, height))
+                .switch(&site.page(), "ui=full", "", &View::sized(width, height))
                 .await;
             page.click("[data-kind=server][data-id=S2] svg").await;
             page.press("action", "crash-power").await;

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use zablab_core::lab::scenarios::SCENARIOS;
 use zablab_tests::browser::{Browser, Page, Site, View, in_browser};
 
-use super::{chapters, of, story::PAUSED};
+use super::{at_each_chapter, of};
 
 const ESCAPE: &str = "\u{e00c}";
 
@@ -161,13 +161,10 @@ fn the_whole_sentence_fits_at_every_named_moment() {
             for scenario in SCENARIOS {
                 let id = scenario.id;
                 let query = format!("s={id}&ui=embed");
-                let page = browser.open(&site.page(), &query, "", &view).await;
-                for beat in chapters(scenario.script()) {
-                    page.value(&format!("(location.hash = 'at=beat:{beat}') && 0"))
-                        .await;
-                    page.wait_until(PAUSED).await;
+                let page = browser.switch(&site.page(), &query, "", &view).await;
+                for (beat, fits) in at_each_chapter(&page, scenario.script(), fits).await {
                     seen += 1;
-                    if page.value(fits).await != true {
+                    if fits != true {
                         cut.insert(format!("{width} {lang} {id} {beat}"));
                     }
                 }

@@ -72,7 +72,9 @@ fn the_gallery_fits_every_window_in_both_languages_and_themes() {
         for (width, height) in [(1440, 900), (800, 500), (390, 844)] {
             for (lang, theme) in [("en", "dark"), ("zh-CN", "light")] {
                 let view = View::sized(width, height).lang(lang).theme(theme);
-                let page = browser.open(&site.page(), "s=happy-path", "", &view).await;
+                let page = browser
+                    .switch(&site.page(), "s=happy-path", "", &view)
+                    .await;
                 page.press("tool", "gallery").await;
                 page.wait_until(&is_open("gallery")).await;
                 let wide = "[...document.querySelectorAll('.gthemes, .gbody, .shead, .gown, .theme, .lsrow')]\

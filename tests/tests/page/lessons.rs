@@ -52,7 +52,9 @@ fn all_lessons_are_completed_in_both_languages() {
         ] {
             let mut view = View::sized(width, height).lang(lang).theme(theme);
             view.reduced_motion = true;
-            let page = browser.open(&site.page(), "s=leader-dies", "", &view).await;
+            let page = browser
+                .switch(&site.page(), "s=leader-dies", "", &view)
+                .await;
             let (mut questions, mut lost) = (Vec::new(), Vec::new());
             loop {
                 let title = page.text("h1").await;
@@ -95,7 +97,7 @@ fn in_a_lecture_hall_a_key_shows_the_answer() {
             let mut view = View::sized(1920, 1080).lang(lang).theme(theme);
             view.reduced_motion = true;
             let page = browser
-                .open(&site.page(), "s=leader-dies", "at=beat:copies", &view)
+                .switch(&site.page(), "s=leader-dies", "at=beat:copies", &view)
                 .await;
             page.press("tool", "present").await;
             page.wait_until(&format!("{} !== null", of("hall", "next")))

@@ -58,7 +58,7 @@ fn at_every_size_in_both_languages_and_themes_it_is_sound() {
             for (theme, lang) in [("light", "en"), ("dark", "zh-CN")] {
                 let view = View::sized(width, height).theme(theme).lang(lang);
                 let page = browser
-                    .open(&site.page(), "s=leader-power-loss", "", &view)
+                    .switch(&site.page(), "s=leader-power-loss", "", &view)
                     .await;
                 assert_eq!(page.root("lang").await.as_deref(), Some(lang));
                 assert_eq!(page.root("data-theme").await.as_deref(), Some(theme));
@@ -127,7 +127,7 @@ fn nine_servers_and_four_observers_fit_every_window() {
     in_browser(async |site, browser| {
         for (width, height) in [(1440, 900), (800, 500), (390, 844)] {
             let view = View::sized(width, height);
-            let page = browser.open(&site.page(), "ui=full", "", &view).await;
+            let page = browser.switch(&site.page(), "ui=full", "", &view).await;
             run_script(&page, script).await;
             page.wait_until("document.querySelectorAll('[data-kind=server]').length === 13")
                 .await;

@@ -20,6 +20,7 @@ mod long_flow;
 mod matrix;
 mod motion;
 mod parcels;
+mod released;
 mod scripts;
 mod service;
 mod share;
@@ -30,6 +31,7 @@ mod time;
 mod transport;
 mod vault;
 
+use serde_json::Value;
 use zablab_core::scenario::{Action, parse};
 use zablab_tests::browser::{Browser, Page, Site, View};
 
@@ -41,6 +43,31 @@ fn chapters(script: &str) -> Vec<String> {
         _ => None,
     });
     beats.collect()
+}
+
+/// Shows each named moment of the page's script, and returns its name with the value of a JavaScript expression there.
+async fn at_each_chapter(page: &Page, script: &str, expression: &str) -> Vec<(String, Value)> {
+    let chapters = chapters(script);
+    let names = Value::from(chapters.clone());
+    let sweep = format!(
+        "(async () => {{
+            const found = [];
+            const frame = () => new Promise(requestAnimationFrame);
+            for (const name of {names}) {{
+                const there = new URL('#at=beat:' + name, location).href;
+                if (location.href !== there) await new Promise(done => {{
+                    addEventListener('hashchange', done, {{ once: true }});
+                    location.replace(there);
+                }});
+                // Parts that measure themselves hear of their size in one frame, and are drawn anew for the next.
+                do {{ await frame(); await frame(); }} while (document.documentElement.dataset.playback !== 'paused');
+                found.push({expression});
+            }}
+            return found;
+        }})()"
+    );
+    let found: Vec<Value> = serde_json::from_value(page.value(&sweep).await).expect("a list");
+    chapters.into_iter().zip(found).collect()
 }
 
 /// Nothing went wrong on the way: a clean console, no stranger on the network, no rule of
@@ -190,7 +217,7 @@ async fn choose(page: &Page, list: &str, value: &str) {
 
 /// Writes a script into the box, as pasting it does, and runs it.
 async fn run_script(page: &Page, script: &str) {
-    let text = serde_json::Value::from(script);
+    let text = Value::from(script);
     let paste = format!(
         "(area => {{ area.value = {text}; area.dispatchEvent(new InputEvent('input', {{bubbles: true}})); \
          return true; }})({})",

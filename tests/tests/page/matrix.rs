@@ -90,7 +90,7 @@ fn no_rule_is_broken_in_any_language_theme_window_or_state() {
                     let view = View::sized(width, height).lang(lang).theme(theme);
                     let query = "s=leader-power-loss";
                     let page = browser
-                        .open(&site.page(), query, "at=beat:power-loss", &view)
+                        .switch(&site.page(), query, "at=beat:power-loss", &view)
                         .await;
                     let where_ = format!("{width}x{height} {lang} {theme}");
                     judge_all(&page, &where_, &mut wrong).await;

@@ -1,6 +1,6 @@
 //! Marks on their way: the browser moves them, the lab says where they are.
-
-use std::time::Duration;
+//!
+//! The tests own the page's clock, so what they see does not depend on how fast this machine draws.
 
 use serde_json::Value;
 use zablab_tests::browser::{Page, View, in_browser};
@@ -19,15 +19,14 @@ const EYES: &str = "(() => {
         const way = down ? (y1 - y0) / 100 * column.height : x1 - x0;
         return { at: ((down ? seen.top : seen.left) - from) * Math.sign(way), way: Math.abs(way) };
     };
-    const look = () => [...document.querySelectorAll('[data-way][data-placed]')].flatMap(mark => {
+    const look = () => testClock.measured(() => [...document.querySelectorAll('[data-way][data-placed]')].flatMap(mark => {
         const [animation] = mark.getAnimations();
         if (!animation) return [];
         const ends = animation.effect.getKeyframes().slice(0, 2).map(frame => frame.transform);
         const moves = animation.playState === 'running';
         return [{ id: mark.dataset.id, course: ends.join(' '), moves, ...place(mark, ends) }];
-    });
-    const frame = () => new Promise(requestAnimationFrame);
-    window.zablabEyes = { look, frame };
+    }));
+    window.zablabEyes = { look, frame: testClock.frame };
     return true;
 })()";
 
@@ -71,16 +70,14 @@ fn jump(act: &str, faster: f64) -> String {
             const jumps = [], told = [document.documentElement.dataset.step];
             for (let n = 0; n < 3; n += 1) {{
                 const now = await frame();
-                // Where a mark is put tells the time of this moment: a late frame is older.
-                const looked = performance.now();
                 for (const old of before) {{
                     const m = look().find(m => m.id === old.id);
                     if (!m) continue;
                     // On another lane it is as far on its way.
                     const went = (m.at / m.way - old.at / old.way) * old.way;
-                    const most = old.way * {faster} * (looked - at) / 600;
+                    const most = old.way * {faster} * (now - at) / 600;
                     jumps.push(Math.max(-went, went - most));
-                    told.push([old.id, old.course, old.at, m.course, m.at, now - at, looked - at, most, document.documentElement.dataset.step].join(' '));
+                    told.push([old.id, old.course, old.at, m.course, m.at, now - at, most, document.documentElement.dataset.step].join(' '));
                 }}
             }}
             return {{ found: before.some(middle), compared: jumps.length, most: Math.max(...jumps), told }};
@@ -115,6 +112,7 @@ fn while_it_plays_marks_move_forward_steadily() {
         let page = browser
             .open(&site.page(), "ui=full", "", &View::default())
             .await;
+        page.take_clock().await;
         page.value(EYES).await;
         page.press("transport", "play").await;
         let seen = page.value(FOLLOW).await;
@@ -130,6 +128,7 @@ fn marks_rest_where_they_were_seen_and_go_on_from_there() {
         let page = browser
             .open(&site.page(), "ui=full", "", &View::default())
             .await;
+        page.take_clock().await;
         page.value(EYES).await;
         page.press("transport", "play").await;
         for _ in 0..3 {
@@ -182,10 +181,11 @@ fn speed_language_and_edits_leave_marks_where_they_are() {
         let page = browser
             .open(&site.page(), "ui=full", "", &View::default())
             .await;
+        page.take_clock().await;
         page.value(EYES).await;
         page.press("transport", "play").await;
         // A slow frame is no sleep: marks move on meanwhile, so the run does too.
-        let slow = "{ const start = performance.now(); while (performance.now() - start < 500); }";
+        let slow = "testClock.stall(500)";
         assert_steady(&page, "a slow frame", slow, 1.0).await;
         assert_steady(&page, "slower", &speed("[["), 1.0).await;
         assert_steady(&page, "faster", &speed("]]]]"), 4.0).await;
@@ -224,7 +224,7 @@ const COUNT: &str = "(() => {
 async fn count(page: &Page, seconds: u64) -> [f64; 3] {
     page.value("Object.assign(window.zablabCount, { frames: 0, timers: 0, steps: 0 })")
         .await;
-    tokio::time::sleep(Duration::from_secs(seconds)).await;
+    page.value(&format!("testClock.run({seconds}000)")).await;
     let counted = page.value("window.zablabCount").await;
     ["frames", "timers", "steps"].map(|key| number(&counted, key))
 }
@@ -235,6 +235,7 @@ fn the_page_wakes_for_steps_and_rests_when_paused_or_out_of_sight() {
         let page = browser
             .open(&site.page(), "ui=full", "", &View::default())
             .await;
+        page.take_clock().await;
         page.value(COUNT).await;
         page.press("transport", "play").await;
         page.wait_until(PLAYING).await;
@@ -253,7 +254,7 @@ fn the_page_wakes_for_steps_and_rests_when_paused_or_out_of_sight() {
         page.value("document.adoptedStyleSheets = []").await;
         let here = step(&page).await;
         page.wait_until(&format!(
-            "Number(document.documentElement.dataset.step) > {here}"
+            "testClock.frame().then(() => Number(document.documentElement.dataset.step) > {here})"
         ))
         .await;
         page.press("transport", "play").await;

@@ -13,16 +13,19 @@ const PARCEL: &str = "document.querySelector('[data-kind=parcel] .g')";
 
 /// Plays, and tells how high and how low, and how far left and right, parcels of a kind were seen.
 async fn follow(page: &Page, kind: &str) -> [f64; 4] {
+    page.take_clock().await;
     let script = format!(
         "(async () => {{
             const seen = [];
             document.querySelector('[data-kind=transport][data-id=play]').click();
             for (let n = 0; n < 240; n += 1) {{
-                await new Promise(requestAnimationFrame);
+                await testClock.frame();
                 const mark = document.querySelector('[data-kind=parcel][data-state={kind}][data-placed] .g');
-                if (mark) seen.push({MIDDLE}(mark));
+                if (mark) seen.push(testClock.measured(() => {MIDDLE}(mark)));
             }}
             document.querySelector('[data-kind=transport][data-id=play]').click();
+            await testClock.frame();
+            testClock.release();
             const [xs, ys] = [seen.map(p => p[0]), seen.map(p => p[1])];
             return [Math.min(...xs), Math.max(...xs), Math.min(...ys), Math.max(...ys)];
         }})()"
@@ -152,7 +155,7 @@ fn who_wants_no_motion_sees_the_parcel_at_rest() {
                 ..View::sized(width, height).lang("zh-CN")
             };
             let page = browser
-                .open(
+                .switch(
                     &site.page(),
                     "s=two-copy-orders",
                     "at=beat:log-is-copied",

@@ -96,7 +96,9 @@ fn a_red_lamp_pauses_the_page_and_its_witnesses_lead_to_their_steps() {
             ((390, 844), "en"),
         ] {
             let view = View::sized(size.0, size.1).lang(lang);
-            let page = browser.open(&site.page(), "s=not-on-disk", "", &view).await;
+            let page = browser
+                .switch(&site.page(), "s=not-on-disk", "", &view)
+                .await;
             let red =
                 "document.querySelector('[data-kind=lamp][data-id=I1][data-state=bad]') !== null";
             assert_eq!(page.value(red).await, false);

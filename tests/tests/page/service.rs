@@ -38,7 +38,7 @@ fn the_tree_is_that_of_the_server_and_of_the_moment_in_every_layout() {
         for (width, height, theme, lang) in VIEWS {
             let view = View::sized(width, height).theme(theme).lang(lang);
             let page = browser
-                .open(&site.page(), "s=happy-path", "at=beat:end", &view)
+                .switch(&site.page(), "s=happy-path", "at=beat:end", &view)
                 .await;
             page.press("tab", "tree").await;
             page.press("tree-server", "S2").await;
@@ -142,7 +142,7 @@ fn two_servers_are_compared_value_by_value() {
             let view = View::sized(width, height).theme(theme).lang(lang);
             let hash = "at=beat:majority-writes";
             let page = browser
-                .open(&site.page(), "s=minority-partition", hash, &view)
+                .switch(&site.page(), "s=minority-partition", hash, &view)
                 .await;
             page.press("tab", "tree").await;
             choose(&page, "compare", "5").await;
@@ -175,7 +175,7 @@ fn the_ledger_names_what_is_lost_and_leads_to_the_step_of_the_promise() {
         for (width, height, theme, lang) in VIEWS {
             let view = View::sized(width, height).theme(theme).lang(lang);
             let page = browser
-                .open(&site.page(), "s=not-on-disk", "at=beat:end", &view)
+                .switch(&site.page(), "s=not-on-disk", "at=beat:end", &view)
                 .await;
             page.press("tab", "ledger").await;
             page.wait_until("document.querySelectorAll('[data-kind=write]').length === 2")

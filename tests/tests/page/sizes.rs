@@ -63,7 +63,7 @@ fn a_desk_shows_everything_at_once() {
             for lang in ["en", "zh-CN"] {
                 let view = View::sized(1440, 900).lang(lang);
                 let query = format!("s={scenario}");
-                let page = browser.open(&site.page(), &query, at, &view).await;
+                let page = browser.switch(&site.page(), &query, at, &view).await;
                 let where_ = format!("{scenario} {lang}");
                 assert_eq!(page.value(HIGHER).await, 0, "{where_}: the page scrolls");
                 assert_none(&page, "outside of the window", OUTSIDE, &where_).await;

@@ -87,7 +87,7 @@ fn on_a_phone_time_goes_down_and_nothing_is_wider_than_the_page() {
         for (width, height) in [(390, 844), (800, 500)] {
             let view = View::sized(width, height).lang("zh-CN");
             let page = browser
-                .open(&site.page(), "s=leader-power-loss", "", &view)
+                .switch(&site.page(), "s=leader-power-loss", "", &view)
                 .await;
             page.press("tab", "time").await;
             page.wait_until("document.querySelectorAll('[data-kind=column]').length > 5")

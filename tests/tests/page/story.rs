@@ -321,7 +321,7 @@ fn no_rule_is_broken_in_any_state_of_the_lesson() {
             ] {
                 let mut view = View::sized(width, height).lang(lang).theme(theme);
                 view.reduced_motion = true;
-                let page = open(&browser, &site, &view).await;
+                let page = browser.switch(&site.page(), "", "", &view).await;
                 let where_ = format!("{width}x{height} {lang} {theme}");
                 let mut judge = async |state: &str| {
                     for rule in page.axe().await.unwrap_or_default() {

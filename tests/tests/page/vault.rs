@@ -176,7 +176,7 @@ fn the_wizard_fits_every_window() {
         for (width, height, theme, lang) in VIEWS {
             let view = View::sized(width, height).theme(theme).lang(lang);
             let page = browser
-                .open(&site.page(), "s=restored-one", "at=beat:told", &view)
+                .switch(&site.page(), "s=restored-one", "at=beat:told", &view)
                 .await;
             choose_one(&page).await;
             try_it(&page, 2).await;

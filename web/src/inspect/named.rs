@@ -52,7 +52,7 @@ fn server(id: &str) -> Option<ServerId> {
 mod tests {
     use super::*;
 
-    #[test]
+    #[wasm_bindgen_test::wasm_bindgen_test(unsupported = test)]
     fn what_the_page_calls_its_elements_is_understood() {
         let frame = Frame::default();
         let of = |kind, id| named(kind, id, &frame);

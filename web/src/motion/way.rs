@@ -135,7 +135,7 @@ impl fmt::Display for Thousandths {
 mod tests {
     use super::*;
 
-    #[test]
+    #[wasm_bindgen_test::wasm_bindgen_test(unsupported = test)]
     fn a_way_survives_its_attribute() {
         let way = Way::vertical(84, 65_875, 34_125);
         assert_eq!(Way::parse(&way.to_string()), Some(way));

@@ -116,19 +116,19 @@ mod tests {
     use super::*;
     use Side::{Before, Behind};
 
-    #[test]
+    #[wasm_bindgen_test::wasm_bindgen_test(unsupported = test)]
     fn words_stand_behind_their_line_where_there_is_room() {
         let sides = lay_out(&[(100, 80), (200, 80), (300, 80)], 0);
         assert_eq!(sides, [Some(Behind); 3]);
     }
 
-    #[test]
+    #[wasm_bindgen_test::wasm_bindgen_test(unsupported = test)]
     fn before_a_close_line_they_change_the_side_and_without_room_they_give_way() {
         let sides = lay_out(&[(100, 80), (120, 80), (130, 80)], 500);
         assert_eq!(sides, [Some(Before), Some(Behind), None]);
     }
 
-    #[test]
+    #[wasm_bindgen_test::wasm_bindgen_test(unsupported = test)]
     fn what_is_to_come_does_not_reach_back_over_the_cursor() {
         assert_eq!(lay_out(&[(100, 80), (120, 80)], 60), [Some(Behind), None]);
         assert_eq!(lay_out(&[(100, 80), (120, 80)], 100)[0], Some(Before));

@@ -1,8 +1,8 @@
 //! The page mounts in a real browser.
-#![cfg(target_arch = "wasm32")]
 
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
-use zablab_web::App;
+
+use crate::App;
 
 wasm_bindgen_test_configure!(run_in_browser);
 
