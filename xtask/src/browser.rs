@@ -6,12 +6,24 @@
 use std::path::{Path, PathBuf};
 
 use crate::packages::{apt_get, root_on_debian};
-use crate::steps::Stop;
+use crate::test::Stop;
 use crate::{places, shell};
 
 /// The version of the accessibility rules.
 const AXE: &str = "4.14.1";
 const AXE_FILE: &str = "node_modules/axe-core/axe.min.js";
+
+/// Options for a Chromium that opens only our own page, without a window and without calling home.
+pub(crate) const HEADLESS: [&str; 8] = [
+    "--headless=new",
+    "--no-sandbox",
+    "--disable-gpu",
+    "--disable-quic",
+    "--no-first-run",
+    "--disable-background-networking",
+    "--disable-component-update",
+    "--disable-sync",
+];
 
 /// Chromium and chromedriver are on this machine afterwards.
 pub(crate) fn chromium() -> Result<(), Stop> {

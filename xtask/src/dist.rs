@@ -9,7 +9,8 @@
 use std::fs;
 use std::path::Path;
 
-use crate::{page, places, shell, shot};
+use crate::tools::Toolbox;
+use crate::{page, places, shell, single};
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
 
@@ -19,8 +20,8 @@ pub(crate) fn run(args: &[String]) -> Result<(), String> {
         return Err(format!("dist takes no argument, found `{extra}`"));
     }
     let dist = places::dist();
-    let single = dist.join("zablab.html").display().to_string();
-    shot::run("page-single", &["--build".to_owned(), single])?;
+    page::build(&Toolbox::for_release()?)?;
+    single::save(&dist)?;
     pack(&dist, &dist.join(format!("zablab-{VERSION}.tgz")))?;
     page::report(&dist)
 }

@@ -7,17 +7,17 @@
 //! ```text
 //! places   where things lie: the repository, the tools, the build caches
 //! shell    run one command, show it, say what went wrong
-//! tools    wasm target, wasm-bindgen, trunk: brought to the pinned version
+//! tools    wasm target, wasm-bindgen, trunk: the user's own, prebuilt, or built here
 //! packages Debian packages
 //! browser  Chromium, chromedriver, fonts, axe-core: installed or asked for
 //! oracle   a real ZooKeeper: installed or asked for
 //! page     the release page in dist/
 //! split    its wasm in two files: the first lesson, and the rest
-//! dist     that page as one HTML file, and as a package for npm
+//! single   that page as one HTML file
+//! dist     both as a package for npm
 //! outside  both kinds of package, installed as people do it
 //! serve    trunk serve
-//! steps    named steps, their times, the summary
-//! test     the list of steps
+//! test     the steps of a test run, their order and their times
 //! shot     pictures of the page, and its figures
 //! fuzz     changed inputs for every parser
 //! judge    ZooKeeper's own specification
@@ -35,8 +35,8 @@ mod places;
 mod serve;
 mod shell;
 mod shot;
+mod single;
 mod split;
-mod steps;
 mod styles;
 mod test;
 mod tools;
@@ -47,7 +47,9 @@ const USAGE: &str = "\
 cargo xtask <task>
 
   serve [--no-open] [--port N] [--release]   show the page; installs what is missing
-  test [step...]                             check everything; steps: formatting lints native install oracle wasm page
+  test [part...]                             check everything; parts: formatting lints native install oracle wasm page
+  test quick                                 formatting, lints, and native tests without the long random runs
+  test native|page FILTER                    the tests with FILTER in their name; page tests on a quickly built page
   build                                      leave the release page in dist/
   dist                                       the same, with the page as one HTML file and as an npm package
   setup                                      install the build tools and stop

@@ -7,7 +7,7 @@ use std::path::Path;
 
 use crate::packages::{apt_get, root_on_debian};
 use crate::places;
-use crate::steps::Stop;
+use crate::test::Stop;
 
 /// The jars, a logger for them, what runs them, and what drives them.
 const PACKAGES: [&str; 4] = [

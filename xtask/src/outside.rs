@@ -10,7 +10,7 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 use crate::packages::{apt_get, root_on_debian};
-use crate::steps::Stop;
+use crate::test::Stop;
 use crate::{dist, places, shell};
 
 /// Folders of the repository that hold no source.
@@ -27,14 +27,16 @@ fn place(name: &str) -> Result<PathBuf, Stop> {
     Ok(place)
 }
 
-/// Installs the command line from a repository that holds what lies here, and plays a script with it.
-pub(crate) fn command_line() -> Result<(), Stop> {
+/// The program `git`, installed if that is allowed.
+pub(crate) fn git() -> Result<PathBuf, Stop> {
     if places::on_path("git").is_none() && root_on_debian() {
         apt_get(&["git"])?;
     }
-    let Some(git) = places::on_path("git") else {
-        return Err(Stop::Missing("git, to install from a repository".into()));
-    };
+    places::on_path("git").ok_or_else(|| Stop::Missing("git, to install from a repository".into()))
+}
+
+/// Installs the command line from a repository that holds what lies here, and plays a script with it.
+pub(crate) fn command_line(git: &Path) -> Result<(), Stop> {
     let (source, home) = (place("repository")?, place("home")?);
     let all = fs::read_dir(places::root()).map_err(|error| error.to_string())?;
     for entry in all.flatten() {
@@ -44,7 +46,7 @@ pub(crate) fn command_line() -> Result<(), Stop> {
         }
     }
     let git = |args: &[&str]| {
-        let mut git = Command::new(&git);
+        let mut git = Command::new(git);
         git.current_dir(&source).args(args);
         shell::run(&mut git)
     };

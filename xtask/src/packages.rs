@@ -2,7 +2,7 @@
 //!
 //! On a person's machine nothing is installed without being asked: the exact command is printed.
 
-use crate::steps::Stop;
+use crate::test::Stop;
 use crate::{places, shell};
 
 /// A build server or a container, where packages may be installed.

@@ -9,7 +9,7 @@
 
 use std::fs;
 use std::hash::{DefaultHasher, Hash, Hasher};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use crate::tools::Toolbox;
 use crate::{places, shell, split, styles};
@@ -19,7 +19,7 @@ pub(crate) fn run(args: &[String]) -> Result<(), String> {
     if let Some(extra) = args.first() {
         return Err(format!("build takes no argument, found `{extra}`"));
     }
-    build(&Toolbox::ready()?)?;
+    build(&Toolbox::for_release()?)?;
     report(&places::dist())
 }
 
@@ -27,13 +27,24 @@ pub(crate) fn run(args: &[String]) -> Result<(), String> {
 pub(crate) fn build(tools: &Toolbox) -> Result<(), String> {
     let mut trunk = tools.trunk(&["build", "--release", "--public-url", "./"])?;
     if std::env::var_os("ZABLAB_NAMES").is_none() {
-        trunk.env("ZABLAB_BINDGEN_ARGS", "--remove-name-section");
+        trunk.env("ZABLAB_REMOVE_NAMES", "1");
     }
     split::prepare(&mut trunk)?;
     shell::run(&mut trunk)?;
     split::split(&places::dist(), tools)?;
     move_start_script(&places::dist())?;
     styles::gather(&places::dist())
+}
+
+/// Builds the page as `serve` does, sharing its build, and then gives it the layout of the release page. Its wasm stays
+/// in one piece. Returns its folder.
+pub(crate) fn build_quickly(tools: &Toolbox) -> Result<PathBuf, String> {
+    let folder = places::root().join("target/quick-page");
+    let mut trunk = tools.trunk(&["build", "--public-url", "./"])?;
+    shell::run(trunk.arg("--dist").arg(&folder))?;
+    move_start_script(&folder)?;
+    styles::gather(&folder)?;
+    Ok(folder)
 }
 
 /// Moves the inline module script of `index.html` into a file of its own.

@@ -21,6 +21,16 @@ pub(crate) fn dist() -> PathBuf {
 
 /// What this project keeps between runs and between clones.
 pub(crate) fn cache() -> PathBuf {
+    user_cache().join("zablab")
+}
+
+/// Where a build server keeps Cargo's output. It outlives the clone, so that dependencies are built only once.
+pub(crate) fn target() -> PathBuf {
+    env::var_os("CARGO_TARGET_DIR").map_or_else(|| cache().join("build/workspace"), PathBuf::from)
+}
+
+/// The folder in which this system's programs keep their caches.
+pub(crate) fn user_cache() -> PathBuf {
     let home = |name: &str| {
         env::var_os(name)
             .map(PathBuf::from)
@@ -33,10 +43,7 @@ pub(crate) fn cache() -> PathBuf {
     } else {
         home("XDG_CACHE_HOME").or_else(|| home("HOME").map(|home| home.join(".cache")))
     };
-    match base {
-        Some(base) => base.join("zablab"),
-        None => root().join("target").join("cache"),
-    }
+    base.unwrap_or_else(|| root().join("target/cache"))
 }
 
 /// The folder of one tool at one version.

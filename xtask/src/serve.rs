@@ -10,7 +10,7 @@ use crate::tools::Toolbox;
 /// `--no-open` keeps the browser closed; it stays closed too where there is none to open.
 /// All other arguments go to trunk.
 pub(crate) fn run(args: &[String]) -> Result<(), String> {
-    let tools = Toolbox::ready()?;
+    let tools = Toolbox::for_serving()?;
     let mut trunk = tools.trunk(&["serve"])?;
     if !args.iter().any(|arg| arg.starts_with("--dist")) {
         // The release page in dist/ stays what it is.

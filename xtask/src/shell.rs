@@ -1,9 +1,16 @@
-//! Run one command: show it, let it talk to the screen, say what went wrong.
+//! Runs one command: shows it, passes on what it prints, and says what went wrong.
 
-use std::ffi::OsStr;
+use std::cell::RefCell;
+use std::ffi::{OsStr, OsString};
+use std::io::{self, BufRead, BufReader};
 use std::process::{Command, Stdio};
 
 use crate::places;
+
+thread_local! {
+    /// While this thread is inside [`held_back`], what it would have printed.
+    static HELD: RefCell<Option<String>> = const { RefCell::new(None) };
+}
 
 /// A command that runs in the root of the repository.
 pub(crate) fn command(program: impl AsRef<OsStr>) -> Command {
@@ -12,46 +19,75 @@ pub(crate) fn command(program: impl AsRef<OsStr>) -> Command {
     command
 }
 
+/// The Cargo that started this program.
+pub(crate) fn cargo_program() -> OsString {
+    std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into())
+}
+
 /// `cargo <args>`; on a build server with `--locked` and a target folder that outlives the clone.
 pub(crate) fn cargo(args: &[&str]) -> Command {
-    let mut command = command(std::env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
-    command.args(args);
+    let mut command = command(cargo_program());
     if places::ci() {
         // Nothing is built twice here: what later builds would need is only a cost.
         command.env("CARGO_INCREMENTAL", "0");
-        if args.first() != Some(&"fmt") {
-            locked(&mut command, args);
-        }
-        if std::env::var_os("CARGO_TARGET_DIR").is_none() {
-            command.env("CARGO_TARGET_DIR", places::cache().join("build/workspace"));
-        }
+        command.env("CARGO_TARGET_DIR", places::target());
+        command.args(locked(args));
+    } else {
+        command.args(args);
     }
     command
 }
 
-/// Puts `--locked` before the first argument that belongs to somebody else (after `--`).
-fn locked(command: &mut Command, args: &[&str]) {
-    let Some(end) = args.iter().position(|arg| *arg == "--") else {
-        command.arg("--locked");
-        return;
-    };
-    let mut again = self::command(command.get_program());
-    again.args(&args[..end]).arg("--locked").args(&args[end..]);
-    *command = again;
+/// Puts `--locked` right after the subcommand, where it cannot be taken for an argument of a test program.
+fn locked<'a>(args: &[&'a str]) -> Vec<&'a str> {
+    match args {
+        [] | ["fmt", ..] => args.to_vec(),
+        [subcommand, rest @ ..] => [&[*subcommand, "--locked"], rest].concat(),
+    }
 }
 
-/// Shows the command and runs it; its output goes to the screen.
+/// Prints a line, or keeps it if this thread is inside [`held_back`].
+pub(crate) fn say(line: &str) {
+    HELD.with_borrow_mut(|held| match held {
+        Some(text) => text.extend([line, "\n"]),
+        None => println!("{line}"),
+    });
+}
+
+/// Does some work and prints its output in one piece at the end, so that it does not mix with another thread's.
+pub(crate) fn held_back<T>(work: impl FnOnce() -> T) -> T {
+    HELD.set(Some(String::new()));
+    let result = work();
+    print!("{}", HELD.take().unwrap_or_default());
+    result
+}
+
+/// Shows the command and runs it.
 pub(crate) fn run(command: &mut Command) -> Result<(), String> {
-    let words = words(command);
-    println!("$ {words}");
-    let status = command
-        .status()
-        .map_err(|error| format!("cannot run `{words}`: {error}"))?;
-    if status.success() {
-        Ok(())
-    } else {
-        Err(format!("`{words}` failed ({status})"))
+    if HELD.with_borrow(Option::is_some) {
+        return run_reading(command, say);
     }
+    let words = words(command);
+    say(&format!("$ {words}"));
+    outcome(&words, command.status())
+}
+
+/// Shows the command and runs it, giving `read` each line of its standard output and standard error.
+pub(crate) fn run_reading(command: &mut Command, mut read: impl FnMut(&str)) -> Result<(), String> {
+    let words = words(command);
+    say(&format!("$ {words}"));
+    let mut run = || {
+        let (reader, writer) = io::pipe()?;
+        let child = command.stdout(writer.try_clone()?).stderr(writer).spawn();
+        // The command holds the writing ends, and reading would never end while they are open.
+        command.stdout(Stdio::null()).stderr(Stdio::null());
+        let mut child = child?;
+        for line in BufReader::new(reader).split(b'\n').map_while(Result::ok) {
+            read(String::from_utf8_lossy(&line).trim_end());
+        }
+        child.wait()
+    };
+    outcome(&words, run())
 }
 
 /// Runs a command quietly and gives what it printed, or nothing if it failed.
@@ -59,6 +95,14 @@ pub(crate) fn output(command: &mut Command) -> Option<String> {
     let output = command.stderr(Stdio::null()).output().ok()?;
     let text = String::from_utf8_lossy(&output.stdout).trim().to_owned();
     output.status.success().then_some(text)
+}
+
+fn outcome(words: &str, status: io::Result<std::process::ExitStatus>) -> Result<(), String> {
+    match status {
+        Ok(status) if status.success() => Ok(()),
+        Ok(status) => Err(format!("`{words}` failed ({status})")),
+        Err(error) => Err(format!("cannot run `{words}`: {error}")),
+    }
 }
 
 fn words(command: &Command) -> String {
@@ -78,10 +122,21 @@ mod tests {
 
     #[test]
     fn locked_goes_before_the_arguments_of_the_test_program() {
-        let args = ["test", "-p", "x", "--", "--nocapture"];
-        let mut command = command("cargo");
-        command.args(args);
-        locked(&mut command, &args);
-        assert_eq!(words(&command), "cargo test -p x --locked -- --nocapture");
+        let args = locked(&["test", "-p", "x", "--", "--nocapture"]);
+        assert_eq!(args.join(" "), "test --locked -p x -- --nocapture");
+        assert_eq!(locked(&["fmt", "--check"]), ["fmt", "--check"]);
+    }
+
+    #[test]
+    fn both_streams_of_a_command_are_read_and_its_failure_is_told() {
+        let mut lines = Vec::new();
+        let mut read = |arg| {
+            run_reading(command(cargo_program()).arg(arg), |it| {
+                lines.push(it.to_owned())
+            })
+        };
+        assert_eq!(read("--version"), Ok(()));
+        assert!(read("--no-such-option").is_err_and(|why| why.contains("failed")));
+        assert!(lines[0].starts_with("cargo 1.") && lines[1].contains("--no-such-option"));
     }
 }

@@ -9,7 +9,7 @@ use crate::{browser, page, places, shell};
 
 /// Builds the page if there is none (or if `--build` asks), then runs `bin` on it.
 pub(crate) fn run(bin: &str, args: &[String]) -> Result<(), String> {
-    start(bin, "dev", args)
+    start(bin, "test", args)
 }
 
 /// The same with an engine that is as fast as it can be: it is measured beside the page's.
@@ -21,9 +21,9 @@ fn start(bin: &str, profile: &str, args: &[String]) -> Result<(), String> {
     let build = args.iter().any(|arg| arg == "--build");
     let elsewhere = args.iter().any(|arg| arg == "--url" || arg == "--help");
     if build || !elsewhere && !places::dist().join("index.html").is_file() {
-        page::build(&Toolbox::ready()?)?;
+        page::build(&Toolbox::for_release()?)?;
     }
-    let mut cargo = shell::command(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
+    let mut cargo = shell::command(shell::cargo_program());
     cargo
         .args([
             "run",

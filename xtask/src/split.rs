@@ -193,7 +193,7 @@ fn first_lesson(
 fn play(chromium: &Path, page: &Path, window: &str, asked: &str) -> Option<String> {
     let mut chromium = shell::command(chromium);
     chromium
-        .args(["--headless=new", "--no-sandbox", "--disable-gpu"])
+        .args(browser::HEADLESS)
         .args(["--allow-file-access-from-files", "--dump-dom"])
         .args(window.split(' '))
         .arg(format!("--virtual-time-budget={BUDGET_MS}"))

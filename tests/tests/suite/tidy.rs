@@ -26,7 +26,7 @@ const CHECKS: &str = "core/crates/sim/src/check/";
 /// What the checks may know of the machines that they judge.
 const CHECKED: [&str; 2] = ["packet", "state"];
 /// Hosts that may be named.
-const HOSTS: [&str; 12] = [
+const HOSTS: [&str; 11] = [
     "127.0.0.1",
     "apache.org",
     "crates.io",
@@ -37,7 +37,6 @@ const HOSTS: [&str; 12] = [
     // Names of the formats in a package for learning platforms; nothing is fetched from there.
     "adlnet.org",
     "imsproject.org",
-    "trunkrs.dev",
     "w3.org",
     "zookeeper.apache.org",
 ];

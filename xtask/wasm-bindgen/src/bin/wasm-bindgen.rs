@@ -1,27 +1,51 @@
-//! The `wasm-bindgen` command, as trunk calls it.
+//! The `wasm-bindgen` command, with the arguments that trunk gives it for our page.
 //!
-//! `ZABLAB_BINDGEN_ARGS` holds more arguments, split at spaces: trunk cannot pass
-//! `--remove-name-section`, and a release page without names is a third smaller.
-//! `ZABLAB_LINKED` names a place for a copy of the wasm as the linker wrote it: `wasm-split` reads that.
+//! The official command comes in one library with its test runner, which takes longer to build than all the rest.
+//! Two variables do what trunk cannot ask for:
+//! - with `ZABLAB_REMOVE_NAMES` the wasm loses its name section, which is a third of a release page;
+//! - `ZABLAB_LINKED` names a place for a copy of the wasm as the linker wrote it: `wasm-split` reads that.
 
-use std::ffi::OsString;
+use std::error::Error;
 use std::process::ExitCode;
+use std::{env, fs};
+
+use wasm_bindgen_cli_support::Bindgen;
 
 fn main() -> ExitCode {
-    let linked = std::env::args().find(|arg| arg.ends_with(".wasm"));
-    if let (Some(from), Some(to)) = (linked, std::env::var_os("ZABLAB_LINKED"))
-        && let Err(error) = std::fs::copy(from, &to)
-    {
-        eprintln!("error: {}: {error}", to.display());
-        return ExitCode::FAILURE;
-    }
-    let more = std::env::var("ZABLAB_BINDGEN_ARGS").unwrap_or_default();
-    let more = more.split_whitespace().map(OsString::from);
-    match wasm_bindgen_cli::wasm_bindgen::run_cli_with_args(std::env::args_os().chain(more)) {
+    match run() {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
-            eprintln!("error: {error:?}");
+            eprintln!("error: {error:#}");
             ExitCode::FAILURE
         }
     }
+}
+
+fn run() -> Result<(), Box<dyn Error>> {
+    let mut bindgen = Bindgen::new();
+    bindgen
+        .typescript(true)
+        .omit_default_module_path(false)
+        .remove_name_section(env::var_os("ZABLAB_REMOVE_NAMES").is_some());
+    let (mut input, mut out_dir) = (None, None);
+    for arg in env::args().skip(1) {
+        match arg.split_once('=').unwrap_or((&arg, "")) {
+            ("--version", _) => {
+                println!("wasm-bindgen {}", env!("CARGO_PKG_VERSION"));
+                return Ok(());
+            }
+            ("--target", "web") => _ = bindgen.web(true)?,
+            ("--out-name", name) => _ = bindgen.out_name(name),
+            ("--out-dir", folder) => out_dir = Some(folder.to_owned()),
+            ("--no-typescript", _) => _ = bindgen.typescript(false),
+            _ if !arg.starts_with("--") => input = Some(arg),
+            _ => return Err(format!("{arg} is not known here; add it in {}", file!()).into()),
+        }
+    }
+    let input = input.ok_or("name a wasm file")?;
+    if let Some(copy) = env::var_os("ZABLAB_LINKED") {
+        fs::copy(&input, &copy).map_err(|error| format!("{}: {error}", copy.display()))?;
+    }
+    let out_dir = out_dir.ok_or("--out-dir=FOLDER is missing")?;
+    Ok(bindgen.input_path(input).generate(out_dir)?)
 }

@@ -1,0 +1,118 @@
+//! Saves the page as one HTML file.
+//!
+//! The page knows how to save itself, so it is opened in Chromium. A small server here offers the built page with one
+//! more script, which asks for the file and sends it back.
+
+use std::fs;
+use std::io::{self, BufRead, BufReader, Read, Write};
+use std::net::{TcpListener, TcpStream};
+use std::path::{Path, PathBuf};
+use std::process::Stdio;
+use std::sync::mpsc::{self, Sender};
+use std::thread;
+use std::time::Duration;
+
+use crate::{browser, places, shell};
+
+const PATIENCE: Duration = Duration::from_secs(120);
+const SAVE: &str = "<script type=\"module\">
+    const send = (path, body) => fetch(path, { method: 'POST', body });
+    while (!document.documentElement.dataset.ready) await new Promise(done => setTimeout(done, 20));
+    wasmBindings.single_file().then(file => send('saved', file), error => send('failed', String(error)));
+</script></body>";
+
+/// The file, or what the page said instead.
+type Saved = Result<Vec<u8>, String>;
+
+/// Writes `zablab.html` into the folder of a built page.
+pub(crate) fn save(dist: &Path) -> Result<(), String> {
+    let chromium = browser::program().ok_or(
+        "the single HTML file needs Chromium or Chrome; `cargo xtask build` makes the page without it",
+    )?;
+    let no_port = |error| format!("no port for the page: {error}");
+    let listener = TcpListener::bind("127.0.0.1:0").map_err(no_port)?;
+    let address = listener.local_addr().map_err(no_port)?;
+    let (sender, receiver) = mpsc::channel();
+    let folder = dist.to_owned();
+    thread::spawn(move || serve(&listener, &folder, &sender));
+
+    let profile = places::root().join("target/chromium-profile");
+    // What an earlier run remembered there could change the first picture.
+    let _ = fs::remove_dir_all(&profile);
+    let mut window = shell::command(&chromium)
+        .args(browser::HEADLESS)
+        .args(["--window-size=1440,1000", "--force-prefers-reduced-motion"])
+        .arg(format!("--user-data-dir={}", profile.display()))
+        .arg(format!("http://{address}/?lang=en"))
+        .stdout(Stdio::null())
+        .stderr(Stdio::null())
+        .spawn()
+        .map_err(|error| format!("{}: {error}", chromium.display()))?;
+    let saved = receiver.recv_timeout(PATIENCE);
+    // Both fail only when the browser has ended already.
+    let _ = window.kill();
+    let _ = window.wait();
+    let saved = saved.map_err(|_| format!("the page did not save itself in {PATIENCE:?}"))?;
+    let file = dist.join("zablab.html");
+    fs::write(&file, saved?).map_err(|error| format!("{}: {error}", file.display()))
+}
+
+fn serve(listener: &TcpListener, folder: &Path, saved: &Sender<Saved>) {
+    for stream in listener.incoming().flatten() {
+        // A browser opens connections in advance and may never use them, so none may block the others.
+        let (folder, saved): (PathBuf, _) = (folder.to_owned(), saved.clone());
+        thread::spawn(move || answer(&stream, &folder, &saved));
+    }
+}
+
+fn answer(mut stream: &TcpStream, folder: &Path, saved: &Sender<Saved>) -> io::Result<()> {
+    let mut reader = BufReader::new(stream);
+    let lines = reader.by_ref().lines().map_while(Result::ok);
+    let head: Vec<String> = lines.take_while(|line| !line.is_empty()).collect();
+    let length = |line: &String| {
+        line.to_lowercase()
+            .strip_prefix("content-length: ")?
+            .parse()
+            .ok()
+    };
+    let mut body = vec![0; head.iter().find_map(length).unwrap_or(0)];
+    reader.read_exact(&mut body)?;
+    let path = head.first().and_then(|line| line.split([' ', '?']).nth(1));
+    let (kind, content) = match path.unwrap_or_default().trim_start_matches('/') {
+        "" => {
+            let page = fs::read_to_string(folder.join("index.html"))?;
+            ("text/html", page.replace("</body>", SAVE).into_bytes())
+        }
+        result @ ("saved" | "failed") => {
+            let why = || {
+                format!(
+                    "the page cannot save itself: {}",
+                    String::from_utf8_lossy(&body)
+                )
+            };
+            let result = if result == "saved" {
+                Ok(body)
+            } else {
+                Err(why())
+            };
+            return saved.send(result).map_err(io::Error::other);
+        }
+        name if name.contains(['/', '\\']) => return Ok(()),
+        name => (content_type(name), fs::read(folder.join(name))?),
+    };
+    let length = content.len();
+    write!(
+        stream,
+        "HTTP/1.1 200 OK\r\nContent-Type: {kind}\r\nContent-Length: {length}\r\nConnection: close\r\n\r\n"
+    )?;
+    stream.write_all(&content)
+}
+
+fn content_type(name: &str) -> &'static str {
+    match name.rsplit('.').next() {
+        Some("js") => "text/javascript",
+        Some("css") => "text/css",
+        Some("wasm") => "application/wasm",
+        _ => "application/octet-stream",
+    }
+}

@@ -1,0 +1,258 @@
+//! `cargo xtask test`: everything that must hold, in one command.
+//!
+//! ```text
+//!                                               ┌─► wasm tests ───────────────────┐
+//!   formatting, tools ─┬─► lints ─► test programs ┴─► native tests ─► real servers ┼─► page tests
+//!                      └─► release page ─► npm install ─► cargo install ──────────┘
+//! ```
+//! The release page is linked on one core for minutes, so it is built beside the other steps. The page tests wait for
+//! all lines, because a browser needs the cores for itself. A failed step does not hide the later ones, unless they
+//! need what it makes.
+
+mod programs;
+mod request;
+mod steps;
+
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::thread;
+
+use self::programs::{NATIVE, Program};
+use self::request::{Part, Request};
+use self::steps::Steps;
+pub(crate) use self::steps::Stop;
+use crate::shell::{self, cargo};
+use crate::tools::{self, Toolbox, WASM};
+use crate::{browser, oracle, outside, page, places, single};
+
+/// Test programs, and parts of the names of tests, that `quick` leaves out: they try many random runs, inputs or moments.
+const LONG_PROGRAMS: [&str; 1] = ["fuzz"];
+const LONG_TESTS: [&str; 4] = ["swarm::", "histories::", "random", "that_is_killed"];
+
+/// Runs what the arguments ask for.
+pub(crate) fn run(args: &[String]) -> Result<(), String> {
+    let run = TestRun {
+        request: Request::parse(args)?,
+        steps: Steps::new(places::ci()),
+    };
+    run.all();
+    run.steps.summary()
+}
+
+struct TestRun {
+    request: Request,
+    steps: Steps,
+}
+
+impl TestRun {
+    fn all(&self) {
+        let steps = &self.steps;
+        let wants = |part| self.request.wants(part);
+        if wants(Part::Formatting) {
+            steps.step("formatting", || sh(&["fmt", "--all", "--check"]));
+        }
+        // Everything is installed before the lines part, because apt cannot run twice at once.
+        let in_browser = wants(Part::Wasm) || wants(Part::Page);
+        let tools = in_browser.then(|| self.browser_tools()).flatten();
+        let axe = wants(Part::Page).then(|| steps.step("axe-core", browser::axe));
+        let oracle = wants(Part::Oracle).then(|| steps.step("ZooKeeper and Java", oracle::ready));
+        let git = wants(Part::Install).then(|| steps.step("git", outside::git));
+
+        let (page, programs) = thread::scope(|scope| {
+            let aside = scope.spawn(|| {
+                let tools = tools.as_ref().filter(|_| wants(Part::Page));
+                let page = tools.and_then(|tools| self.build_page(tools));
+                if let Some(Some(git)) = &git {
+                    steps.step_aside("cargo install --git", || outside::command_line(git));
+                }
+                page
+            });
+            if wants(Part::Lints) {
+                self.lints();
+            }
+            let programs = self.build_programs();
+            if let Some(tools) = tools.as_ref().filter(|_| wants(Part::Wasm)) {
+                scope.spawn(|| steps.step_aside("wasm tests", || wasm_tests(tools)));
+            }
+            if wants(Part::Native) && !programs.is_empty() {
+                self.native_tests(&programs);
+            }
+            if let (Some(Some(())), Some(cli)) = (oracle, named(&programs, "cli")) {
+                self.real_servers(cli);
+            }
+            (aside.join().expect("a step does not panic"), programs)
+        });
+        if let (Some(page), Some(program)) = (page, named(&programs, "page")) {
+            self.page_tests(program, &page, axe.flatten());
+        }
+    }
+
+    /// The build tools, if there is also a browser to test in.
+    fn browser_tools(&self) -> Option<Toolbox> {
+        let tools = self.steps.step("build tools", || {
+            Ok(if self.request.wants(Part::Wasm) {
+                Toolbox::for_tests()?
+            } else if self.request.wants_quick_page() {
+                Toolbox::for_serving()?
+            } else {
+                Toolbox::for_release()?
+            })
+        });
+        let name = "Chromium and chromedriver, for the wasm tests and the page tests";
+        self.steps.step(name, browser::chromium).and(tools)
+    }
+
+    /// The page is checked for wasm, the only target that it runs on, and everything else for this machine.
+    fn lints(&self) {
+        let native = ["--workspace", "--exclude=zablab-web", "--all-features"];
+        let page = ["--package=zablab-web", "--target", WASM];
+        let clippy = |which: &[&str], targets: &[&str]| {
+            sh(&[&["clippy"], which, targets, &["--", "-D", "warnings"]].concat())
+        };
+        self.steps
+            .step("lints", || clippy(&native, &["--all-targets"]));
+        self.steps.step("lints for wasm", || {
+            tools::wasm_target()?;
+            clippy(&page, &["--bins", "--lib", "--tests"])?;
+            clippy(&WASM_TESTS, &[])
+        });
+        if self.request.quick {
+            return;
+        }
+        self.steps.step("links of the documentation", || {
+            for which in [&native[..], &page] {
+                let doc = ["doc", "--no-deps", "--document-private-items", "--quiet"];
+                shell::run(cargo(&[&doc, which].concat()).env("RUSTDOCFLAGS", "-D warnings"))?;
+            }
+            Ok(())
+        });
+    }
+
+    /// Builds the test programs that the wanted parts need; none if that fails.
+    fn build_programs(&self) -> Vec<Program> {
+        let selection: Vec<&str> = [
+            (Part::Native, "--tests"),
+            (Part::Oracle, "--test=cli"),
+            (Part::Page, "--test=page"),
+        ]
+        .into_iter()
+        .filter_map(|(part, targets)| self.request.wants(part).then_some(targets))
+        .collect();
+        if selection.is_empty() {
+            return Vec::new();
+        }
+        let build = || Ok(programs::build(&selection)?);
+        self.steps.step("test programs", build).unwrap_or_default()
+    }
+
+    fn native_tests(&self, programs: &[Program]) {
+        let Request { quick, filter, .. } = &self.request;
+        self.steps.step("native tests", || {
+            let (mut count, mut failures) = (0, Vec::new());
+            for program in programs.iter().filter(|it| it.name != "page") {
+                // The long programs have no test harness, so they would ignore a filter.
+                let filtered_out = filter.as_ref().is_some_and(|it| *it != program.name);
+                if LONG_PROGRAMS.contains(&&*program.name) && (*quick || filtered_out) {
+                    continue;
+                }
+                let mut command = program.command();
+                command.args(filter.iter().filter(|_| filtered_out));
+                if *quick {
+                    command.args(LONG_TESTS.iter().flat_map(|name| ["--skip", name]));
+                }
+                match self.run_timed(program, &mut command) {
+                    Ok(ran) => count += ran,
+                    Err(why) => failures.push(why),
+                }
+            }
+            if failures.is_empty() {
+                return some_ran(count);
+            }
+            Err(Stop::Failed(failures.join("\n")))
+        });
+        if !quick && filter.is_none() {
+            let examples = || sh(&[&["test", "--doc"], NATIVE].concat());
+            self.steps.step("examples in the documentation", examples);
+        }
+    }
+
+    /// Directories of the engine under real servers, and real ensembles beside simulated ones.
+    fn real_servers(&self, cli: &Program) {
+        self.steps.step("tests against real ZooKeeper servers", || {
+            some_ran(self.run_timed(cli, cli.command().args(["--ignored", "real_servers::"]))?)
+        });
+    }
+
+    /// Returns the folder that the page tests are to open.
+    fn build_page(&self, tools: &Toolbox) -> Option<PathBuf> {
+        let steps = &self.steps;
+        if self.request.wants_quick_page() {
+            return steps.step_aside("quick page", || Ok(page::build_quickly(tools)?));
+        }
+        let dist = places::dist();
+        steps.step_aside("release page", || Ok(page::build(tools)?))?;
+        steps.step_aside("page as one file", || Ok(single::save(&dist)?));
+        let installed = steps.step_aside("npm install of the page", || outside::page(&dist));
+        Some(installed.unwrap_or(dist))
+    }
+
+    fn page_tests(&self, program: &Program, page: &Path, axe: Option<PathBuf>) {
+        self.steps.step("page tests", || {
+            let mut command = program.command();
+            command.args(&self.request.filter).env("ZABLAB_DIST", page);
+            command.envs(axe.map(|axe| ("ZABLAB_AXE", axe)));
+            if std::env::var_os("RUST_TEST_THREADS").is_none() {
+                // One test or another always waits while its run plays.
+                let cores = thread::available_parallelism().map_or(1, usize::from);
+                command.env("RUST_TEST_THREADS", (cores + 1).to_string());
+            }
+            some_ran(self.run_timed(program, &mut command)?)
+        });
+    }
+
+    /// Runs a test program, notes the times of its tests, and returns how many there were.
+    fn run_timed(&self, program: &Program, command: &mut Command) -> Result<usize, String> {
+        let mut tests = Vec::new();
+        let result = shell::run_reading(command, |line| {
+            shell::say(line);
+            tests.extend(program.timed(line));
+        });
+        let count = tests.len();
+        self.steps.note(tests);
+        result.map(|()| count)
+    }
+}
+
+/// The unit tests of the page, and the digests of the engine. One command builds the engine once for both.
+const WASM_TESTS: [&str; 6] = [
+    "--package=zablab-web",
+    "--package=zablab-tests",
+    "--lib",
+    "--test=wasm",
+    "--target",
+    WASM,
+];
+
+fn wasm_tests(tools: &Toolbox) -> Result<(), Stop> {
+    let mut cargo = cargo(&[&["test", "--profile=dev"], &WASM_TESTS[..]].concat());
+    cargo
+        .env("PATH", tools.path()?)
+        .env("WASM_BINDGEN_TEST_TIMEOUT", "600");
+    Ok(shell::run(&mut cargo)?)
+}
+
+fn named<'a>(programs: &'a [Program], name: &str) -> Option<&'a Program> {
+    programs.iter().find(|program| program.name == name)
+}
+
+/// A mistyped filter must not look like a pass.
+fn some_ran(count: usize) -> Result<(), Stop> {
+    match count {
+        0 => Err(Stop::Failed("no test has such a name".to_owned())),
+        _ => Ok(()),
+    }
+}
+
+fn sh(args: &[&str]) -> Result<(), Stop> {
+    Ok(shell::run(&mut cargo(args))?)
+}
