@@ -4,8 +4,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// Folders that are the project; beside them the files at its root.
-const FOLDERS: [&str; 8] = [
-    "core", "web", "tests", "xtask", "static", ".cargo", ".ci", ".github",
+const FOLDERS: [&str; 9] = [
+    "core", "web", "tests", "xtask", "static", "docs", ".cargo", ".ci", ".github",
 ];
 /// Folders that tools write.
 const BUILT: [&str; 4] = ["target", "dist", "node_modules", "proptest-regressions"];
