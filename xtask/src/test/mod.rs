@@ -25,8 +25,10 @@ use crate::shell::{self, cargo};
 use crate::tools::{self, Toolbox, WASM};
 use crate::{browser, oracle, outside, page, places, single};
 
-/// Test programs, and parts of the names of tests, that `quick` leaves out: they try many random runs, inputs or moments.
-const LONG_PROGRAMS: [&str; 1] = ["fuzz"];
+/// The program that feeds changed inputs to the parsers. It has no test harness, so it takes no filter and counts as one
+/// test. `quick` leaves it out.
+const FUZZ: &str = "fuzz";
+/// Parts of the names of the tests that `quick` leaves out, because they try many random runs or moments.
 const LONG_TESTS: [&str; 4] = ["swarm::", "histories::", "random", "that_is_killed"];
 
 /// Runs what the arguments ask for.
@@ -150,18 +152,19 @@ impl TestRun {
         self.steps.step("native tests", || {
             let (mut count, mut failures) = (0, Vec::new());
             for program in programs.iter().filter(|it| it.name != "page") {
-                // The long programs have no test harness, so they would ignore a filter.
-                let filtered_out = filter.as_ref().is_some_and(|it| *it != program.name);
-                if LONG_PROGRAMS.contains(&&*program.name) && (*quick || filtered_out) {
+                // A filter that is the name of a program selects all of its tests.
+                let filter = filter.as_ref().filter(|it| **it != program.name);
+                let is_fuzz = program.name == FUZZ;
+                if is_fuzz && (*quick || filter.is_some()) {
                     continue;
                 }
                 let mut command = program.command();
-                command.args(filter.iter().filter(|_| filtered_out));
+                command.args(filter);
                 if *quick {
                     command.args(LONG_TESTS.iter().flat_map(|name| ["--skip", name]));
                 }
                 match self.run_timed(program, &mut command) {
-                    Ok(ran) => count += ran,
+                    Ok(ran) => count += ran + usize::from(is_fuzz),
                     Err(why) => failures.push(why),
                 }
             }

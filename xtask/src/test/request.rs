@@ -22,7 +22,7 @@ const PARTS: [(&str, Part); 7] = [
     ("page", Part::Page),
 ];
 
-const USAGE: &str = "\
+const USAGE: &str = "
   cargo xtask test [PART...]                parts: formatting lints native install oracle wasm page
   cargo xtask test quick                    formatting, lints, and native tests without the long random runs
   cargo xtask test native FILTER            the native tests with FILTER in their name
@@ -67,7 +67,7 @@ impl Request {
             }
             _ => {
                 let known =
-                    |word| part(word).ok_or(format!("`{word}` is not expected here\n\n{USAGE}"));
+                    |word| part(word).ok_or(format!("`{word}` is not expected here\n{USAGE}"));
                 Self {
                     parts: args.into_iter().map(known).collect::<Result<_, _>>()?,
                     ..Self::default()
