@@ -19,9 +19,14 @@ pub(crate) fn figures() -> Vec<Figure> {
         return Vec::new();
     };
     let files = fs::read_dir(&dist).into_iter().flatten().flatten();
-    // Folders are examples: nobody fetches them with the page.
+    // Nobody fetches the examples with the page, nor the copies of it that `cargo xtask dist` leaves beside it.
+    let is_copy = |path: &Path| {
+        path.ends_with("zablab.html") || path.extension().is_some_and(|end| end == "tgz")
+    };
     let files = files.map(|entry| entry.path());
-    let files: Vec<PathBuf> = files.filter(|path| path.is_file()).collect();
+    let files: Vec<PathBuf> = files
+        .filter(|path| path.is_file() && !is_copy(path))
+        .collect();
     let (rest, first): (Vec<_>, Vec<_>) = files
         .into_iter()
         .partition(|file| file.to_string_lossy().ends_with("_rest.wasm"));
