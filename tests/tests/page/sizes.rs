@@ -147,6 +147,10 @@ fn for_a_projector_the_same_page_is_drawn_larger() {
         assert_eq!(page.value(width).await, 1920);
         let own = "document.querySelector('.app').clientWidth";
         assert_eq!(page.value(own).await, 1371);
+        // The rules are copied as text, which loses a shorthand with var() if the same rule changes a part of it.
+        let lost = "[...document.styleSheets].flatMap(sheet => [...sheet.cssRules]).map(rule => rule.cssText)\
+                    .filter(text => text.includes(': ;')).join()";
+        assert_eq!(page.value(lost).await, "");
         let before = step(&page).await;
         page.press("transport", "forward").await;
         page.wait_until(&format!("document.documentElement.dataset.step > {before}"))
