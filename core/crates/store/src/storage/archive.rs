@@ -6,13 +6,15 @@
 //! ```
 //! The bytes of a file are handed on as they come and never collected, so a large archive costs no
 //! memory here. Names are: those longer than a header holds, as GNU tar and POSIX pax write them, up to
-//! [`NAME_MAX`]. Directories, links and devices are passed over.
+//! [`NAME_MAX`]. The holes of a sparse file are the offsets for which no bytes are handed on.
 //!
-//! It is not a packer: an archive that is packed with gzip is unpacked before it comes here. Files
-//! that `tar --sparse` wrote are refused, since their holes are not where they seem.
+//! It is not a packer: an archive that is packed with gzip is unpacked before it comes here.
+
+mod sparse;
 
 use std::collections::VecDeque;
 
+use self::sparse::SparseMap;
 use super::content::Content;
 use crate::base::Text;
 
@@ -42,6 +44,27 @@ pub enum Piece<'a> {
     },
 }
 
+/// Everything in an archive but its directories.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Member<'a> {
+    /// Part of an ordinary file.
+    Piece(Piece<'a>),
+    /// A second name for a file that came before, as in copies made by `cp -al` or `rsync --link-dest`.
+    HardLink {
+        /// The second name.
+        path: &'a str,
+        /// The path under which the bytes came.
+        target: &'a str,
+    },
+    /// A symbolic link, a device or the like, for which the archive has no bytes.
+    Special {
+        /// Its path in the archive.
+        path: &'a str,
+    },
+    /// Something other than zeros follows the end mark, such as a second archive. It is not read.
+    AfterEnd,
+}
+
 /// Bytes that are no archive: where, and why.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BadArchive {
@@ -60,7 +83,7 @@ pub enum Fault {
     Size,
     /// A name longer than any that is read.
     LongName,
-    /// A file that was stored without its holes.
+    /// A file with holes whose map is damaged, or in an unknown format.
     Sparse,
     /// The archive ends inside a file.
     Cut,
@@ -74,8 +97,8 @@ impl BadArchive {
             Fault::Size => text!("a size is not a number", "长度不是数字"),
             Fault::LongName => text!("a name is too long", "名称过长"),
             Fault::Sparse => text!(
-                "a file was stored as a sparse one (tar --sparse)",
-                "文件以稀疏方式（tar --sparse）存放"
+                "the map of a sparse file cannot be read (pack it again without --sparse)",
+                "无法读取稀疏文件的索引（请去掉 --sparse 重新打包）"
             ),
             Fault::Cut => text!("the archive ends inside a file", "归档在文件中间结束"),
         };
@@ -95,6 +118,14 @@ pub struct Unpacking {
     name: Option<String>,
     /// The size of the next file, when its header cannot hold it.
     size: Option<u64>,
+    /// The target of the next link, when its header cannot hold it.
+    target: Option<String>,
+    /// The map of the next file, if that has holes.
+    sparse: Option<SparseMap>,
+    /// Offset and length of the parts of this file that have not begun.
+    parts: VecDeque<(u64, u64)>,
+    /// The zeros after its last part.
+    padding: u64,
     seen_one: bool,
 }
 
@@ -103,15 +134,21 @@ pub struct Unpacking {
 enum Now {
     #[default]
     Header,
-    /// Bytes of a file: where in it, and how many are left.
+    /// Bytes of a file: where in it, and how many are left of this part.
     File(u64, u64),
+    /// A block of the map of a sparse file, of which so many bytes are stored from here on.
+    Map(u64),
     /// An extended name or properties: how many are left, and of which kind.
     Extension(u64, u8),
     /// Bytes that mean nothing: so many, and what comes then.
     Skip(u64),
-    /// Behind the end.
+    /// After the end mark.
     End,
+    /// After the end mark, and after something that is no zero.
+    Ignored,
 }
+
+type See<'a> = &'a mut dyn FnMut(Member<'_>);
 
 impl Unpacking {
     /// Before the first byte.
@@ -119,12 +156,26 @@ impl Unpacking {
         Self::default()
     }
 
-    /// Takes the next bytes, and hands on what is in them.
+    /// Do these first bytes of a file begin with a header? Old ones have no magic number, so the checksum decides.
+    pub fn recognises(head: &[u8]) -> bool {
+        head.get(..BLOCK).is_some_and(has_checksum)
+    }
+
+    /// Takes the next bytes, and hands on the ordinary files in them.
     pub fn push(
         &mut self,
         bytes: &[u8],
         see: &mut impl FnMut(Piece<'_>),
     ) -> Result<(), BadArchive> {
+        self.push_members(bytes, &mut |member| {
+            if let Member::Piece(piece) = member {
+                see(piece);
+            }
+        })
+    }
+
+    /// Takes the next bytes, and hands on all that is in them.
+    pub fn push_members(&mut self, bytes: &[u8], see: See<'_>) -> Result<(), BadArchive> {
         let mut rest = bytes;
         while !rest.is_empty() {
             let taken = self.take(rest, see)?;
@@ -137,10 +188,10 @@ impl Unpacking {
     /// Nothing more comes. An archive without its end mark is taken for whole, as tar does.
     pub fn finish(&self) -> Result<(), BadArchive> {
         let whole = match self.now {
-            Now::End => true,
+            Now::End | Now::Ignored => true,
             Now::Header => self.held.is_empty() && self.seen_one,
             Now::Skip(_) => self.seen_one,
-            Now::File(..) | Now::Extension(..) => false,
+            Now::File(..) | Now::Map(_) | Now::Extension(..) => false,
         };
         let why = match (whole, self.seen_one) {
             (true, _) => return Ok(()),
@@ -156,7 +207,7 @@ impl Unpacking {
     }
 
     /// Takes some of the bytes; answers how many.
-    fn take(&mut self, bytes: &[u8], see: &mut impl FnMut(Piece<'_>)) -> Result<usize, BadArchive> {
+    fn take(&mut self, bytes: &[u8], see: See<'_>) -> Result<usize, BadArchive> {
         match self.now {
             Now::Header => {
                 let taken = self.hold(bytes, BLOCK);
@@ -169,11 +220,20 @@ impl Unpacking {
             Now::File(offset, left) => {
                 let taken = at_most(bytes, left);
                 let (bytes, end) = (&bytes[..taken], offset + taken as u64);
-                see(Piece::Bytes { offset, bytes });
+                see(Member::Piece(Piece::Bytes { offset, bytes }));
                 self.now = match left - taken as u64 {
-                    0 => skip(padding(end)),
+                    0 => self.next_part(),
                     left => Now::File(end, left),
                 };
+                Ok(taken)
+            }
+            Now::Map(stored) => {
+                let taken = self.hold(bytes, BLOCK);
+                if self.held.len() == BLOCK {
+                    let block = std::mem::take(&mut self.held);
+                    let read = self.map_block(&block, stored, see);
+                    read.ok_or_else(|| self.bad(Fault::Sparse))?;
+                }
                 Ok(taken)
             }
             Now::Extension(left, kind) => {
@@ -194,7 +254,12 @@ impl Unpacking {
                 self.now = skip(left - taken as u64);
                 Ok(taken)
             }
-            Now::End => Ok(bytes.len()),
+            Now::End if bytes.iter().any(|byte| *byte != 0) => {
+                see(Member::AfterEnd);
+                self.now = Now::Ignored;
+                Ok(bytes.len())
+            }
+            Now::End | Now::Ignored => Ok(bytes.len()),
         }
     }
 
@@ -204,7 +269,7 @@ impl Unpacking {
         taken
     }
 
-    fn header(&mut self, header: &[u8], see: &mut impl FnMut(Piece<'_>)) -> Result<(), BadArchive> {
+    fn header(&mut self, header: &[u8], see: See<'_>) -> Result<(), BadArchive> {
         let here = BadArchive {
             offset: self.at.saturating_sub(self.at % BLOCK as u64),
             why: Fault::NoHeader,
@@ -217,48 +282,109 @@ impl Unpacking {
             self.now = if self.seen_one { Now::End } else { Now::Header };
             return if self.seen_one { Ok(()) } else { Err(here) };
         }
-        if number(&header[148..156]) != Some(checksum(header)) {
+        if !has_checksum(header) {
             return Err(here);
         }
         self.seen_one = true;
         let size = number(&header[124..136]).ok_or(bad(Fault::Size))?;
         match header[156] {
-            b'L' | b'x' if size > NAME_MAX || size == 0 => Err(bad(Fault::LongName)),
-            kind @ (b'L' | b'x') => {
+            b'L' | b'K' | b'x' if size > NAME_MAX || size == 0 => Err(bad(Fault::LongName)),
+            kind @ (b'L' | b'K' | b'x') => {
                 self.now = Now::Extension(size, kind);
                 Ok(())
             }
-            0 | b'0' | b'7' => {
-                let path = self.name.take().unwrap_or_else(|| path_of(header));
-                let len = self.size.take().unwrap_or(size);
-                see(Piece::File { path: &path, len });
-                self.now = match len {
-                    0 => Now::Header,
-                    len => Now::File(0, len),
-                };
+            // Properties of the whole archive, which leave those of the next file as they are.
+            b'g' => {
+                self.now = skip(size.saturating_add(padding(size)));
                 Ok(())
             }
-            b'S' => Err(bad(Fault::Sparse)),
-            kind => {
-                // The size of a link or a directory says nothing of bytes that follow.
-                let bytes = if (b'1'..=b'6').contains(&kind) {
-                    0
-                } else {
-                    size
-                };
-                self.now = skip(bytes.saturating_add(padding(bytes)));
-                if kind != b'K' && kind != b'g' {
-                    (self.name, self.size) = (None, None);
-                }
+            0 | b'0' | b'7' | b'S' => self.file(header, size, see).ok_or(bad(Fault::Sparse)),
+            _ => {
+                self.other(header, size, see);
                 Ok(())
             }
         }
     }
 
-    /// `30 path=some/where\n`, again and again; or, of kind L, a name.
+    /// The header of a file. Only the map of a sparse one can be wrong.
+    fn file(&mut self, header: &[u8], size: u64, see: See<'_>) -> Option<()> {
+        self.name.get_or_insert_with(|| path_of(header));
+        let stored = self.size.take().unwrap_or(size);
+        let map_follows = match header[156] {
+            b'S' => self
+                .sparse
+                .insert(SparseMap::default())
+                .gnu_header(header)?,
+            _ => self.sparse.as_ref().is_some_and(|map| map.is_in_file),
+        };
+        self.map_or_bytes(map_follows, stored, see)
+    }
+
+    fn map_block(&mut self, block: &[u8], stored: u64, see: See<'_>) -> Option<()> {
+        let map = self.sparse.as_mut()?;
+        // The size in a header includes the map of pax, but not that of GNU.
+        let (map_follows, stored) = match map.is_in_file {
+            true => (map.lines(block)?, stored.checked_sub(BLOCK as u64)?),
+            false => (map.gnu_pairs(block)?, stored),
+        };
+        self.map_or_bytes(map_follows, stored, see)
+    }
+
+    /// Waits for more of the map, or begins the file.
+    fn map_or_bytes(&mut self, map_follows: bool, stored: u64, see: See<'_>) -> Option<()> {
+        if map_follows {
+            self.now = Now::Map(stored);
+            return Some(());
+        }
+        let (mut path, mut len) = (self.name.take()?, stored);
+        match self.sparse.take() {
+            Some(mut map) => {
+                path = map.name.take().unwrap_or(path);
+                (len, self.parts) = map.finish(stored)?;
+            }
+            None => self.parts.extend((len > 0).then_some((0, len))),
+        }
+        see(Member::Piece(Piece::File { path: &path, len }));
+        (self.padding, self.target) = (padding(stored), None);
+        self.now = self.next_part();
+        Some(())
+    }
+
+    fn next_part(&mut self) -> Now {
+        match self.parts.pop_front() {
+            Some((offset, len)) => Now::File(offset, len),
+            None => skip(self.padding),
+        }
+    }
+
+    /// The header of something that is no file.
+    fn other(&mut self, header: &[u8], size: u64, see: See<'_>) {
+        let path = &self.name.take().unwrap_or_else(|| path_of(header));
+        let target = self.target.take();
+        let target = &target.unwrap_or_else(|| text(&header[157..257]));
+        (self.size, self.sparse) = (None, None);
+        let kind = header[156];
+        match kind {
+            b'1' => see(Member::HardLink { path, target }),
+            // A directory, its listing in an incremental archive, and the label of a volume.
+            b'5' | b'D' | b'V' => {}
+            _ => see(Member::Special { path }),
+        }
+        // The size of a link or a directory says nothing of bytes that follow.
+        let has_bytes = !(b'1'..=b'6').contains(&kind);
+        let bytes = if has_bytes { size } else { 0 };
+        self.now = skip(bytes.saturating_add(padding(bytes)));
+    }
+
+    /// `30 path=some/where\n`, again and again; or a name (kind L), or the target of a link (kind K).
     fn extension(&mut self, kind: u8, bytes: &[u8]) -> Result<(), BadArchive> {
-        if kind == b'L' {
-            self.name = Some(text(bytes));
+        if kind != b'x' {
+            let field = if kind == b'L' {
+                &mut self.name
+            } else {
+                &mut self.target
+            };
+            *field = Some(text(bytes));
             return Ok(());
         }
         let mut rest = bytes;
@@ -269,10 +395,14 @@ impl Unpacking {
                     let size = size.parse().map_err(|_| self.bad(Fault::Size))?;
                     self.size = Some(size);
                 }
-                Some((key, _)) if key.starts_with("GNU.sparse.") => {
-                    return Err(self.bad(Fault::Sparse));
+                Some(("linkpath", target)) => self.target = Some(target.to_owned()),
+                Some((key, value)) => {
+                    if let Some(key) = key.strip_prefix("GNU.sparse.") {
+                        let read = self.sparse.get_or_insert_default().property(key, value);
+                        read.ok_or_else(|| self.bad(Fault::Sparse))?;
+                    }
                 }
-                _ => {}
+                None => {}
             }
             rest = &rest[len..];
         }
@@ -342,6 +472,10 @@ fn number(field: &[u8]) -> Option<u64> {
         return Some(0);
     }
     u64::from_str_radix(digits, 8).ok()
+}
+
+fn has_checksum(header: &[u8]) -> bool {
+    number(&header[148..156]) == Some(checksum(header))
 }
 
 /// The sum of a header's bytes, those of the sum itself taken for spaces.

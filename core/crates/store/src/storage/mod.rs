@@ -47,7 +47,7 @@ pub mod snapshot;
 mod walk;
 
 pub use anatomy::{Anatomy, FileKind, Part, PartKind, Verdict};
-pub use archive::{Archiving, BadArchive, Fault, Piece, Unpacking};
+pub use archive::{Archiving, BadArchive, Fault, Member, Piece, Unpacking};
 pub use codec::{decode_txn, encode_txn, record};
 pub use content::Content;
 pub use corrupt::{Corrupt, Why};

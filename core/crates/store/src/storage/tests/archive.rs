@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::super::archive::{Archiving, BadArchive, Fault, Piece, Unpacking};
+use super::super::archive::{Archiving, BadArchive, Fault, Member, Piece, Unpacking};
 use super::super::content::Content;
 
 type Files = BTreeMap<String, Content>;
@@ -134,6 +134,160 @@ fn what_cannot_be_read_is_refused_and_never_collected() {
     assert_eq!(with(&huge(b'L')), Err(Fault::LongName));
     assert_eq!(with(&huge(b'x')), Err(Fault::LongName));
     assert_eq!(with(&huge(b'0')), Err(Fault::Cut));
+}
+
+/// A member as GNU tar writes it, with further fields of the header by their offsets.
+fn member(name: &str, kind: u8, fields: &[(usize, &[u8])], bytes: &[u8]) -> Vec<u8> {
+    let mut all = vec![0; 512];
+    let size = format!("{:011o}", bytes.len());
+    let usual: [(usize, &[u8]); 5] = [
+        (0, name.as_bytes()),
+        (124, size.as_bytes()),
+        (148, b"        "),
+        (156, &[kind]),
+        (257, b"ustar  \0"),
+    ];
+    for (at, field) in usual.iter().chain(fields) {
+        all[*at..at + field.len()].copy_from_slice(field);
+    }
+    let sum: u32 = all.iter().map(|byte| u32::from(*byte)).sum();
+    all[148..155].copy_from_slice(format!("{sum:06o}\0").as_bytes());
+    all.extend(padded(bytes));
+    all
+}
+
+fn padded(bytes: &[u8]) -> Vec<u8> {
+    let mut bytes = bytes.to_vec();
+    bytes.resize(bytes.len().next_multiple_of(512), 0);
+    bytes
+}
+
+fn properties(all: &[String]) -> Vec<u8> {
+    // The length counts its own four digits, the blank and the end of the line.
+    let record = |text: &String| format!("{:04} {text}\n", text.len() + 6);
+    let records: String = all.iter().map(record).collect();
+    member("properties", b'x', &[], records.as_bytes())
+}
+
+/// The files of an archive with their holes, and what else is in it.
+fn members(bytes: &[u8], piece: usize) -> Result<(Files, Vec<String>), Fault> {
+    let (mut unpacking, mut files, mut others) = (Unpacking::new(), Files::new(), Vec::new());
+    let mut open = String::new();
+    let mut see = |member: Member<'_>| match member {
+        Member::Piece(Piece::File { path, len }) => {
+            open = path.to_owned();
+            files.entry(open.clone()).or_default().set_len(len);
+        }
+        Member::Piece(Piece::Bytes { offset, bytes }) => {
+            files.entry(open.clone()).or_default().write(offset, bytes);
+        }
+        Member::HardLink { path, target } => others.push(format!("{path} = {target}")),
+        Member::Special { path } => others.push(path.to_owned()),
+        Member::AfterEnd => others.push("more".to_owned()),
+    };
+    let mut pieces = bytes.chunks(piece);
+    let read = pieces.try_for_each(|bytes| unpacking.push_members(bytes, &mut see));
+    read.and(unpacking.finish()).map_err(|bad| bad.why)?;
+    Ok((files, others))
+}
+
+/// One file `log.1` with these parts, in every sparse format.
+fn sparse(parts: &[(u64, u64)], len: u64, stored: &[u8]) -> [Vec<u8>; 4] {
+    let each = |form: fn(&(u64, u64)) -> String| parts.iter().map(form).collect::<Vec<_>>();
+    let pairs = each(|(at, size)| format!("{at:011o}\0{size:011o}\0"));
+    let (first, later) = pairs.split_at(pairs.len().min(4));
+    let (first, real) = (first.concat(), format!("{len:011o}"));
+    let more = [u8::from(!later.is_empty())];
+    let fields = [
+        (386, first.as_bytes()),
+        (482, &more),
+        (483, real.as_bytes()),
+    ];
+    let mut gnu = member("log.1", b'S', &fields, stored);
+    let blocks = later.chunks(21).enumerate().flat_map(|(n, pairs)| {
+        let mut block = padded(pairs.concat().as_bytes());
+        block[504] = u8::from((n + 1) * 21 < later.len());
+        block
+    });
+    gnu.splice(512..512, blocks);
+
+    let pax = |keys: &str, name: &str, bytes: &[u8]| {
+        let keys: Vec<_> = keys
+            .split(' ')
+            .map(|key| format!("GNU.sparse.{key}"))
+            .collect();
+        [properties(&keys), member(name, b'0', &[], bytes)].concat()
+    };
+    let keys = each(|(at, size)| format!("offset={at} numbytes={size}")).join(" ");
+    let map = each(|(at, size)| format!("{at},{size}")).join(",");
+    let lines = format!("{}\n{}\n", parts.len(), map.replace(',', "\n"));
+    let with_lines = [&padded(lines.as_bytes()), stored].concat();
+    [
+        gnu,
+        pax(&format!("size={len} {keys}"), "log.1", stored),
+        pax(&format!("size={len} name=log.1 map={map}"), "x", stored),
+        pax(
+            &format!("major=1 minor=0 name=log.1 realsize={len}"),
+            "x",
+            &with_lines,
+        ),
+    ]
+}
+
+#[test]
+fn a_sparse_file_gets_its_holes_back_in_every_format() {
+    for count in [0, 1, 70] {
+        let mut parts: Vec<(u64, u64)> = (0..count).map(|n| (n * 8_192, 512)).collect();
+        parts.push((1 << 26, count.min(3)));
+        let (mut log, mut stored) = (Content::default(), Vec::new());
+        log.set_len((1 << 26) + 3);
+        for (n, (offset, size)) in (1..).zip(&parts) {
+            let bytes = vec![n; *size as usize];
+            log.write(*offset, &bytes);
+            stored.extend(bytes);
+        }
+        let myid = ("myid".to_owned(), Content::from(&b"2"[..]));
+        let wanted = Files::from([("log.1".to_owned(), log.clone()), myid]);
+        for (format, bytes) in sparse(&parts, log.len(), &stored).iter().enumerate() {
+            let bytes = [&bytes[..], &member("myid", b'0', &[], b"2")].concat();
+            for piece in [7, 100_000] {
+                let read = members(&bytes, piece);
+                assert_eq!(read, Ok((wanted.clone(), Vec::new())), "{format} {count}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_sparse_map_that_does_not_fit_its_bytes_is_refused() {
+    for parts in [[(0, 4), (2, 4)], [(0, 4), (98, 4)], [(0, 4), (8, 5)]] {
+        for bytes in sparse(&parts, 100, &[1; 8]) {
+            assert_eq!(members(&bytes, 512), Err(Fault::Sparse), "{parts:?}");
+        }
+    }
+}
+
+#[test]
+fn links_and_what_follows_the_end_are_reported() {
+    let long = "deep/".repeat(30) + "log.1";
+    let archive = [
+        member("a/", b'5', &[], b""),
+        member("a/log.1", b'0', &[], b"x"),
+        member("b/log.1", b'1', &[(157, b"a/log.1")], b""),
+        member("@", b'K', &[], long.as_bytes()),
+        member("c/log.1", b'1', &[(157, b"deep/")], b""),
+        properties(&[format!("linkpath={long}")]),
+        member("d/log.1", b'1', &[], b""),
+        member("e/version-2", b'2', &[(157, b"/mnt")], b""),
+        vec![0; 2_048],
+        member("f/log.1", b'0', &[], b"x"),
+    ]
+    .concat();
+    assert!(Unpacking::recognises(&archive) && !Unpacking::recognises(&[0; 512]));
+    let (files, others) = members(&archive, 100).expect("it is whole");
+    assert_eq!(Vec::from_iter(files.keys()), ["a/log.1"]);
+    let [c, d] = ["c", "d"].map(|dir| format!("{dir}/log.1 = {long}"));
+    assert_eq!(others, ["b/log.1 = a/log.1", &c, &d, "e/version-2", "more"]);
 }
 
 #[cfg(not(target_arch = "wasm32"))]
