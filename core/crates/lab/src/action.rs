@@ -104,6 +104,15 @@ pub enum Action {
     Load(String),
     /// Begins to run the script of a link, to be shown in place of the run at its moment.
     Follow(Shared),
+    /// The same for a link that names its moment and has no digest.
+    LoadAt {
+        /// The scenario it began with.
+        scenario: Option<String>,
+        /// All that was done.
+        script: String,
+        /// The moment to show, see [`super::Anchor`].
+        at: String,
+    },
     /// Begins to run again what [`super::Lab::saved`] gave.
     Restore(String),
     /// Judges the disks that were brought in as another release would.

@@ -23,6 +23,7 @@ use super::open_question::Given;
 use super::playback::Playback;
 use super::run::Run;
 use super::scenarios::{Beat, Scenario};
+use super::share_link::Arrival;
 use super::space_time::SpaceTimes;
 use super::transport::{EventLine, Notice, NoticeKind, Transport};
 use super::unit::Unit;
@@ -271,9 +272,15 @@ impl Lab {
             }
             Action::Load(script) => self.load(&script, Images::new(), None, None),
             Action::Follow(shared) => {
-                let scenario = shared.scenario.as_deref().and_then(Scenario::find);
-                let link = Some((shared.at, shared.digest));
-                self.load(&shared.script, Images::new(), scenario, link);
+                let arrival = Arrival::Step(shared.at, shared.digest);
+                self.follow(shared.scenario.as_deref(), &shared.script, arrival);
+            }
+            Action::LoadAt {
+                scenario,
+                script,
+                at,
+            } => {
+                self.follow(scenario.as_deref(), &script, Arrival::Named(at));
             }
             Action::Restore(saved) => self.restore(&saved),
             Action::Stop if self.job.is_some() => self.job = None,

@@ -70,6 +70,20 @@ impl Lab {
         asked.is_some_and(|question| !self.given.contains_key(&question.at))
     }
 
+    /// The questions that are no longer open, by their chapters: whether the answer was right, or `None` if the reader
+    /// went on without one.
+    pub fn results(&self) -> Vec<(&str, Option<bool>)> {
+        let questions = self.lesson.iter().flat_map(|lesson| &lesson.questions);
+        let results = questions.filter_map(|question| {
+            let right = match self.given.get(&question.at)? {
+                Given::Answer(at) => Some(question.answers.get(*at)?.right),
+                Given::Skipped => None,
+            };
+            Some((question.at.as_str(), right))
+        });
+        results.collect()
+    }
+
     /// The lesson ends at its first open question, or is whole again.
     pub(super) fn hold_back(&mut self) {
         let Some(main) = self.run.branches().first() else {

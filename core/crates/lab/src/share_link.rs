@@ -5,10 +5,13 @@
 //! ```
 //! A space is `+`, the end of a line `~`; what an address cannot hold is written `%XX`. The digest is
 //! that of the run at the step: when another version of the rules makes another run of the script, the
-//! reader is told. It stands in the fragment, which no server ever sees.
+//! reader is told. It stands in the fragment, which no server ever sees. A link without a digest may name its
+//! moment in any way that [`Anchor`] reads, as in `#at=beat:start&run=…`.
 
-use super::Lab;
+use super::scenarios::Scenario;
 use super::transport::NoticeKind;
+use super::{Action, Anchor, Lab};
+use zablab_script::scenario::Images;
 use zablab_script::scenario::parser::SCRIPT_BYTES_MAX;
 
 /// Characters of a link at most; a longer run goes by file.
@@ -27,28 +30,40 @@ pub struct Shared {
     pub digest: u32,
 }
 
+/// The moment that a link leads to.
+#[derive(Clone, Debug)]
+pub(super) enum Arrival {
+    /// After so many steps, where the digest should be this one.
+    Step(u64, u32),
+    /// The name of a moment.
+    Named(String),
+}
+
 impl Shared {
     /// As the fragment of an address, without `#`.
     pub fn fragment(&self) -> String {
         let (at, digest) = (self.at, self.digest);
-        let mut text = format!("at={at}&digest={digest:08x}&run=");
-        for byte in self.script.trim_end().bytes() {
-            match byte {
-                b' ' => text.push('+'),
-                b'\n' => text.push('~'),
-                _ if is_plain(byte) => text.push(char::from(byte)),
-                _ => text.push_str(&format!("%{byte:02X}")),
-            }
+        format!("at={at}&digest={digest:08x}&run={}", encoded(&self.script))
+    }
+
+    /// What to do for a fragment: like [`Self::read`], but also for a link that has no digest or names its moment.
+    pub fn action(fragment: &str, scenario: Option<String>) -> Option<Result<Action, Unreadable>> {
+        if let Ok(shared) = Self::read(fragment, scenario.clone())? {
+            return Some(Ok(Action::Follow(shared)));
         }
-        text
+        let script = decoded(value(fragment, "run")?);
+        let at = decoded(value(fragment, "at").unwrap_or("0"));
+        let load = |(script, at): (String, String)| Action::LoadAt {
+            scenario,
+            script,
+            at: at.trim().to_owned(),
+        };
+        Some(script.zip(at).map(load).ok_or(Unreadable))
     }
 
     /// What a fragment carries; `None` when it carries no run, an error when it cannot be read.
     pub fn read(fragment: &str, scenario: Option<String>) -> Option<Result<Self, Unreadable>> {
-        let of = |key: &str| {
-            let mut pairs = fragment.trim_start_matches('#').split('&');
-            pairs.find_map(|pair| pair.strip_prefix(key)?.strip_prefix('='))
-        };
+        let of = |key: &str| value(fragment, key);
         let script = decoded(of("run")?);
         let at = of("at").and_then(|at| at.strip_prefix("t=").unwrap_or(at).parse().ok());
         let digest = of("digest").and_then(|digest| u32::from_str_radix(digest, 16).ok());
@@ -67,6 +82,24 @@ impl Shared {
 /// A link that carries a run which cannot be read: cut off, or written by hand.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Unreadable;
+
+fn value<'a>(fragment: &'a str, key: &str) -> Option<&'a str> {
+    let mut pairs = fragment.trim_start_matches('#').split('&');
+    pairs.find_map(|pair| pair.strip_prefix(key)?.strip_prefix('='))
+}
+
+fn encoded(script: &str) -> String {
+    let mut text = String::new();
+    for byte in script.trim_end().bytes() {
+        match byte {
+            b' ' => text.push('+'),
+            b'\n' => text.push('~'),
+            _ if is_plain(byte) => text.push(char::from(byte)),
+            _ => text.push_str(&format!("%{byte:02X}")),
+        }
+    }
+    text
+}
 
 fn is_plain(byte: u8) -> bool {
     byte.is_ascii_alphanumeric() || b"-._*!$(),;:@/?=".contains(&byte)
@@ -104,14 +137,45 @@ impl Lab {
         }
     }
 
+    /// The fragment of a link that begins at a scenario's first chapter, or at step 0 of another script. It is empty
+    /// where the scenario opens there by itself.
+    pub fn fragment_from_beginning(&self) -> String {
+        let scenario = self.run.scenario();
+        let first = scenario.and(self.beats().into_iter().next());
+        let at = first.map_or(Anchor::Step(0), Anchor::Beat).to_string();
+        let opens_there = |it: &Scenario| it.is_lesson() || it.start().as_ref() == Some(&at);
+        let moment = format!("at={}", encoded(&at));
+        match self.saved() {
+            Some(_) => format!(
+                "{moment}&run={}",
+                encoded(&self.run.branch().whole().script())
+            ),
+            None if scenario.is_some_and(opens_there) => String::new(),
+            None => moment,
+        }
+    }
+
     /// The upper half of the digest at the moment shown.
     fn digest_here(&self) -> u32 {
         let moment = self.run.branch().timeline.here();
         moment.map_or(0, |moment| (moment.world.digest() >> 32) as u32)
     }
 
+    /// Begins to run the script of a link.
+    pub(super) fn follow(&mut self, scenario: Option<&str>, script: &str, arrival: Arrival) {
+        let scenario = scenario.and_then(Scenario::find);
+        self.load(script, Images::new(), scenario, Some(arrival));
+    }
+
     /// The script of a link has run: shows its moment, and says so when that is not the one meant.
-    pub(super) fn arrive(&mut self, at: u64, digest: u32) {
+    pub(super) fn arrive(&mut self, arrival: Arrival) {
+        let (at, digest) = match arrival {
+            Arrival::Step(at, digest) => (at, digest),
+            Arrival::Named(name) => {
+                self.skip_to(&name);
+                return self.go(&name);
+            }
+        };
         self.jump(at);
         if self.run.at() != at || self.digest_here() != digest {
             self.say(

@@ -11,11 +11,13 @@ use std::sync::Arc;
 
 use super::Lab;
 use super::console::Consoles;
+use super::disk_names::with_aliases;
 use super::run::BranchIndex;
 use super::run::BranchState;
 use super::run::RunState;
 use super::saved_run::SavedRun;
 use super::scenarios::Scenario;
+use super::share_link::Arrival;
 use super::transport::{Notice, NoticeKind};
 use super::unit::Unit;
 use super::what_if::Replay;
@@ -78,8 +80,8 @@ pub(super) enum Then {
     /// It will replace the run.
     Show {
         scenario: Option<&'static Scenario>,
-        /// A link names the step to show, and its digest.
-        link: Option<(u64, u32)>,
+        /// A link names the moment to show.
+        link: Option<Arrival>,
     },
     /// It is the next branch of a run that was kept.
     Restore(Box<SavedRun>),
@@ -116,6 +118,7 @@ impl ScriptRun {
     /// A script at its first line, with the disks that it may load.
     pub(super) fn start(script: &str, images: Images) -> Result<Self, ScriptError> {
         let program = Arc::new(parse(script)?);
+        let images = with_aliases(images, &program);
         let options = Options {
             keep: Keep::Everything,
             ..Options::default()
@@ -198,8 +201,8 @@ impl Lab {
                 (Slice::More(run), then) => self.go_on_with(run, then),
                 (Slice::Done(branch, notice), Then::Show { scenario, link }) => {
                     self.put(branch, notice, scenario);
-                    if let Some((at, digest)) = link {
-                        self.arrive(at, digest);
+                    if let Some(arrival) = link {
+                        self.arrive(arrival);
                     }
                 }
                 (Slice::Done(branch, _), Then::Restore(mut saved)) => {
@@ -234,7 +237,7 @@ impl Lab {
         script: &str,
         images: Images,
         scenario: Option<&'static Scenario>,
-        link: Option<(u64, u32)>,
+        link: Option<Arrival>,
     ) {
         let mut all = self.images();
         all.extend(images);

@@ -17,6 +17,7 @@
 
 mod adopt;
 mod judging;
+mod members;
 mod sorting;
 
 use std::sync::Arc;

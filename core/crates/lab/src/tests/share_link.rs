@@ -92,6 +92,54 @@ fn what_is_no_run_is_none_and_what_is_broken_is_an_error() {
     assert_eq!(*lab.frame(), *before);
 }
 
+fn opened(fragment: &str, scenario: Option<String>) -> Lab {
+    let action = Shared::action(fragment, scenario).expect("it carries a run");
+    let mut lab = Lab::open(None);
+    lab.dispatch(action.expect("it can be read"));
+    finish(&mut lab);
+    lab
+}
+
+#[test]
+fn a_link_may_name_its_moment_and_needs_no_digest() {
+    let lab = at_end(SCRIPT);
+    let whole = lab.shared().fragment();
+    let (_, run) = whole.split_once("&run=").expect("it has the script");
+    let elected = lab.place_of("beat:elected").expect("it is a chapter");
+    for (before, step) in [
+        ("at=beat:elected&", elected),
+        ("at=beat%3Aelected&digest=0&", elected),
+        ("at=7&", 7),
+        ("", 0),
+    ] {
+        let again = opened(&format!("#{before}run={run}"), None);
+        assert_eq!(
+            (again.frame().step, again.notice()),
+            (step, None),
+            "{before}"
+        );
+        assert_eq!(again.script(), lab.script());
+    }
+    let lost = opened(&format!("at=beat:nowhere&run={run}"), None);
+    assert_eq!(lost.notice().map(|n| n.kind), Some(NoticeKind::Refused));
+    assert!(matches!(Shared::action("at=1&run=%4", None), Some(Err(_))));
+}
+
+#[test]
+fn a_link_to_the_beginning_does_not_depend_on_the_moment_shown() {
+    let own = at_end(SCRIPT).fragment_from_beginning();
+    assert_eq!(opened(&own, None).frame().step, 0);
+    assert_eq!(Lab::open(Some("leader-dies")).fragment_from_beginning(), "");
+
+    let mut lab = Lab::open(Some("happy-path"));
+    let first = format!("beat:{}", lab.beats()[0]);
+    assert_eq!(lab.fragment_from_beginning(), format!("at={first}"));
+    lab.dispatch(Action::Perform(crash(2, CrashKind::Power)));
+    let again = opened(&lab.fragment_from_beginning(), lab.scenario());
+    assert_eq!(again.anchor().to_string(), first);
+    assert_eq!(again.script(), lab.script());
+}
+
 #[test]
 fn the_line_of_the_moment_is_the_last_that_was_carried_out() {
     let mut lab = at_end(SCRIPT);
