@@ -23,7 +23,7 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, KeyboardEvent};
 use yew::html::Scope;
 use yew::prelude::*;
-use zablab_lab::{Action, Lab, ServerId, Shared, glossary};
+use zablab_lab::{Action, Lab, ServerId, glossary};
 use zablab_view::{Frame, Lang, Target};
 
 use self::looks::Looks;
@@ -380,7 +380,8 @@ impl Component for App {
         if first {
             promise("data-ready", "true");
         }
-        if !playing && host::window().is_some() {
+        // While the script of a link runs, the lab still shows another run.
+        if host::window().is_some() && lab.working().is_none() {
             self.host.borrow_mut().tell(&lab, &told);
         }
         self.story.give_back_focus(&told);
@@ -466,9 +467,9 @@ impl App {
     }
 
     /// Runs what the address carries.
-    fn follow(&mut self, carried: Result<Shared, ()>) {
+    fn follow(&mut self, carried: Result<Action, ()>) {
         match carried {
-            Ok(shared) => self.act(Action::Follow(shared)),
+            Ok(action) => self.act(action),
             Err(()) => self.notes.complaints.push(Complaint::Carried),
         }
     }

@@ -1,38 +1,53 @@
 //! What is taken out of the page: an archive, packed by the browser and offered as a file.
 
-use js_sys::{Array, Uint8Array};
+use gloo_timers::callback::Timeout;
+use js_sys::{Array, Function, Reflect, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
-use web_sys::{Blob, HtmlElement, Response, Url};
+use web_sys::{Blob, HtmlElement, ReadableStream, Response, Url, WritableStream};
 use zablab_lab::Download;
-
-use crate::upload::gzip;
+use zablab_view::Lang;
 
 /// Bytes that are packed at once.
 const PIECE: u64 = 256 << 10;
+/// Safari fetches a file some time after the click, and may first ask whether downloads are allowed.
+const KEPT_MS: u32 = 5 * 60_000;
+
+crate::words::phrases! {
+    /// Says that the browser itself failed.
+    not_saved(name: &str): "This browser could not save {name}. Try again, or use another browser.", "浏览器未能保存 {name}。请重试，或换一个浏览器。";
+}
 
 /// Packs an archive and offers it to be saved.
-pub(crate) fn offer(download: Download) {
+pub(crate) fn offer(download: Download, lang: Lang) {
     spawn_local(async move {
         let name = format!("{}.gz", download.name);
-        // Without the means the browser can offer nothing, and has said so itself.
-        if let Ok(blob) = packed(download).await {
-            let _ = save(&blob, &name);
-        }
+        let saved = packed(download).await.and_then(|blob| save(&blob, &name));
+        report(saved, &name, lang);
     });
 }
 
-/// Offers bytes to be saved as they are.
-pub(crate) fn offer_bytes(name: &str, bytes: &[u8]) {
+/// Offers a text to be saved as it is.
+pub(crate) fn offer_text(name: &str, text: &str, lang: Lang) {
+    report(save_bytes(name, text.as_bytes()), name, lang);
+}
+
+/// The same for a caller that reports a failure itself.
+pub(crate) fn save_bytes(name: &str, bytes: &[u8]) -> Result<(), JsValue> {
     let parts = Array::of1(&Uint8Array::from(bytes));
-    if let Ok(blob) = Blob::new_with_u8_array_sequence(&parts) {
-        // As above.
-        let _ = save(&blob, name);
+    save(&Blob::new_with_u8_array_sequence(&parts)?, name)
+}
+
+/// The reader may have left the panel while the file was packed, so a failure gets the browser's own dialog.
+fn report(saved: Result<(), JsValue>, name: &str, lang: Lang) {
+    if saved.is_err() {
+        // A frame that may not show dialogs leaves no other way to say it.
+        let _ = gloo_utils::window().alert_with_message(&not_saved(lang, name));
     }
 }
 
 pub(crate) async fn packed(mut download: Download) -> Result<Blob, JsValue> {
-    let (out, into) = gzip("CompressionStream")?;
+    let (out, into) = gzip()?;
     let blob = Response::new_with_opt_readable_stream(Some(&out))?.blob()?;
     let writer = into.get_writer()?;
     while let Some(piece) = download.next(PIECE) {
@@ -43,11 +58,23 @@ pub(crate) async fn packed(mut download: Download) -> Result<Blob, JsValue> {
     Ok(JsFuture::from(blob).await?.unchecked_into())
 }
 
+/// The two ends of a `CompressionStream`, for which `web_sys` has no stable binding.
+pub(crate) fn gzip() -> Result<(ReadableStream, WritableStream), JsValue> {
+    let class = Reflect::get(&js_sys::global(), &"CompressionStream".into())?;
+    let stream = Reflect::construct(&class.dyn_into::<Function>()?, &Array::of1(&"gzip".into()))?;
+    let end = |name: &str| Reflect::get(&stream, &name.into());
+    Ok((
+        end("readable")?.unchecked_into(),
+        end("writable")?.unchecked_into(),
+    ))
+}
+
 fn save(blob: &Blob, name: &str) -> Result<(), JsValue> {
     let link = gloo_utils::document().create_element("a")?;
     let address = Url::create_object_url_with_blob(blob)?;
     link.set_attribute("href", &address)?;
     link.set_attribute("download", name)?;
     link.unchecked_ref::<HtmlElement>().click();
-    Url::revoke_object_url(&address)
+    Timeout::new(KEPT_MS, move || drop(Url::revoke_object_url(&address))).forget();
+    Ok(())
 }

@@ -3,12 +3,13 @@
 //! ```text
 //!   host ──► { zablab: { at: "beat:split" } }   go there and stand still       step: 1 or -1   lang, theme
 //!        ──► "slide:stop"                        a deck has left the slide: pause
-//!        ◄── { zablab: { ready: { questions }, at, answer: { id, right }, end } }     each when it changes
+//!        ◄── { zablab: { ready: { questions }, scenario, at, answer: { id, right }, results, end } }     each when it changes
 //! ```
 //! Only the window that holds the frame is heard and told. A word is read as a word: as a moment, a tag, a number; it is
 //! never HTML or an address. What means nothing is left out.
 //!
 //! `at` and `end` are about the run that the author sent his reader to: once the reader has changed it, it has neither.
+//! A reader can go on to another lesson. `scenario` then changes, and all else in that message and later is about the new one.
 
 use js_sys::{Object, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
@@ -72,7 +73,11 @@ pub(crate) fn read(event: &MessageEvent) -> Option<Asked> {
 pub(crate) struct Told {
     /// The author's own run, when it is no scenario: its script.
     script: Option<String>,
+    /// The id of the scenario, empty for another script; `None` before the first message.
+    scenario: Option<String>,
     at: String,
+    /// How many questions are no longer open.
+    results: usize,
     answered: Option<(String, bool)>,
     ended: bool,
     /// Somebody has asked: he is told all of it.
@@ -103,6 +108,50 @@ impl Told {
         let Some(host) = window() else {
             return;
         };
+        let (news, stands) = (Object::new(), !lab.is_playing());
+        let again = stands && std::mem::take(&mut self.again);
+        if self.scenario.is_none() || again {
+            let ready = Object::new();
+            set(&ready, "questions", (telling.questions as u32).into());
+            set(&news, "ready", ready.into());
+        }
+        let scenario = lab.scenario().unwrap_or_default();
+        let is_other = self.scenario.as_ref() != Some(&scenario);
+        if is_other || again {
+            set(&news, "scenario", (&scenario).into());
+        }
+        if is_other {
+            self.scenario = Some(scenario);
+            (self.results, self.answered, self.ended) = (0, None, false);
+        }
+        // These do not wait until the picture stands, or a reader could leave as soon as he sees that he was wrong.
+        self.add_results(&news, lab, again);
+        if stands {
+            self.add_moment(&news, lab, telling, again);
+        }
+        if Object::keys(&news).length() == 0 {
+            return;
+        }
+        let message = Object::new();
+        set(&message, "zablab", news.into());
+        // Nothing in it is a secret, and a host may have any origin.
+        let _ = host.post_message(&message, "*");
+    }
+
+    fn add_results(&mut self, news: &Object, lab: &Lab, again: bool) {
+        let results = lab.results();
+        if std::mem::replace(&mut self.results, results.len()) == results.len() && !again {
+            return;
+        }
+        let all = Object::new();
+        for (id, right) in results {
+            let word = right.map_or("skipped", |right| if right { "right" } else { "wrong" });
+            set(&all, id, word.into());
+        }
+        set(news, "results", all.into());
+    }
+
+    fn add_moment(&mut self, news: &Object, lab: &Lab, telling: &Telling, again: bool) {
         let anchor = self
             .is_authors(lab, telling)
             .then(|| lab.anchor().to_string());
@@ -111,38 +160,25 @@ impl Told {
         let last = telling.here && telling.number == telling.chapters.len();
         let ended = self.ended || last && anchor.is_some();
         let at = anchor.unwrap_or_else(|| self.at.clone());
-        let again = std::mem::take(&mut self.again);
-        let message = Object::new();
-        let set = |object: &Object, key: &str, value: JsValue| {
-            // A plain object takes any key.
-            let _ = Reflect::set(object, &key.into(), &value);
-        };
-        let news = Object::new();
-        if self.at.is_empty() || again {
-            let ready = Object::new();
-            set(&ready, "questions", (telling.questions as u32).into());
-            set(&news, "ready", ready.into());
-        }
         if self.at != at || again {
-            set(&news, "at", (&at).into());
+            set(news, "at", (&at).into());
         }
         if let Some((id, right)) = answered.as_ref().filter(|_| answered != self.answered) {
             let answer = Object::new();
             set(&answer, "id", id.into());
             set(&answer, "right", (*right).into());
-            set(&news, "answer", answer.into());
+            set(news, "answer", answer.into());
         }
         if ended && (!self.ended || again) {
-            set(&news, "end", true.into());
+            set(news, "end", true.into());
         }
-        if Object::keys(&news).length() == 0 {
-            return;
-        }
-        set(&message, "zablab", news.into());
-        // Nothing in it is a secret, and a host may have any origin.
-        let _ = host.post_message(&message, "*");
         self.at = at;
         self.answered = answered.or(self.answered.take());
         self.ended = ended;
     }
+}
+
+fn set(object: &Object, key: &str, value: JsValue) {
+    // A plain object takes any key.
+    let _ = Reflect::set(object, &key.into(), &value);
 }

@@ -20,7 +20,8 @@
 //! lists      items that stay when others come  story      one text, one thing to do: the first view
 //! lab_handle the lab, as a panel asks it         focus      who has the keyboard
 //! still      the story as plain HTML           single     the page as one file
-//! scorm, zip that file for a learning platform     callback   closures with clones of what they use
+//! scorm      that file for a learning platform     callback   closures with clones of what they use
+//! own_files  the served files that go into it
 //! ```
 
 #[macro_use]
@@ -47,6 +48,7 @@ mod lists;
 mod live_region;
 mod motion;
 mod node_name;
+mod own_files;
 mod panels;
 mod picker;
 mod place;
@@ -70,7 +72,6 @@ mod top;
 mod transport;
 mod upload;
 mod words;
-mod zip;
 
 use std::cell::Cell;
 use std::time::Duration;

@@ -4,7 +4,7 @@
 //! link whole, as long as the link stays short enough for every program that passes links on.
 
 use wasm_bindgen_futures::JsFuture;
-use zablab_lab::{LINK_MAX, Lab, Shared};
+use zablab_lab::{Action, LINK_MAX, Lab, Shared};
 use zablab_view::Lang;
 
 use crate::place;
@@ -40,8 +40,8 @@ pub(crate) fn address(lab: &Lab, wanted: Wanted) -> String {
         return String::new();
     }
     let hash = match lab.saved() {
+        _ if wanted.begin => lab.fragment_from_beginning(),
         Some(_) => lab.shared().fragment(),
-        None if wanted.begin => String::new(),
         None => place::moment(&lab.anchor()),
     };
     // What stands beside the run belongs to it: an address names both.
@@ -53,10 +53,10 @@ pub(crate) fn address(lab: &Lab, wanted: Wanted) -> String {
     place::link(scenario.as_deref(), wanted.lang, wanted.embed, &hash)
 }
 
-/// The run that the address carries, if it carries one; an error when that cannot be read.
-pub(crate) fn carried(scenario: Option<String>) -> Option<Result<Shared, ()>> {
+/// What shows the run that the address carries, if it carries one; an error when that cannot be read.
+pub(crate) fn carried(scenario: Option<String>) -> Option<Result<Action, ()>> {
     let hash = place::hash();
-    Some(Shared::read(&hash, scenario)?.map_err(|_| ()))
+    Some(Shared::action(&hash, scenario)?.map_err(|_| ()))
 }
 
 /// Puts a text onto the clipboard.

@@ -8,8 +8,9 @@ use zablab_lab::LINK_MAX;
 use zablab_view::{Lang, Text};
 
 use crate::desk::use_desk;
-use crate::download::offer_bytes;
+use crate::download;
 use crate::icon::Icon;
+use crate::own_files::Failure;
 use crate::scorm;
 use crate::share::{self, Wanted};
 use crate::sheet::{Sheet, use_sheet};
@@ -32,16 +33,42 @@ crate::words::words! {
     OneFile: "One HTML file", "单个 HTML 文件";
     AboutFile: "opens with a double click, also without internet", "双击即可打开，无需联网";
     Platform: "Learning platform", "学习平台";
-    AboutPlatform: "a zip (SCORM 1.2) for Moodle and others", "zip 包（SCORM 1.2），用于 Moodle 等";
+    AboutPlatform: "a zip (SCORM 1.2) for Moodle and others; always starts at the beginning", "zip 包（SCORM 1.2），用于 Moodle 等，总是从头开始";
     TooLong: "This run is too long for a link. Save it as a file.", "这次运行太长，放不进链接。请保存为文件。";
+    NotServed: "You opened this page from a file, so a link would not work for others. Send a file instead.",
+        "这个页面是从本地文件打开的，链接对别人无效。请改为发送文件。";
     Copy: "Copy", "复制";
     Copied: "Copied", "已复制";
     Selected: "Selected: press Ctrl+C", "已选中，请按 Ctrl+C";
     Save: "Save", "保存";
     Saving: "Packing…", "正在打包……";
     Saved: "Saved", "已保存";
-    Failed: "This browser cannot save it", "此浏览器无法保存";
+    Failed: "Not saved", "未保存";
     Nothing: "Files are made in your browser. Nothing is uploaded.", "文件在浏览器里生成，不会上传任何内容。";
+}
+
+crate::words::phrases! {
+    /// Says why the page could not copy itself.
+    not_delivered(name: &str): "Nothing was saved, because the server did not deliver {name}. The site may have been updated, or you are offline. Reload the page and save again.",
+        "服务器没有返回 {name}，因此未能保存。可能是网站已更新或网络已断开，请刷新页面后重试。";
+}
+
+/// What came of the last press.
+#[derive(Clone, PartialEq)]
+struct Outcome {
+    /// The row that was pressed.
+    id: &'static str,
+    /// What its button says now.
+    word: Word,
+    /// Why it failed.
+    reason: Option<String>,
+}
+
+impl Outcome {
+    const fn fine(id: &'static str, word: Word) -> Option<Self> {
+        let reason = None;
+        Some(Self { id, word, reason })
+    }
 }
 
 /// Properties of [`Share`].
@@ -61,7 +88,7 @@ pub(crate) fn Share(props: &Props) -> Html {
     let opened = use_state(|| 0_u32);
     let node = use_sheet(*opened);
     let wanted = use_state(Wanted::default);
-    let done = use_state(|| None::<(&'static str, Word)>);
+    let done = use_state(|| None::<Outcome>);
     let onclick = callback!([opened, done], move |_: MouseEvent| {
         done.set(None);
         opened.set(*opened + 1);
@@ -106,9 +133,8 @@ pub(crate) fn Share(props: &Props) -> Html {
                [head, about, usual]: [Word; 3],
                field: Html,
                onclick: Callback<MouseEvent>| {
-        let said = done
-            .filter(|(which, _)| *which == id)
-            .map_or(usual, |(_, word)| word);
+        let own = done.as_ref().filter(|outcome| outcome.id == id);
+        let said = own.map_or(usual, |outcome| outcome.word);
         html! {
             <li><div><b>{ head.get(lang) }</b><span>{ about.get(lang) }</span>{ field }</div>
                 <button type="button" class="btn" {onclick} data-kind="share" data-id={id}>{ said.get(lang) }</button></li>
@@ -120,17 +146,25 @@ pub(crate) fn Share(props: &Props) -> Html {
         let field = html! { <input id={field} type="text" readonly=true value={text} aria-label={head.get(lang)} data-kind="share-text" data-id={id} /> };
         row(id, [head, about, Word::Copy], field, copy)
     };
-    let file = |id: &'static str, head: Word, about: Word, address: &str| {
+    let file = |id: &'static str, head: Word, about: Word, wanted: Wanted| {
         let saved = Saved {
             title: title.to_owned(),
-            address: address.to_owned(),
+            address: props.address.emit(wanted),
             lang: wanted.lang.unwrap_or(lang),
             // A picture of what is shown stands in the file only where that is what the file begins with.
             still: !wanted.begin && wanted.lang.is_none_or(|spoken| spoken == lang),
         };
-        let save = save(saved, id, done.setter());
+        let save = save(saved, id, lang, done.setter());
         row(id, [head, about, Word::Save], Html::default(), save)
     };
+    // A platform scores the whole lesson, and takes the last chapter for its completion.
+    let package = Wanted {
+        begin: true,
+        embed: true,
+        ..*wanted
+    };
+    let word = done.as_ref().map_or(Word::Nothing, |outcome| outcome.word);
+    let reason = done.as_ref().and_then(|outcome| outcome.reason.as_deref());
     sheet(html! {<>
         <div class="shopts">
             <div><span>{ Word::StartsAt.get(lang) }</span><div class="conf" role="group" aria-label={Word::StartsAt.get(lang)}>
@@ -142,21 +176,23 @@ pub(crate) fn Share(props: &Props) -> Html {
                 { choice("zh", "中文", speaks(Some(Lang::Zh))) }</div></div>
         </div>
         <ul class="shlist">
-            if link.len() <= LINK_MAX {
+            if !link.starts_with("http") {
+                <li>{ Word::NotServed.get(lang) }</li>
+            } else if link.len() <= LINK_MAX {
                 { text("link", Word::Link, Word::AboutLink, link.clone()) }
                 { text("article", Word::Article, Word::AboutArticle, article) }
                 { text("notebook", Word::Notebook, Word::AboutNotebook, notebook) }
             } else {
                 <li>{ Word::TooLong.get(lang) }</li>
             }
-            { file("file", Word::OneFile, Word::AboutFile, &link) }
-            { file("platform", Word::Platform, Word::AboutPlatform, &framed) }
+            { file("file", Word::OneFile, Word::AboutFile, *wanted) }
+            { file("platform", Word::Platform, Word::AboutPlatform, package) }
         </ul>
-        <p class="soft" role="status">{ done.map_or(Word::Nothing, |(_, word)| word).get(lang) }</p>
+        <p class={classes!("soft", reason.map(|_| "failed"))} role="status">{ reason.unwrap_or(word.get(lang)) }</p>
     </>})
 }
 
-type Done = UseStateSetter<Option<(&'static str, Word)>>;
+type Done = UseStateSetter<Option<Outcome>>;
 
 /// Copies a text; where that is forbidden, it is selected instead.
 fn copy(field: String, text: String, id: &'static str, done: Done) -> Callback<MouseEvent> {
@@ -164,39 +200,42 @@ fn copy(field: String, text: String, id: &'static str, done: Done) -> Callback<M
         let (field, text, done) = (field.clone(), text.clone(), done.clone());
         spawn_local(async move {
             if share::copy(&text).await.is_ok() {
-                return done.set(Some((id, Word::Copied)));
+                return done.set(Outcome::fine(id, Word::Copied));
             }
             let field = gloo_utils::document().get_element_by_id(&field);
             if let Some(field) = field.and_then(|it| it.dyn_into::<HtmlInputElement>().ok()) {
                 field.select();
             }
-            done.set(Some((id, Word::Selected)));
+            done.set(Outcome::fine(id, Word::Selected));
         });
     })
 }
 
 /// Saves the page as one file that opens at the moment of the link, or that file in a zip for a learning platform.
-fn save(saved: Saved, id: &'static str, done: Done) -> Callback<MouseEvent> {
+fn save(saved: Saved, id: &'static str, lang: Lang, done: Done) -> Callback<MouseEvent> {
     Callback::from(move |_: MouseEvent| {
         let (saved, done) = (saved.clone(), done.clone());
-        done.set(Some((id, Word::Saving)));
+        done.set(Outcome::fine(id, Word::Saving));
         spawn_local(async move {
-            let word = match single::file(&saved).await {
-                Ok(file) => {
-                    let name = name(&saved.title);
-                    if id == "platform" {
-                        let zip = scorm::package(&saved.title, saved.lang.tag(), &file);
-                        offer_bytes(&format!("{name}.zip"), &zip);
-                    } else {
-                        offer_bytes(&format!("{name}.html"), file.as_bytes());
-                    }
-                    Word::Saved
-                }
-                Err(_) => Word::Failed,
+            let zipped = id == "platform";
+            let name = name(&saved.title) + if zipped { ".zip" } else { ".html" };
+            let (word, reason) = match write(&saved, &name, zipped).await {
+                Ok(()) => (Word::Saved, None),
+                Err(Failure::Missing(file)) => (Word::Failed, Some(not_delivered(lang, &file))),
+                Err(Failure::Browser) => (Word::Failed, Some(download::not_saved(lang, &name))),
             };
-            done.set(Some((id, word)));
+            done.set(Some(Outcome { id, word, reason }));
         });
     })
+}
+
+async fn write(saved: &Saved, name: &str, zipped: bool) -> Result<(), Failure> {
+    let page = single::file(saved).await?;
+    let bytes = match zipped {
+        true => scorm::package(saved, &page).map_err(|_| Failure::Browser)?,
+        false => page.into_bytes(),
+    };
+    Ok(download::save_bytes(name, &bytes)?)
 }
 
 /// The name of the file: that of the lesson, without signs that a disk refuses.

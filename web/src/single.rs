@@ -12,11 +12,12 @@ use js_sys::{ArrayBuffer, Uint8Array};
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{Element, Response};
+use web_sys::Response;
 use zablab_view::Lang;
 
+use crate::download::gzip;
+use crate::own_files::{self, Failure};
 use crate::still::still;
-use crate::upload::gzip;
 
 /// Where a word on what is to come has its place.
 const LOADS: &str = "<p class=\"loads\">";
@@ -60,6 +61,12 @@ pub(crate) struct Saved {
 }
 
 impl Saved {
+    /// What the address says after its path.
+    pub(crate) fn asked(&self) -> &str {
+        let address = &self.address;
+        address.find(['?', '#']).map_or("", |at| &address[at..])
+    }
+
     /// What is to be read before the page runs, and where it cannot.
     fn body(&self) -> String {
         let title = escaped(&self.title);
@@ -82,9 +89,7 @@ impl Saved {
 }
 
 /// The whole page as a text that opens at the address.
-pub(crate) async fn file(saved: &Saved) -> Result<String, JsValue> {
-    let address = &saved.address;
-    let asked = address.find(['?', '#']).map_or("", |at| &address[at..]);
+pub(crate) async fn file(saved: &Saved) -> Result<String, Failure> {
     let body = saved.body();
     let (style, code, wasm, rest) = match own("zablab-wasm") {
         Some(wasm) => {
@@ -94,26 +99,20 @@ pub(crate) async fn file(saved: &Saved) -> Result<String, JsValue> {
             (style, code, wasm, own("zablab-rest"))
         }
         None => {
-            let style = fetched("link[rel=stylesheet]", "href").await?;
-            let code = fetched("link[rel=modulepreload]", "href").await?;
-            let wasm = fetched("link[rel=preload][as=fetch]", "href").await?;
-            // `trunk serve` has no such file.
-            let rest = match fetched("meta[name=zablab-rest]", "content").await {
-                Ok(rest) => Some(packed(&rest).await?),
-                Err(_) => None,
+            let (style, code) = (own_files::style().await?, own_files::code().await?);
+            let (wasm, rest) = own_files::wasm().await?;
+            let rest = match rest {
+                Some(rest) => Some(packed(&rest).await?),
+                None => None,
             };
-            (
-                text(style).await?,
-                text(code).await?,
-                packed(&wasm).await?,
-                rest,
-            )
+            (style, code, packed(&wasm).await?, rest)
         }
     };
     let rest = rest.map_or_else(String::new, |rest| {
         format!("<script type=\"text/plain\" id=\"zablab-rest\">{rest}</script>\n")
     });
     // Neither may end its element early.
+    let style = style.replace("</style", "<\\/style");
     let code = code.replace("</script", "<\\/script");
     Ok(format!(
         "<!DOCTYPE html>\n<html lang=\"{}\">\n<head>\n<meta charset=\"utf-8\">\n\
@@ -124,7 +123,7 @@ pub(crate) async fn file(saved: &Saved) -> Result<String, JsValue> {
          <script type=\"module\" id=\"zablab-code\">{code}{START}{BOOT}</script>\n</head>\n\
          <body>{body}</body>\n</html>\n",
         saved.lang.tag(),
-        escaped(asked),
+        escaped(saved.asked()),
         escaped(&saved.title),
     ))
 }
@@ -140,23 +139,10 @@ fn own(id: &str) -> Option<String> {
     gloo_utils::document().get_element_by_id(id)?.text_content()
 }
 
-/// The file that an element of the served page names.
-async fn fetched(css: &str, attribute: &str) -> Result<Response, JsValue> {
-    let found: Option<Element> = gloo_utils::document().query_selector(css)?;
-    let address = found.and_then(|link| link.get_attribute(attribute));
-    let address = address.ok_or_else(|| JsValue::from_str(css))?;
-    let response = JsFuture::from(gloo_utils::window().fetch_with_str(&address)).await?;
-    response.dyn_into()
-}
-
-async fn text(response: Response) -> Result<String, JsValue> {
-    let text = JsFuture::from(response.text()?).await?;
-    Ok(text.as_string().unwrap_or_default())
-}
-
 /// Packed, and written in letters.
-async fn packed(response: &Response) -> Result<String, JsValue> {
-    let (out, into) = gzip("CompressionStream")?;
+async fn packed(bytes: &Uint8Array) -> Result<String, JsValue> {
+    let (out, into) = gzip()?;
+    let response = Response::new_with_opt_buffer_source(Some(bytes))?;
     let body = response.body().ok_or(JsValue::NULL)?;
     let sent = body.pipe_to(&into);
     let bytes = Response::new_with_opt_readable_stream(Some(&out))?.array_buffer()?;
@@ -184,5 +170,6 @@ pub async fn single_file() -> Result<String, JsValue> {
         lang: Lang::En,
         still: true,
     };
-    file(&saved).await
+    let failed = |failure| format!("{failure:?}").into();
+    file(&saved).await.map_err(failed)
 }

@@ -19,7 +19,7 @@ const KEEP: &str = "(() => { const make = URL.createObjectURL;
     HTMLAnchorElement.prototype.click = () => {}; })()";
 
 /// Saves by the button of that name.
-async fn saved(page: &Page, id: &str) -> Vec<u8> {
+pub(super) async fn saved(page: &Page, id: &str) -> Vec<u8> {
     page.value(KEEP).await;
     page.press("tool", "share").await;
     page.press("share", id).await;
@@ -119,6 +119,8 @@ fn the_page_as_one_file_opens_without_a_network_at_its_own_moment() {
         assert_eq!(page.root("data-digest").await, digest);
         // A saved file saves itself.
         let again = String::from_utf8(saved(&page, "file").await).expect("it is a text");
+        // A link to a file on this machine would be of no use to a reader.
+        assert_eq!(page.count("[data-kind=share-text]").await, 0);
         let first = fs::read_to_string(&file).expect("it was written");
         // What stands before the page runs is in the language of who saves it, and in its window.
         let code = |file: &str| {
@@ -153,87 +155,88 @@ fn the_page_as_one_file_opens_without_a_network_at_its_own_moment() {
     });
 }
 
-/// Takes a zip apart whose files are stored as they are.
-fn unzip(mut zip: &[u8], folder: &Path) -> Vec<String> {
-    let mut names = Vec::new();
-    while zip.starts_with(b"PK\x03\x04") {
-        let number = |at: usize| usize::from(u16::from_le_bytes([zip[at], zip[at + 1]]));
-        let (size, name) = (number(18) + (number(20) << 16), 30 + number(26));
-        names.push(String::from_utf8(zip[30..name].to_vec()).expect("a name"));
-        fs::write(
-            folder.join(&names[names.len() - 1]),
-            &zip[name..name + size],
-        )
-        .expect("a file is written");
-        zip = &zip[name + size..];
+/// A copy of the built page with three style sheets, as `trunk serve` links many. Returns the names of the files that a
+/// saved page is made of.
+fn deploy(folder: &Path) -> Vec<String> {
+    let dist = std::env::var_os("ZABLAB_DIST").expect("there is a built page");
+    let mut parts = Vec::new();
+    for entry in fs::read_dir(dist).expect("it is a folder").flatten() {
+        let name = entry.file_name().to_string_lossy().into_owned();
+        if entry.path().is_file() {
+            fs::copy(entry.path(), folder.join(&name)).expect("it can be copied");
+        }
+        parts.extend(Some(name).filter(|name| name.starts_with("zablab-web")));
     }
-    names
+    let index = fs::read_to_string(folder.join("index.html")).expect("it was copied");
+    let mut links = String::new();
+    for name in ["second", "third"] {
+        let file = format!("{name}.css");
+        fs::write(folder.join(&file), format!(".{name} {{ top: 0 }}")).expect("it can be written");
+        links += &format!("<link rel='stylesheet' href='{file}'>");
+        parts.push(file);
+    }
+    let index = index.replace("</head>", &(links + "</head>"));
+    fs::write(folder.join("index.html"), index).expect("it can be written");
+    parts
 }
 
-/// A learning platform: it keeps what the lesson says to it, also over a reload.
-const PLATFORM: &str = "<!DOCTYPE html><title>x</title><script>
-    const kept = JSON.parse(sessionStorage.kept || '{}'), said = [];
-    const say = (name, of) => (...args) => { said.push(name); return of(...args); };
-    window.API = {
-        LMSInitialize: say('begin', () => 'true'), LMSCommit: say('commit', () => 'true'), LMSFinish: say('finish', () => 'true'),
-        LMSGetValue: key => kept[key] || '',
-        LMSSetValue: (key, value) => { kept[key] = value; sessionStorage.kept = JSON.stringify(kept); return 'true'; },
-    };
-    </script><iframe name='sco' src='index.html' width='800' height='500'></iframe>";
+#[test]
+fn a_saved_page_is_whole_or_the_page_says_that_it_failed() {
+    in_browser(async |_, browser| {
+        let folder = tempfile::tempdir().expect("a folder for the page");
+        let parts = deploy(folder.path());
+        let site = Site::new(folder.path());
+        let page = browser
+            .open(&site.page(), "ui=full", "", &View::default())
+            .await;
+        let file = String::from_utf8(saved(&page, "file").await).expect("it is a text");
+        let places = ["--paper:", ".second {", ".third {", "</style>"].map(|part| file.find(part));
+        assert!(places[0].is_some() && places.is_sorted(), "{places:?}");
+
+        page.value("delete window.saved").await;
+        let status = "document.querySelector('.sheet.share [role=status]').textContent";
+        let fails = async |id: &str, part: &str| {
+            // A choice takes the last outcome away.
+            page.press("share-choice", "here").await;
+            page.wait_until(&format!("!{status}.includes('{part}')"))
+                .await;
+            page.press("share", id).await;
+            page.wait_until(&format!("{status}.includes('did not deliver {part}')"))
+                .await;
+            let button = format!("{}.textContent", of("share", id));
+            assert_eq!(page.value(&button).await, "Not saved");
+            assert_eq!(page.value("typeof window.saved").await, "undefined");
+        };
+        for part in &parts {
+            let (file, aside) = (folder.path().join(part), folder.path().join("aside"));
+            fs::rename(&file, &aside).expect("it can be moved");
+            fails("file", part).await;
+            fs::write(&file, "\n<!DOCTYPE html><title>Welcome</title>").expect("it can be written");
+            fails("platform", part).await;
+            fs::rename(&aside, &file).expect("it can be moved back");
+        }
+        page.assert_accessible().await;
+        let mut console = page.console().await;
+        console.retain(|line| !line.contains("404"));
+        assert_eq!(console, Vec::<String>::new());
+    });
+}
 
 #[test]
-fn a_learning_platform_keeps_place_score_and_end() {
+fn an_own_script_can_be_shared_from_its_beginning() {
     in_browser(async |site, browser| {
-        let folder = folder("scorm");
+        let run = "run=zablab+1~ensemble+servers=3~until+leader~beat+elected~run+1s";
+        let hash = format!("at=beat:elected&{run}");
         let page = browser
-            .open(&site.page(), "s=leader-dies", "", &View::sized(900, 600))
+            .open(&site.page(), "ui=story", &hash, &View::default())
             .await;
-        let names = unzip(&saved(&page, "platform").await, &folder);
-        assert_eq!(names, ["imsmanifest.xml", "index.html", "lesson.html"]);
-        let manifest = fs::read_to_string(folder.join("imsmanifest.xml")).expect("it was written");
-        assert!(
-            manifest.contains("<title>The leader dies. Is my write lost?</title>"),
-            "{manifest}"
-        );
-        fs::write(folder.join("platform.html"), PLATFORM).expect("a file is written");
-
-        let platform = Site::lenient(&folder).page() + "platform.html";
-        let kept = |key: &str, value: &str| format!("kept['cmi.core.{key}'] === '{value}'");
-        let lesson = "frames.sco.frames[0].document";
-        let press = |kind: &str, id: &str| {
-            format!("{lesson}.querySelector('[data-kind={kind}][data-id={id}]').click()")
-        };
-        page.go(&platform).await;
-        page.wait_until(&kept("lesson_status", "incomplete")).await;
-        page.wait_until(&format!(
-            "{lesson}.documentElement.dataset.ready === 'true'"
-        ))
-        .await;
-        // Only the page around the lesson is heard.
-        let go = |at: &str| {
-            format!(
-                "frames.sco.setTimeout(\"lesson.postMessage({{ zablab: {{ at: 'beat:{at}' }} }}, '*')\")"
-            )
-        };
-        page.value(&go("power-loss")).await;
-        page.wait_until(&kept("lesson_location", "beat:power-loss"))
+        page.wait_until("document.documentElement.dataset.chapter === '1/1'")
             .await;
-        page.value(&press("answer", "b")).await;
-        page.value(&press("next", "answer")).await;
-        page.wait_until(&kept("score.raw", "100")).await;
-
-        // Left and opened again: the same place.
-        page.value("location.reload()").await;
-        page.wait_until("typeof said === 'object' && said.includes('begin')")
+        assert_eq!(page.count("[data-kind=notice]").await, 0);
+        page.press("tool", "share").await;
+        page.press("share-choice", "begin").await;
+        let link = format!("{}#at=t=0&{run}", site.page());
+        page.wait_until(&format!("{}.value === '{link}'", of("share-text", "link")))
             .await;
-        page.wait_until(&format!(
-            "{lesson}?.documentElement.dataset.chapter?.startsWith('3/') === true"
-        ))
-        .await;
-        assert_eq!(page.value(&kept("lesson_status", "incomplete")).await, true);
-        page.value(&go("returned")).await;
-        page.wait_until(&kept("lesson_status", "completed")).await;
-        page.wait_until(&kept("score.raw", "100")).await;
-        fs::remove_dir_all(folder).expect("the folder can go");
     });
 }

@@ -32,11 +32,12 @@ impl App {
 
     /// Shows what the page was opened with, as if nothing had been done.
     pub(super) fn go_home(&mut self) {
-        let scenario = self.lab.borrow().scenario();
+        // The reader may have gone on to the next lesson.
+        let scenario = self.place.scenario.clone();
         if let Some(carried) = share::carried(scenario.clone()) {
             return self.follow(carried);
         }
-        if let Some(id) = scenario {
+        if let Some(id) = scenario.or_else(|| self.lab.borrow().scenario()) {
             let mut lab = self.lab.borrow_mut();
             lab.dispatch(Action::Open(id));
             // A moment can be looked for when the run is there.

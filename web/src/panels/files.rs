@@ -191,10 +191,13 @@ fn taken(desk: &Desk, props: &Props, durable: &UseStateHandle<bool>) -> Html {
     let (lang, server, lab) = (desk.lang, desk.selected, &props.lab);
     let disk = callback!([lab, durable], move |_| {
         if let Some(download) = lab.ask(|lab| lab.download_disk(server, *durable)) {
-            download::offer(download);
+            download::offer(download, lang);
         }
     });
-    let run = callback!([lab], move |_| download::offer(lab.ask(Lab::download_run)));
+    let run = callback!([lab], move |_| download::offer(
+        lab.ask(Lab::download_run),
+        lang
+    ));
     let files = lab.ask(|lab| lab.disk_files(server));
     let kept = files.iter().map(|file| match **durable {
         true => file.durable_end.unwrap_or(0),

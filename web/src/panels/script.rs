@@ -92,9 +92,10 @@ pub(crate) fn ScriptBox(props: &Props) -> Html {
             let _ = share::copy(&text).await;
         });
     });
+    let lang = desk.lang;
     let save = callback!([text, props.lab], move |_| match lab.ask(Lab::has_disks) {
-        true => download::offer(lab.ask(Lab::download_run)),
-        false => download::offer_bytes("run.zab", text.as_bytes()),
+        true => download::offer(lab.ask(Lab::download_run), lang),
+        false => download::offer_text("run.zab", &text, lang),
     });
     let tool = |word: Said, why: Said, id: &'static str, onclick: Callback<MouseEvent>| {
         html! {
