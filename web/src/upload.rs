@@ -1,94 +1,61 @@
 //! Files that are dropped or picked: read in pieces and handed to the lab. Nothing leaves the browser.
 //!
 //! ```text
-//!   drop, pickers ──► paths and files ──► File.slice ──────────────────────────► lab.import_bytes
-//!                                            └─► DecompressionStream("gzip") ──► lab.import_unpacked
+//!   picked ──► paths and files ──► kind ─┬─► a file of a server ───────────────────► lab.import_bytes
+//!                                        ├─► tar, zip ──► inflate ──► its members ──► lab.import_piece
+//!                                        └─► anything else ──► a note (see `words`)
 //! ```
 //! The lab says after every piece whether it wants more: then a limit was reached, or somebody pressed
 //! Stop. Between two pieces the page draws its frames.
 
-use std::cell::{Cell, RefCell};
+mod inflate;
+mod kind;
+mod picked;
+mod tar;
+mod words;
+mod zip;
+
+use std::cell::RefCell;
+use std::ops::Range;
 use std::rc::Rc;
 
-use js_sys::{Array, Function, Promise, Reflect, Uint8Array};
-use wasm_bindgen::{JsCast, JsValue};
+use js_sys::Uint8Array;
 use wasm_bindgen_futures::{JsFuture, spawn_local};
-use web_sys::{
-    Blob, DataTransfer, File, FileList, FileSystemDirectoryEntry, FileSystemEntry,
-    FileSystemFileEntry, ReadableStream, ReadableStreamDefaultReader, WritableStream,
-};
+use web_sys::Blob;
 use yew::Callback;
-use zablab_lab::{Action, ImportId, Lab, Unread};
+use zablab_lab::{Action, ImportId, Lab, Piece, Unread};
+use zablab_view::Text;
 
+use self::inflate::Inflating;
+use self::kind::Kind;
+pub use self::picked::Picked;
+use self::words::{Skipped, Skips};
 use crate::progress::now_ms;
 use crate::saved_run;
 
 /// Bytes of a file that are read at once: few enough that no frame waits for them.
-const PIECE: u32 = 256 << 10;
-/// Files and directories that are looked at.
-const ENTRIES_MAX: usize = 10_000;
+const PIECE: u64 = 256 << 10;
 /// Milliseconds between two looks at how far it is.
 const TELL_MS: f64 = 100.0;
-
-/// What was dropped or picked.
-pub enum Picked {
-    /// Directories and files of a drop.
-    Entries(Vec<FileSystemEntry>),
-    /// Files with their paths.
-    Files(Vec<(String, File)>),
-}
-
-impl Picked {
-    /// What a drop holds; it can only be asked for while the drop is being told.
-    pub(crate) fn dropped(transfer: &DataTransfer) -> Self {
-        let items = transfer.items();
-        let items = (0..items.length()).filter_map(|i| items.get(i));
-        let entries = items.filter_map(|item| item.webkit_get_as_entry().ok().flatten());
-        let entries: Vec<FileSystemEntry> = entries.collect();
-        if entries.is_empty() {
-            return Self::listed(transfer.files().as_ref());
-        }
-        Self::Entries(entries)
-    }
-
-    /// What a field for files holds.
-    pub(crate) fn listed(files: Option<&FileList>) -> Self {
-        let of = |files: &FileList| {
-            let all = (0..files.length()).filter_map(|i| files.get(i));
-            all.map(|file| (path_of(&file), file)).collect()
-        };
-        Self::Files(files.map(of).unwrap_or_default())
-    }
-}
-
-/// The path of a file inside the directory that was picked, or its name.
-fn path_of(file: &File) -> String {
-    let path = Reflect::get(file, &"webkitRelativePath".into()).ok();
-    let path = path.and_then(|path| path.as_string()).unwrap_or_default();
-    if path.is_empty() { file.name() } else { path }
-}
 
 /// Reads what was picked. `told` hears now and then how far it is, and that it is through.
 pub(crate) fn read(lab: &Rc<RefCell<Lab>>, picked: Picked, told: Callback<()>) {
     let lab = Rc::clone(lab);
     spawn_local(async move {
-        let (files, rest) = match picked {
-            Picked::Files(files) => wanted(files),
-            Picked::Entries(entries) => walk(entries).await,
-        };
+        let mut skips = Skips::default();
+        let files = picked.files(&mut skips).await;
         let total = files.iter().map(|(_, file)| file.size() as u64).sum();
         let id = lab.borrow_mut().begin_import(total);
-        let upload = Upload::new(lab, id, told);
-        for path in &rest {
-            upload.lab(|lab, id| lab.import_left_out(id, path));
-        }
-        for (path, file) in files {
-            if !upload.file(&path, &file).await {
-                break;
-            }
-        }
-        upload.lab.borrow_mut().end_import(id);
-        upload.told.emit(());
+        // Scripts name disks by their paths inside an archive, so one that comes alone adds nothing to them.
+        let alone = files
+            .iter()
+            .filter(|(path, _)| !path.ends_with(".zab"))
+            .count()
+            == 1;
+        let sources = files
+            .iter()
+            .map(|(path, file)| Source { path, file, alone });
+        Upload::new(lab, id, told, skips).all(sources).await;
     });
 }
 
@@ -96,212 +63,185 @@ pub(crate) fn read(lab: &Rc<RefCell<Lab>>, picked: Picked, told: Callback<()>) {
 pub(crate) fn bring_back(lab: &Rc<RefCell<Lab>>, saved: String, told: Callback<()>) {
     let lab = Rc::clone(lab);
     spawn_local(async move {
-        match saved_run::disks(&saved).await {
-            Some(blob) => {
-                let id = lab.borrow_mut().begin_return(blob.size() as u64, saved);
-                let upload = Upload::new(lab, id, told.clone());
-                let begun = upload.lab(|lab, id| lab.import_archive(id, "zablab"));
-                if begun && upload.unpack("zablab", &blob).await {
-                    upload.lab.borrow_mut().end_import(id);
-                }
-            }
-            None => lab.borrow_mut().dispatch(Action::Restore(saved)),
-        }
-        told.emit(());
+        let Some(file) = &saved_run::disks(&saved).await else {
+            lab.borrow_mut().dispatch(Action::Restore(saved));
+            return told.emit(());
+        };
+        let id = lab.borrow_mut().begin_return(file.size() as u64, saved);
+        let source = Source {
+            path: "zablab.tar.gz",
+            file,
+            alone: true,
+        };
+        let upload = Upload::new(lab, id, told, Skips::default());
+        upload.all([source].into_iter()).await;
     });
 }
 
-fn is_archive(path: &str) -> bool {
-    [".tar", ".tar.gz", ".tgz"]
-        .iter()
-        .any(|end| path.ends_with(end))
+/// One of the files that came.
+#[derive(Clone, Copy)]
+struct Source<'a> {
+    path: &'a str,
+    file: &'a Blob,
+    /// Nothing else came whose paths could be mistaken for those of its members.
+    alone: bool,
 }
 
-fn is_wanted(path: &str) -> bool {
-    is_archive(path) || Lab::wants_file(path)
-}
+impl Source<'_> {
+    fn len(&self) -> u64 {
+        self.file.size() as u64
+    }
 
-/// The files that are read, and the paths of the others.
-fn wanted(files: Vec<(String, File)>) -> (Vec<(String, File)>, Vec<String>) {
-    let (files, rest): (Vec<_>, Vec<_>) = files.into_iter().partition(|(path, _)| is_wanted(path));
-    (files, rest.into_iter().map(|(path, _)| path).collect())
-}
-
-/// The files of directories, however deep.
-async fn walk(entries: Vec<FileSystemEntry>) -> (Vec<(String, File)>, Vec<String>) {
-    let (mut files, mut rest, mut left) = (Vec::new(), Vec::new(), entries);
-    let mut seen = 0;
-    while let Some(entry) = left.pop() {
-        seen += 1;
-        let path = entry.full_path().trim_start_matches('/').to_owned();
-        if entry.is_directory() && seen < ENTRIES_MAX {
-            left.extend(inside(entry.unchecked_ref()).await);
-        } else if is_wanted(&path) && seen < ENTRIES_MAX {
-            let entry: FileSystemFileEntry = entry.unchecked_into();
-            let file = called(|done, failed| {
-                entry.file_with_callback_and_callback(done, failed);
-            });
-            match file.await {
-                Ok(file) => files.push((path, file.unchecked_into())),
-                Err(_) => rest.push(path),
-            }
-        } else {
-            rest.push(path);
+    /// The path of a member. People pack `data/` on every server, so only the archive's name tells them apart.
+    fn path_of(&self, member: &str) -> String {
+        match self.alone {
+            true => member.to_owned(),
+            false => format!("{}/{member}", self.path),
         }
     }
-    (files, rest)
 }
 
-/// What lies in a directory; it is told in portions, the last of them empty.
-async fn inside(directory: &FileSystemDirectoryEntry) -> Vec<FileSystemEntry> {
-    let (reader, mut all) = (directory.create_reader(), Vec::new());
-    loop {
-        let portion = called(|done, failed| {
-            // Refused directories count as empty.
-            let _ = reader.read_entries_with_callback_and_callback(done, failed);
-        });
-        let portion: Array = match portion.await {
-            Ok(portion) => portion.unchecked_into(),
-            Err(_) => return all,
-        };
-        if portion.length() == 0 || all.len() >= ENTRIES_MAX {
-            return all;
-        }
-        all.extend(portion.iter().map(FileSystemEntry::from));
-    }
-}
+/// The lab wants nothing more, and has said why.
+struct Stopped;
 
-/// Waits for a function that answers by one of two callbacks.
-fn called(call: impl Fn(&Function, &Function)) -> JsFuture {
-    let promise = Promise::new(&mut |done, failed| call(&done, &failed));
-    JsFuture::from(promise)
-}
-
-/// `GzipStream`: what is written into the one end comes out of the other.
-pub(crate) fn gzip(name: &str) -> Result<(ReadableStream, WritableStream), JsValue> {
-    let class: Function = Reflect::get(&js_sys::global(), &name.into())?.dyn_into()?;
-    let stream = Reflect::construct(&class, &Array::of1(&"gzip".into()))?;
-    let end = |name: &str| Reflect::get(&stream, &name.into());
-    Ok((
-        end("readable")?.unchecked_into(),
-        end("writable")?.unchecked_into(),
-    ))
-}
+/// Takes the next unpacked bytes.
+type See<'a> = &'a mut dyn FnMut(&mut Upload, &[u8]) -> Result<(), Stopped>;
 
 /// One import that is being read.
 struct Upload {
     lab: Rc<RefCell<Lab>>,
     id: ImportId,
     told: Callback<()>,
-    last_ms: Cell<f64>,
+    last_ms: f64,
+    skips: Skips,
 }
 
 impl Upload {
-    fn new(lab: Rc<RefCell<Lab>>, id: ImportId, told: Callback<()>) -> Rc<Self> {
-        let last_ms = Cell::new(0.0);
-        Rc::new(Self {
+    fn new(lab: Rc<RefCell<Lab>>, id: ImportId, told: Callback<()>, skips: Skips) -> Self {
+        Self {
             lab,
             id,
             told,
-            last_ms,
-        })
+            last_ms: 0.0,
+            skips,
+        }
     }
 
-    /// Does something to the lab. False when nothing more is wanted.
-    fn lab(&self, act: impl FnOnce(&mut Lab, ImportId) -> bool) -> bool {
+    async fn all(mut self, sources: impl Iterator<Item = Source<'_>>) {
+        for source in sources {
+            if self.file(source).await.is_err() {
+                return self.told.emit(());
+            }
+        }
+        self.lab
+            .borrow_mut()
+            .end_import_with(self.id, self.skips.notes());
+        self.told.emit(());
+    }
+
+    async fn file(&mut self, source: Source<'_>) -> Result<(), Stopped> {
+        let (path, len) = (source.path, source.len());
+        let head = self.bytes(source, 0..kind::HEAD).await?;
+        match Kind::of(path, &head) {
+            Kind::Tar => return self.tar(source, Inflating::Stored).await,
+            Kind::GzippedTar => return self.tar(source, Inflating::gzip()).await,
+            Kind::Zip => return self.zip(source).await,
+            Kind::Unsupported => self.skips.add(Skipped::Unsupported, path),
+            Kind::Plain if Lab::wants_file(path) => return self.plain(source).await,
+            Kind::Plain => self.lab(|lab, id| lab.import_left_out(id, path))?,
+        }
+        self.lab(|lab, id| lab.import_progress(id, len))
+    }
+
+    async fn plain(&mut self, source: Source<'_>) -> Result<(), Stopped> {
+        self.lab(|lab, id| lab.import_file(id, source.path, source.len()))?;
+        for at in (0..source.len()).step_by(PIECE as usize) {
+            let bytes = self.bytes(source, at..at + PIECE).await?;
+            self.lab(|lab, id| lab.import_bytes(id, at, &bytes))?;
+        }
+        Ok(())
+    }
+
+    /// Is a member of an archive to be read? If not, it gets its note.
+    fn wants_member(&mut self, path: &str) -> Result<bool, Stopped> {
+        if kind::is_named_like_archive(path) {
+            self.skips.add(Skipped::Nested, path);
+            return Ok(false);
+        }
+        if path.split('/').any(|part| part == "..") {
+            self.skips.add(Skipped::Outside, path);
+            return Ok(false);
+        }
+        let wanted = Lab::wants_file(path);
+        if !wanted {
+            self.lab(|lab, id| lab.import_left_out(id, path))?;
+        }
+        Ok(wanted)
+    }
+
+    /// Unpacks a range of an archive and shows the result piece by piece. False when the packed bytes are damaged.
+    async fn unpack(
+        &mut self,
+        source: Source<'_>,
+        mut range: Range<u64>,
+        inflating: &mut Inflating,
+        see: See<'_>,
+    ) -> Result<bool, Stopped> {
+        while !range.is_empty() {
+            let end = range.end.min(range.start.saturating_add(PIECE));
+            let packed = self.bytes(source, range.start..end).await?;
+            let mut out = Vec::new();
+            let Ok(taken @ 1..) = inflating.push(&packed, &mut out) else {
+                return Ok(false);
+            };
+            see(self, &out)?;
+            self.lab(|lab, id| lab.import_progress(id, taken as u64))?;
+            range.start += taken as u64;
+        }
+        match inflating.finish() {
+            Ok(out) => see(self, &out).map(|()| true),
+            Err(_) => Ok(false),
+        }
+    }
+
+    /// Some bytes of a file; fewer where it ends.
+    async fn bytes(&mut self, source: Source<'_>, range: Range<u64>) -> Result<Vec<u8>, Stopped> {
+        let (from, to) = (range.start as f64, range.end as f64);
+        let read = match source.file.slice_with_f64_and_f64(from, to) {
+            Ok(slice) => JsFuture::from(slice.array_buffer()).await,
+            Err(error) => Err(error),
+        };
+        read.map(|buffer| Uint8Array::new(&buffer).to_vec())
+            .map_err(|_| self.unread(source, Unread::File))
+    }
+
+    fn piece(&mut self, piece: Piece<'_>) -> Result<(), Stopped> {
+        self.lab(|lab, id| lab.import_piece(id, piece))
+    }
+
+    /// Does something to the lab, which answers whether it wants more.
+    fn lab(&mut self, act: impl FnOnce(&mut Lab, ImportId) -> bool) -> Result<(), Stopped> {
         let goes_on = act(&mut self.lab.borrow_mut(), self.id);
         let now_ms = now_ms();
-        if now_ms - self.last_ms.get() > TELL_MS {
-            self.last_ms.set(now_ms);
+        if now_ms - self.last_ms > TELL_MS {
+            self.last_ms = now_ms;
             self.told.emit(());
         }
-        goes_on
+        goes_on.then_some(()).ok_or(Stopped)
     }
 
-    fn failed(&self, path: &str, why: Unread) -> bool {
-        self.lab.borrow_mut().import_failed(self.id, path, why);
-        false
+    fn unread(&self, source: Source<'_>, why: Unread) -> Stopped {
+        self.lab
+            .borrow_mut()
+            .import_failed(self.id, source.path, why);
+        Stopped
     }
 
-    async fn file(self: &Rc<Self>, path: &str, file: &File) -> bool {
-        if path.ends_with(".tar") {
-            return self.lab(|lab, id| lab.import_archive(id, path))
-                && self.pieces(path, file, Lab::import_unpacked_at).await;
-        }
-        if is_archive(path) {
-            return self.lab(|lab, id| lab.import_archive(id, path))
-                && self.unpack(path, file).await;
-        }
-        self.lab(|lab, id| lab.import_file(id, path, file.size() as u64))
-            && self.pieces(path, file, Lab::import_bytes).await
+    /// Ends the import, because a verdict on a disk with a missing file would be wrong.
+    fn refuse(&self, source: Source<'_>, why: Text) -> Stopped {
+        self.lab
+            .borrow_mut()
+            .import_refused(self.id, source.path, why);
+        Stopped
     }
-
-    async fn pieces(
-        &self,
-        path: &str,
-        file: &File,
-        take: fn(&mut Lab, ImportId, u64, &[u8]) -> bool,
-    ) -> bool {
-        let mut at = 0;
-        while (at as f64) < file.size() {
-            let Ok(piece) = piece(file, at).await else {
-                return self.failed(path, Unread::File);
-            };
-            let bytes = piece.to_vec();
-            if !self.lab(|lab, id| take(lab, id, at, &bytes)) {
-                return false;
-            }
-            at += bytes.len() as u64;
-        }
-        true
-    }
-
-    async fn unpack(self: &Rc<Self>, path: &str, file: &Blob) -> bool {
-        let Ok((packed_end, into)) = gzip("DecompressionStream") else {
-            return self.failed(path, Unread::Gzip);
-        };
-        spawn_local(Rc::clone(self).feed(file.clone(), into));
-        let reader: ReadableStreamDefaultReader = packed_end.get_reader().unchecked_into();
-        loop {
-            let Ok(read) = JsFuture::from(reader.read()).await else {
-                return self.failed(path, Unread::Gzip);
-            };
-            let part = |name: &str| Reflect::get(&read, &name.into()).unwrap_or_default();
-            if part("done").is_truthy() {
-                return true;
-            }
-            let bytes = part("value").unchecked_into::<Uint8Array>().to_vec();
-            if !self.lab(|lab, id| lab.import_unpacked(id, &bytes)) {
-                let _ = JsFuture::from(reader.cancel()).await;
-                return false;
-            }
-        }
-    }
-
-    /// Writes a file into a stream that unpacks it. Who reads the other end learns what is wrong.
-    async fn feed(self: Rc<Self>, file: Blob, into: WritableStream) {
-        let Ok(writer) = into.get_writer() else {
-            return;
-        };
-        let mut at = 0;
-        while (at as f64) < file.size() {
-            let Ok(piece) = piece(&file, at).await else {
-                break;
-            };
-            let len = u64::from(piece.length());
-            let written = JsFuture::from(writer.write_with_chunk(&piece)).await;
-            if written.is_err() || !self.lab(|lab, id| lab.import_progress(id, len)) {
-                break;
-            }
-            at += len;
-        }
-        let _ = JsFuture::from(writer.close()).await;
-    }
-}
-
-/// Some bytes of a file.
-async fn piece(file: &Blob, at: u64) -> Result<Uint8Array, JsValue> {
-    let (from, to) = (at as f64, at as f64 + f64::from(PIECE));
-    let buffer = file.slice_with_f64_and_f64(from, to)?.array_buffer();
-    Ok(Uint8Array::new(&JsFuture::from(buffer).await?))
 }

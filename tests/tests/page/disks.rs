@@ -15,17 +15,17 @@ use zablab_tests::browser::{Page, View, in_browser};
 use super::{assert_sound, digest, leader, of, open_at, reload, step};
 
 /// A directory of our own, gone with the test.
-struct Scratch(PathBuf);
+pub(super) struct Scratch(pub(super) PathBuf);
 
 impl Scratch {
-    fn new(name: &str) -> Self {
+    pub(super) fn new(name: &str) -> Self {
         let dir = std::env::temp_dir().join(format!("zablab-{name}-{}", std::process::id()));
         let _ = fs::remove_dir_all(&dir);
         fs::create_dir_all(&dir).expect("a directory of our own");
         Self(dir)
     }
 
-    fn path(&self, name: &str) -> PathBuf {
+    pub(super) fn path(&self, name: &str) -> PathBuf {
         self.0.join(name)
     }
 }
@@ -36,13 +36,13 @@ impl Drop for Scratch {
     }
 }
 
-fn recorded(name: &str) -> PathBuf {
+pub(super) fn recorded(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR"))
         .join("datadirs")
         .join(name)
 }
 
-fn unpack(archive: &Path, into: &Path) {
+pub(super) fn unpack(archive: &Path, into: &Path) {
     fs::create_dir_all(into).expect("it can be made");
     let mut tar = Command::new("tar");
     let done = tar.arg("-xzf").arg(archive).arg("-C").arg(into).status();
@@ -67,7 +67,7 @@ fn zxid(recovery: &Recovery) -> String {
 }
 
 /// Drops files and directories of this machine on the page, as a person drags them.
-async fn drop_on(page: &Page, paths: &[&Path]) {
+pub(super) async fn drop_on(page: &Page, paths: &[&Path]) {
     for kind in ["dragEnter", "dragOver", "drop"] {
         page.drag(kind, paths).await;
         if kind == "dragOver" {
@@ -77,7 +77,7 @@ async fn drop_on(page: &Page, paths: &[&Path]) {
     }
 }
 
-async fn wait_judged(page: &Page, disks: usize) {
+pub(super) async fn wait_judged(page: &Page, disks: usize) {
     let all = format!(
         "document.querySelectorAll('[data-kind=brought][data-state]:not([data-state=\"\"])').length === {disks} \
          && document.querySelector('[data-kind=progress]') === null"

@@ -1,5 +1,6 @@
 //! The built page in Chromium: what a person does to it, and what must be seen then.
 
+mod archives;
 mod bench;
 mod beside;
 mod clients;
@@ -21,6 +22,7 @@ mod matrix;
 mod motion;
 mod parcels;
 mod released;
+mod scorm;
 mod scripts;
 mod service;
 mod share;

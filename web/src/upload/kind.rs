@@ -1,0 +1,112 @@
+//! What kind of file was dropped. Its first bytes decide, because browsers and people rename archives.
+
+use std::io::Read;
+
+use flate2::bufread::MultiGzDecoder;
+use zablab_lab::Unpacking;
+
+use super::inflate::GZIP;
+
+/// Bytes that are looked at: enough for a tar header after a gzip header with a long name.
+pub(super) const HEAD: u64 = 16 << 10;
+
+/// How a zip begins: with a member, empty, or with the mark of a split one.
+const ZIP: [&[u8]; 3] = [b"PK\x03\x04", b"PK\x05\x06", b"PK\x07\x08"];
+/// bzip2, xz, Zstandard, LZ4, 7-Zip and RAR.
+const UNSUPPORTED: [&[u8]; 6] = [
+    b"BZh",
+    b"\xfd7zXZ\0",
+    b"\x28\xb5\x2f\xfd",
+    b"\x04\x22\x4d\x18",
+    b"7z\xbc\xaf\x27\x1c",
+    b"Rar!\x1a\x07",
+];
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Kind {
+    Tar,
+    GzippedTar,
+    Zip,
+    /// Packed in a way that the page cannot undo.
+    Unsupported,
+    /// No archive. This includes a snapshot that its server has gzipped.
+    Plain,
+}
+
+impl Kind {
+    pub(super) fn of(path: &str, head: &[u8]) -> Self {
+        let begins = |head: &[u8], all: &[&[u8]]| all.iter().any(|magic| head.starts_with(magic));
+        let is_gzip = head.starts_with(GZIP);
+        let mut inner = Vec::new();
+        if is_gzip {
+            // The head ends in the middle of the stream, so an error is usual; what came before it counts.
+            let _ = MultiGzDecoder::new(head).take(512).read_to_end(&mut inner);
+        }
+        if Unpacking::recognises(head) {
+            Self::Tar
+        } else if Unpacking::recognises(&inner) {
+            Self::GzippedTar
+        } else if begins(head, &ZIP) && !name(path).ends_with(".jar") {
+            // A jar is a zip too, but one that comes with ZooKeeper's own directory and holds no data.
+            Self::Zip
+        } else if begins(head, &UNSUPPORTED) || begins(&inner, &ZIP) || inner.starts_with(GZIP) {
+            Self::Unsupported
+        } else {
+            // A damaged archive is tried as what it claims to be, so that the error names the place.
+            match Self::by_name(path) {
+                Self::Tar | Self::Zip if is_gzip => Self::GzippedTar,
+                kind => kind,
+            }
+        }
+    }
+
+    fn by_name(path: &str) -> Self {
+        let name = name(path);
+        match name.rsplit_once('.').unwrap_or_default() {
+            // macOS keeps the attributes of `x.tar` in `._x.tar`.
+            _ if name.starts_with("._") => Self::Plain,
+            (_, "tar") => Self::Tar,
+            (_, "tgz") => Self::GzippedTar,
+            (stem, "gz") if stem.contains(".tar") => Self::GzippedTar,
+            (_, "zip") => Self::Zip,
+            (stem, "bz2" | "xz" | "zst" | "lz4") if stem.contains(".tar") => Self::Unsupported,
+            (_, "7z" | "rar") => Self::Unsupported,
+            _ => Self::Plain,
+        }
+    }
+}
+
+/// For the members of an archive, whose bytes are not read unless a server would read them.
+pub(super) fn is_named_like_archive(path: &str) -> bool {
+    Kind::by_name(path) != Kind::Plain
+}
+
+fn name(path: &str) -> String {
+    path.rsplit('/').next().unwrap_or(path).to_ascii_lowercase()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::super::inflate::tests::gzipped;
+    use super::*;
+
+    #[wasm_bindgen_test::wasm_bindgen_test(unsupported = test)]
+    fn the_first_bytes_decide_and_the_name_only_when_they_say_nothing() {
+        let mut download = zablab_lab::Lab::open(None).download_run();
+        let tar = download.next(512).expect("a header");
+        let in_members = [gzipped(&tar[..9]), gzipped(&tar[9..])].concat();
+        for name in ["x.tar", "X.TAR.GZ", "x.tar (1).gz", "x.zip", "x", "log.1"] {
+            assert_eq!(Kind::of(name, &tar), Kind::Tar);
+            assert_eq!(Kind::of(name, &gzipped(&tar)), Kind::GzippedTar);
+            assert_eq!(Kind::of(name, &in_members), Kind::GzippedTar);
+            assert_eq!(Kind::of(name, b"PK\x03\x04"), Kind::Zip);
+            assert_eq!(Kind::of(name, b"\xfd7zXZ\0"), Kind::Unsupported);
+            assert_eq!(Kind::of(name, &gzipped(&gzipped(&tar))), Kind::Unsupported);
+        }
+        let snapshot = gzipped(&b"ZKSN".repeat(200));
+        assert_eq!(Kind::of("a.tar/snapshot.5.gz", &snapshot), Kind::Plain);
+        assert_eq!(Kind::of("lib/netty.jar", b"PK\x03\x04"), Kind::Plain);
+        assert_eq!(Kind::of("._x.tar.gz", b"\0\x05\x16\x07"), Kind::Plain);
+        assert_eq!(Kind::of("x.TGZ", b"<html>"), Kind::GzippedTar);
+    }
+}

@@ -1,0 +1,106 @@
+//! The members of a dropped tar archive, on their way to the lab.
+
+use std::collections::BTreeMap;
+
+use zablab_lab::{Member, Piece, Unpacking, Unread};
+
+use super::inflate::Inflating;
+use super::words::Skipped;
+use super::{Source, Stopped, Upload};
+
+/// The files of an archive so far. A hard link has no bytes of its own, so those of earlier files are kept until the
+/// archive ends. The lab's limit on content also bounds them.
+#[derive(Default)]
+struct Earlier {
+    files: BTreeMap<String, Kept>,
+    /// The file whose bytes are coming, unless it is left out.
+    open: Option<String>,
+}
+
+struct Kept {
+    len: u64,
+    /// Bytes by their offset, without the zeros of preallocation.
+    parts: Vec<(u64, Vec<u8>)>,
+}
+
+impl Upload {
+    pub(super) async fn tar(
+        &mut self,
+        source: Source<'_>,
+        mut inflating: Inflating,
+    ) -> Result<(), Stopped> {
+        let (mut unpacking, mut earlier) = (Unpacking::new(), Earlier::default());
+        let mut see = |upload: &mut Self, bytes: &[u8]| {
+            let mut taken = Ok(());
+            let pushed = unpacking.push_members(bytes, &mut |member| {
+                if taken.is_ok() {
+                    taken = upload.member(source, member, &mut earlier);
+                }
+            });
+            taken?;
+            pushed.map_err(|bad| upload.refuse(source, bad.text()))
+        };
+        let all = 0..source.len();
+        if !self.unpack(source, all, &mut inflating, &mut see).await? {
+            return Err(self.unread(source, Unread::Gzip));
+        }
+        if inflating.left_bytes_over() {
+            self.skips.add(Skipped::AfterEnd, source.path);
+        }
+        let whole = unpacking.finish();
+        whole.map_err(|bad| self.refuse(source, bad.text()))
+    }
+
+    fn member(
+        &mut self,
+        source: Source<'_>,
+        member: Member<'_>,
+        earlier: &mut Earlier,
+    ) -> Result<(), Stopped> {
+        match member {
+            // Old archives store a directory as an empty file.
+            Member::Piece(Piece::File { path, .. }) if path.ends_with('/') => earlier.open = None,
+            Member::Piece(Piece::File { path, len }) => {
+                let path = source.path_of(path);
+                earlier.open = None;
+                if self.wants_member(&path)? {
+                    self.piece(Piece::File { path: &path, len })?;
+                    let parts = Vec::new();
+                    earlier.files.insert(path.clone(), Kept { len, parts });
+                    earlier.open = Some(path);
+                }
+            }
+            Member::Piece(Piece::Bytes { offset, bytes }) => {
+                let open = earlier.open.as_ref();
+                let kept = open.and_then(|path| earlier.files.get_mut(path));
+                if let Some((kept, last)) = kept.zip(bytes.iter().rposition(|byte| *byte != 0)) {
+                    let bytes = &bytes[..=last];
+                    self.piece(Piece::Bytes { offset, bytes })?;
+                    kept.parts.push((offset, bytes.to_vec()));
+                }
+            }
+            Member::HardLink { path, target } => {
+                let path = source.path_of(path);
+                if self.wants_member(&path)? {
+                    match earlier.files.get(&source.path_of(target)) {
+                        Some(kept) => self.copy(&path, kept)?,
+                        None => self.skips.add(Skipped::Link, &path),
+                    }
+                }
+            }
+            // Whatever its name, it may stand for a directory of a server.
+            Member::Special { path } => self.skips.add(Skipped::Link, &source.path_of(path)),
+            Member::AfterEnd => self.skips.add(Skipped::AfterEnd, source.path),
+        }
+        Ok(())
+    }
+
+    fn copy(&mut self, path: &str, kept: &Kept) -> Result<(), Stopped> {
+        let len = kept.len;
+        self.piece(Piece::File { path, len })?;
+        for &(offset, ref bytes) in &kept.parts {
+            self.piece(Piece::Bytes { offset, bytes })?;
+        }
+        Ok(())
+    }
+}
