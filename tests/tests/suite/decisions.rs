@@ -26,7 +26,7 @@ macro_rules! names {
 names! {
     DECISIONS, decision, Decision:
     StartedRound AdoptedVote KeptVote JoinedRound IgnoredOldRound QuorumOfVotes BetterVoteCame Elected
-    JoinedEstablished RepeatedVote
+    JoinedEstablished RepeatedVote TooFewVotes NamedOldLeader
     ProposedEpoch AcceptedEpoch AcceptedEpochAgain RefusedEpoch FollowerAhead EpochAgreed
     PlannedSync Truncated NeedsSnap LoadedSnap AckedNewLeader Established Serving
     QuorumOfAcks LateAck FailedRequest ForwardedWrite GroupCommit CounterUsedUp
@@ -38,7 +38,7 @@ names! {
 names! {
     LEAVE_REASONS, leave_reason, LeaveReason:
     ConnectionLost Silence LeaderUnreachable NoQuorum InitLimit HigherPromise OldEpoch UnknownCommit
-    CounterUsedUp DiskError NeedsTree SlowAck Restored
+    CounterUsedUp DiskError NeedsTree GapInDiff SlowAck Restored
 }
 
 names! {

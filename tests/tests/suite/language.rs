@@ -210,6 +210,20 @@ fn lines_keep_their_place() {
 /// Bad scripts, the place of the error, and a part of its message.
 const BAD: &[(&str, (u32, u32), &str)] = &[
     ("crahs 2 power", (1, 1), "did you mean \"crash\"?"),
+    ("kill 2", (1, 1), "did you mean \"crash\"?"),
+    ("Stop 2", (1, 1), "did you mean \"crash\" or \"pause\"?"),
+    ("start 2", (1, 1), "did you mean \"restart\"?"),
+    (
+        "frobnicate 2",
+        (1, 1),
+        "these can stand here: zablab, ensemble,",
+    ),
+    ("client a\na rm /p", (2, 3), "did you mean \"delete\"?"),
+    (
+        "expect property ZxidUniqe false",
+        (1, 17),
+        "did you mean \"ZxidUnique\"?",
+    ),
     ("crash 2 powr", (1, 9), "did you mean \"power\"?"),
     (
         "crash 2",

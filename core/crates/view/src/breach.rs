@@ -6,6 +6,8 @@
 use super::caption::z;
 use zablab_sim::check::assumption::{BrokenAssumption, DamageKind};
 use zablab_sim::check::breach_detail::{BreachDetail, Difference};
+use zablab_sim::check::history::{Fault, Kind, Named};
+use zablab_sim::check::{REQUESTS_MAX, Unjudged};
 use zablab_sim::world::World;
 use zablab_store::base::{ClientId, ServerId, Text};
 use zablab_store::model::Zxid;
@@ -292,6 +294,7 @@ pub fn what(what: &BreachDetail, world: &World) -> Text {
             "会话 {session} 已没有客户端，却仍未关闭。";
             session
         ),
+        BreachDetail::Contradiction(fault) => contradiction(fault),
         BreachDetail::NotBack { server } => {
             text!("{server} has a good disk, but it has not rejoined.", "{server} 的磁盘完好，却没有重新加入。"; server)
         }
@@ -308,9 +311,21 @@ pub fn assumption(assumption: &BrokenAssumption) -> Text {
                 false => Text::new("", " "),
             };
             text!(
-                "The correction {name}{issue} is turned off.", "修正 {name}{issue}被关闭。"; name = card.name, issue
+                "The correction {name}{issue} is turned off; with it, this run keeps the guarantee.",
+                "修正 {name}{issue}被关闭；打开它重放，这项保证就成立。";
+                name = card.name, issue
             )
         }
+        BrokenAssumption::Several(causes) => several(causes),
+        BrokenAssumption::Release(profile) => text!(
+            "The cause is how release {release} reads or applies a write; it has no switch.",
+            "原因在于 {release} 版读取或应用写入的方式，没有对应的修正开关。";
+            release = profile.name()
+        ),
+        BrokenAssumption::SwitchesUntried => text!(
+            "Some corrections are turned off. Whether one of them would have helped was not tried.",
+            "有修正被关闭，但没有试过打开它们是否有用。"
+        ),
         BrokenAssumption::ForceSyncOff => text!(
             "forceSync=no: servers send ACKs before the data is on disk.",
             "forceSync=no：服务器不等落盘就回 ACK。"
@@ -341,6 +356,81 @@ pub fn assumption(assumption: &BrokenAssumption) -> Text {
                 }
             }
         }
+    }
+}
+
+/// Corrections are listed in one sentence, since none of them is enough alone.
+fn several(causes: &[BrokenAssumption]) -> Text {
+    let mut names = Vec::new();
+    let mut others = Text::default();
+    for cause in causes {
+        match cause {
+            BrokenAssumption::SwitchOff(switch) => names.push(switch.card().name),
+            other => {
+                others = text!("{others} {it}", "{others}{it}"; others, it = assumption(other))
+            }
+        }
+    }
+    let all_are_corrections = names.len() == causes.len();
+    let off = match names[..] {
+        [] => Text::default(),
+        _ => text!(" Turned off: {names}.", "被关闭的修正：{names}。"; names = Text::list(&names)),
+    };
+    match all_are_corrections {
+        true => text!(
+            "The corrections {names} are turned off; with all of them, this run keeps the guarantee.",
+            "修正 {names} 被关闭；全部打开后重放，这项保证就成立。";
+            names = Text::list(&names)
+        ),
+        false => text!(
+            "It has several causes, and each would have to go.{others}{off}", "原因不止一个，须全部排除。{others}{off}"; others, off
+        ),
+    }
+}
+
+/// Why the answers to clients were not judged.
+pub fn unjudged(why: Unjudged) -> Text {
+    match why {
+        Unjudged::TooLong => text!(
+            "the run has more than {max} requests and notifications", "本次运行的请求和通知超过 {max} 个"; max = REQUESTS_MAX
+        ),
+        Unjudged::Loaded => text!("the run began with loaded data", "本次运行从导入的数据开始"),
+        Unjudged::Restored => text!(
+            "a restore has undone writes on purpose",
+            "还原有意撤销了写入"
+        ),
+    }
+}
+
+fn contradiction(fault: &Fault) -> Text {
+    let asked = |it: &Named| {
+        let request = format!("{} {}", it.word, it.path);
+        text!("{request} of client {client}", "客户端 {client} 的 {request}"; request = request.trim_end(), client = it.client)
+    };
+    match (fault.kind, &fault.first, &fault.second) {
+        (Kind::MissedEvent | Kind::EventOutOfPlace, _, Some(read)) => text!(
+            "Client {client} read a change of {path} that its watch had not reported.",
+            "客户端 {client} 读到了 {path} 的变更，而它的监听没有事先通知。";
+            client = read.client, path = read.path
+        ),
+        (Kind::UnwatchedEvent, ..) => text!(
+            "A client was notified although it had no such watch.",
+            "客户端没有注册监听，却收到了通知。"
+        ),
+        (_, Some(first), Some(second)) => text!(
+            "No single order of the writes explains the answers to both {first} and {second}.",
+            "没有任何一种写入顺序能同时解释{first} 和{second} 得到的响应。";
+            first = asked(first), second = asked(second)
+        ),
+        (_, _, Some(only)) => text!(
+            "The committed writes do not explain the answer to {only}.",
+            "已提交的写入无法解释{only} 得到的响应。";
+            only = asked(only)
+        ),
+        _ => text!(
+            "A write was committed that no client had asked for.",
+            "提交了一个没有客户端请求过的写入。"
+        ),
     }
 }
 

@@ -5,6 +5,7 @@ use zablab_core::check::Verdict;
 use zablab_core::scenario::Runner;
 use zablab_core::storage::ReadFiles;
 use zablab_core::storage::epochs::EpochFile;
+use zablab_core::view::breach;
 use zablab_core::world::Host;
 
 /// `{"steps":…,"digest":…,"lamps":{…},…}`.
@@ -17,6 +18,9 @@ pub struct Report {
     digest: String,
     lamps: Named,
     properties: Named,
+    /// Why S18 and S19 are null.
+    #[serde(rename = "notJudged", skip_serializing_if = "Option::is_none")]
+    not_judged: Option<String>,
     expectations: Vec<Expectation>,
     servers: Vec<Server>,
 }
@@ -70,6 +74,7 @@ impl Report {
             digest: format!("{:#018x}", world.digest()),
             lamps: Named(lamps.to_vec()),
             properties: Named(monitor.properties().into_iter().map(named).collect()),
+            not_judged: monitor.unjudged().map(|why| breach::unjudged(why).en),
             expectations: expectations(runner),
             servers: world.hosts().iter().map(server).collect(),
         }

@@ -126,9 +126,9 @@ fn blame(path: &Path, runner: &Runner) {
         );
     }
     for property in runner.unforeseen() {
-        let (name, title) = (property.name(), property.title());
+        let title = property.title();
         eprintln!(
-            "{}: {name} {title} is broken, and no line expects it",
+            "{}: guarantee {title} is broken, and no line expects it (expect property {title} false)",
             path.display()
         );
     }

@@ -3,6 +3,7 @@
 //! Each core takes the next seed when it is done with one. What fails is told and saved at once, so a
 //! search that runs for a night loses nothing when it is stopped.
 
+use std::cell::Cell;
 use std::path::Path;
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::mpsc;
@@ -35,8 +36,25 @@ const SECOND_RUN: u64 = 10;
 /// How often a search says how far it is, on standard error.
 const TELL_EVERY: Duration = Duration::from_mins(1);
 
+thread_local! {
+    /// The seed that this thread is playing.
+    static SEED: Cell<Option<u64>> = const { Cell::new(None) };
+}
+
+/// A release build ends at a panic, before any report is written. So the seed is printed with the panic itself.
+fn name_seed_on_panic(class: char) {
+    let usual = std::panic::take_hook();
+    std::panic::set_hook(Box::new(move |info| {
+        if let Some(seed) = SEED.get() {
+            eprintln!("seed {seed} class {class}");
+        }
+        usual(info);
+    }));
+}
+
 /// True when no seed failed.
 pub fn run(options: &SwarmOptions) -> Result<bool, Failure> {
+    name_seed_on_panic(options.class.letter());
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     let begun = Instant::now();
     let next = AtomicU64::new(options.first);
@@ -90,6 +108,14 @@ pub fn run(options: &SwarmOptions) -> Result<bool, Failure> {
              {speed:.2} million steps a second on {cores} cores\n",
             summary.class, summary.seeds, summary.steps, summary.violations, summary.class,
         ))?;
+        if failed > 0 {
+            let seeds: Vec<String> = summary
+                .failures
+                .iter()
+                .map(|it| it.seed.to_string())
+                .collect();
+            output::print(&format!("seeds that failed: {}\n", seeds.join(", ")))?;
+        }
     }
     Ok(failed == 0)
 }
@@ -106,6 +132,7 @@ fn search(
         if !(options.first..options.end).contains(&seed) {
             return;
         }
+        SEED.set(Some(seed));
         let twice = options.class.letter() == 'B' || seed.is_multiple_of(SECOND_RUN);
         if found
             .send(swarm::judge(seed, options.class, twice))
@@ -117,18 +144,21 @@ fn search(
 }
 
 fn report(options: &SwarmOptions, bad: &Bad) -> Result<(), Failure> {
-    if !options.json {
-        tell(bad)?;
+    match options.json {
+        // The report comes at the end, which a search that is stopped never reaches.
+        true => eprint!("{}", told(bad)),
+        false => output::print(&told(bad))?,
     }
-    options.save.as_deref().map_or(Ok(()), |dir| save(dir, bad))
+    let dir = options.save.as_deref().filter(|_| !bad.script.is_empty());
+    dir.map_or(Ok(()), |dir| save(dir, bad))
 }
 
-fn tell(bad: &Bad) -> Result<(), Failure> {
+fn told(bad: &Bad) -> String {
     let mut text = format!("seed {} class {}\n", bad.seed, bad.class.letter());
     for reason in &bad.reasons {
         text.push_str(&format!("  {reason}\n"));
     }
-    output::print(&text)
+    text
 }
 
 fn save(dir: &Path, bad: &Bad) -> Result<(), Failure> {

@@ -16,6 +16,7 @@ use zablab_core::scenario::{parse, print};
 use zablab_core::world::client::RequestOutcome;
 use zablab_tests::scripts;
 
+mod every_run;
 mod spoiled;
 
 /// Programs: seeds 1 up to here.

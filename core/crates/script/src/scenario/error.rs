@@ -87,6 +87,15 @@ impl Problem {
         }
     }
 
+    /// `found` stands there, and `word` was probably meant.
+    pub fn meant(what: impl Into<Text>, found: &str, word: &str) -> Self {
+        Self::Expected {
+            what: what.into(),
+            found: Some(shortened(found)),
+            nearest: Some(word.to_owned()),
+        }
+    }
+
     /// One of `words` was expected but `found` stands there.
     pub fn expected_word<'a>(
         what: impl Into<Text>,

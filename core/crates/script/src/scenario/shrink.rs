@@ -67,7 +67,7 @@ impl Search<'_> {
         loop {
             self.tries += 1;
             let program = Program::of(lines.iter().map(|l| l.action.clone()));
-            let mut runner = Runner::new(Arc::new(program), Options::default());
+            let mut runner = Runner::new(Arc::new(program), Options::default()).without_causes();
             match runner.finish_with(&mut ()) {
                 Progress::Failed(error) => {
                     let refused =

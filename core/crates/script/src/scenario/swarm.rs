@@ -4,6 +4,7 @@
 //! - Class B: the run ends without a panic, a second run of its script is the same, and every breach
 //!   names the steps to look at and the assumption that was broken.
 
+use std::panic::{self, UnwindSafe};
 use std::sync::Arc;
 
 use super::ast::Program;
@@ -11,7 +12,7 @@ use super::generate::{self, Class};
 use super::parser;
 use super::print;
 use super::runner::{Options, Progress, Runner};
-use zablab_sim::check::{Property, Violation};
+use zablab_sim::check::{Property, Verdict, Violation};
 use zablab_sim::world::World;
 use zablab_view::text::violation;
 
@@ -37,8 +38,30 @@ pub struct Tally {
     pub violations: u32,
 }
 
-/// Plays the scenario of a seed and judges it. `twice` also runs its script again and compares.
+/// Plays the scenario of a seed and judges it. `twice` also runs its script again and compares. A panic is a failure like
+/// any other, so that its seed is not lost; it has no script, since that is written while it is played.
 pub fn judge(seed: u64, class: Class, twice: bool) -> Result<Tally, Box<Failure>> {
+    catching_panics(seed, class, || play(seed, class, twice))
+}
+
+fn catching_panics(
+    seed: u64,
+    class: Class,
+    play: impl FnOnce() -> Result<Tally, Box<Failure>> + UnwindSafe,
+) -> Result<Tally, Box<Failure>> {
+    panic::catch_unwind(play).unwrap_or_else(|payload| {
+        let owned = payload.downcast_ref::<String>().map(String::as_str);
+        let message = owned.or_else(|| payload.downcast_ref::<&str>().copied());
+        Err(Box::new(Failure {
+            seed,
+            class,
+            script: String::new(),
+            reasons: vec![format!("panic: {}", message.unwrap_or("no message"))],
+        }))
+    })
+}
+
+fn play(seed: u64, class: Class, twice: bool) -> Result<Tally, Box<Failure>> {
     let (runner, error) = generate::play(seed, class);
     let mut reasons: Vec<String> = error.iter().map(ToString::to_string).collect();
     reasons.extend(complaints(&runner, class));
@@ -103,21 +126,48 @@ fn unexplained(v: &Violation, world: &World) -> Option<String> {
     None
 }
 
+/// Every verdict, without the cause of a breach: that is found by replays, which are not worth doing twice.
+fn findings(runner: &Runner) -> Vec<Verdict> {
+    let verdicts = runner.timeline().monitor().properties().into_iter();
+    let plain = verdicts.map(|(_, mut verdict)| {
+        if let Verdict::Broken(violation) = &mut verdict {
+            Arc::make_mut(violation).assumption = None;
+        }
+        verdict
+    });
+    plain.collect()
+}
+
 /// Runs the printed script and compares it with the run it came from.
 fn second_run(script: &str, first: &Runner) -> Option<String> {
     let program: Program = match parser::parse(script) {
         Ok(program) => program,
         Err(error) => return Some(format!("the script cannot be read again: {error}")),
     };
-    let mut second = Runner::new(Arc::new(program), Options::default());
+    let mut second = Runner::new(Arc::new(program), Options::default()).without_causes();
     if let Progress::Failed(error) = second.finish_with(&mut ()) {
         return Some(format!("the script does not run again: {error}"));
     }
     let (a, b) = (first.world(), second.world());
     let same = a.digest() == b.digest() && a.steps() == b.steps();
-    let verdicts = first.timeline().monitor().verdicts() == second.timeline().monitor().verdicts();
+    let verdicts = findings(first) == findings(&second);
     (!same || !verdicts).then(|| {
         let (a, b) = (a.steps(), b.steps());
         format!("the second run is another one: {a} and {b} steps, equal checks: {verdicts}")
     })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_panic_is_a_failure_with_its_seed() {
+        let failure =
+            catching_panics(42, Class::B, || panic!("step {}", 7)).expect_err("it panicked");
+        assert_eq!(
+            (failure.seed, failure.reasons),
+            (42, vec!["panic: step 7".to_owned()])
+        );
+    }
 }

@@ -14,10 +14,11 @@ use super::ast::{Action, Line};
 use super::print;
 use super::runner::{Check, Progress, Runner, Witness};
 use super::show::Show;
-use zablab_sim::check::Verdicts;
+use zablab_sim::check::{Property, Verdicts};
 use zablab_sim::history::Timeline;
 use zablab_sim::world::step::Step;
 use zablab_store::base::Instant;
+use zablab_view::breach;
 use zablab_view::text::{Filter, Kind, TextLine, step_lines, violation};
 
 /// The text of a run so far.
@@ -66,6 +67,12 @@ impl Transcript {
     /// How it ended: the lamps, and every property that is broken.
     pub fn ending(&mut self, timeline: &Timeline) {
         self.violations(timeline);
+        if let Some(why) = timeline.monitor().unjudged() {
+            let [watches, writes] = [Property::S18, Property::S19].map(Property::title);
+            let why = breach::unjudged(why).en;
+            let text = format!("= {watches} and {writes} are not judged: {why}");
+            self.say(timeline.now(), Kind::Script, text);
+        }
         let lamps = timeline.monitor().lamps();
         let colour = |holds: Option<bool>| match holds {
             Some(true) => "green",

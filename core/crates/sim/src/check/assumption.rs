@@ -3,19 +3,18 @@
 //! Faults come in two classes. Class A (crashes, cuts, pauses, slowness, clocks, torn pending bytes,
 //! a full disk) is what ZooKeeper promises to survive. Class B breaks an assumption: bytes that were
 //! forced to disk change or go, an fsync lies, or a correction is turned off. After that anything
-//! may be lost, but never silently, so a violation names the assumption that explains it best.
+//! may be lost, but never silently, so a violation names the assumption that explains it.
 //!
-//! "Best" is a rule of thumb for captions, not a proof of cause: damage to the disk of the server
-//! concerned, if it can break that property, else an old history that an operator brought back, if the
-//! property is of histories, else a correction that is known to guard it and is off,
-//! else fsync turned off, if the property is of durability, else any damage, else the first
-//! correction that is off. A disk that lies counts from the first fsync that it swallows.
+//! The monitor sees one run, so it can only name a suspect: damage to the disk of the server concerned, if it can break
+//! that property; else an old history that an operator brought back, if the property is of histories; else fsync turned
+//! off, if the property is of durability; else any damage; else the corrections that are off, without choosing among them.
+//! A disk that lies counts from the first fsync that it swallows. [`super::blame`] tests the suspect by replay.
 
 use std::sync::Arc;
 
 use super::servers::ServerSet;
 use super::verdict::Property;
-use crate::protocol::{Config, Switch, Switches};
+use crate::protocol::{Config, Profile, Switch, Switches};
 use crate::world::command::{Command, DiskFault};
 use crate::world::step::{Cause, Step};
 use zablab_store::base::{ServerId, StepId};
@@ -23,12 +22,18 @@ use zablab_store::base::{ServerId, StepId};
 /// An assumption that did not hold.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum BrokenAssumption {
-    /// A correction is turned off, by the release or alone.
+    /// A correction is turned off, by the release or alone. With it the run keeps the property.
     SwitchOff(Switch),
+    /// Corrections are turned off, and no replay has shown whether one of them matters.
+    SwitchesUntried,
     /// `forceSync=no`: nothing waits for an fsync.
     ForceSyncOff,
     /// A disk was damaged.
     Damaged(Damage),
+    /// The release reads or applies writes in a way that no correction covers.
+    Release(Profile),
+    /// The run keeps the property only without all of these.
+    Several(Vec<Self>),
 }
 
 /// Damage that no protocol promises to survive.
@@ -64,7 +69,7 @@ pub enum DamageKind {
 impl DamageKind {
     /// Whether such damage explains a breach of the property on the same server. What was forced and
     /// then changed says nothing of an ack before that; an epoch file is whole or gone.
-    const fn can_break(self, property: Property) -> bool {
+    pub(super) const fn can_break(self, property: Property) -> bool {
         match property {
             Property::S10 | Property::S12 | Property::S20 => matches!(self, Self::Lying),
             Property::S2 => matches!(
@@ -82,6 +87,10 @@ pub(super) struct Assumptions {
     switches: Switches,
     force_sync: bool,
     damages: Arc<Vec<Damage>>,
+    /// Every command that did damage, also to a disk that has not swallowed an fsync yet.
+    commanded: Arc<Vec<Damage>>,
+    /// The first step in which a server lost power. That breaks no assumption, but only then does an fsync matter.
+    power_lost: Option<StepId>,
     /// Disks that lie now.
     lying: ServerSet,
 }
@@ -92,6 +101,8 @@ impl Assumptions {
             switches: config.switches,
             force_sync: config.force_sync,
             damages: Arc::default(),
+            commanded: Arc::default(),
+            power_lost: None,
             lying: ServerSet::default(),
         }
     }
@@ -109,11 +120,12 @@ impl Assumptions {
             self.lying.remove(*server);
         }
         let (server, kind) = damage(command)?;
+        let at = step.id;
+        Arc::make_mut(&mut self.commanded).push(Damage { server, at, kind });
         if kind == DamageKind::Lying {
             self.lying.insert(server);
             return Some(server);
         }
-        let at = step.id;
         Arc::make_mut(&mut self.damages).push(Damage { server, at, kind });
         Some(server)
     }
@@ -127,28 +139,37 @@ impl Assumptions {
         }
     }
 
-    /// The assumption that explains a breach best; `hints` are corrections that it points to itself.
-    pub(super) fn explain(
+    pub(super) fn note_power_loss(&mut self, at: StepId) {
+        self.power_lost.get_or_insert(at);
+    }
+
+    pub(super) fn had_power_loss_by(&self, step: StepId) -> bool {
+        self.power_lost.is_some_and(|at| at <= step)
+    }
+
+    /// The assumption that most likely explains a breach.
+    pub(super) fn suspect(
         &self,
         property: Property,
         concerned: Option<ServerId>,
-        hints: &[Switch],
     ) -> Option<BrokenAssumption> {
-        let guards = suspects(property).iter().copied();
-        let hints = hints.iter().copied();
-        let guard = hints
-            .chain(guards)
-            .chain(named_by_card(property))
-            .find(|s| self.is_off(*s));
-        let by_switch = guard.map(BrokenAssumption::SwitchOff);
         let unforced = || (!self.force_sync).then_some(BrokenAssumption::ForceSyncOff);
         self.damage_of(property, concerned)
             .or_else(|| self.spread_damage(property))
-            .or(by_switch)
             .or_else(|| unforced().filter(|_| property.is_of_durability()))
             .or_else(|| self.newest_damage())
             .or_else(unforced)
-            .or_else(|| self.off().next().map(BrokenAssumption::SwitchOff))
+            .or_else(|| self.off().next().map(|_| BrokenAssumption::SwitchesUntried))
+    }
+
+    /// All damage so far, oldest first.
+    pub(super) fn damages(&self) -> &[Damage] {
+        &self.damages
+    }
+
+    /// The commands that did damage, oldest first.
+    pub(super) fn commanded(&self) -> &[Damage] {
+        &self.commanded
     }
 
     /// True when nothing but class A has happened.
@@ -176,10 +197,6 @@ impl Assumptions {
         self.switches.off()
     }
 
-    fn is_off(&self, switch: Switch) -> bool {
-        !self.switches.on(switch)
-    }
-
     fn damage_of(
         &self,
         property: Property,
@@ -203,42 +220,8 @@ impl Assumptions {
     }
 }
 
-/// Corrections that guard a property besides those whose card names it, the likeliest first.
-const fn suspects(property: Property) -> &'static [Switch] {
-    use Switch as W;
-    match property {
-        Property::S2 => &[W::SyncDirectory],
-        Property::S9 | Property::S12 => &[
-            W::FsyncBeforeAck,
-            W::LogBeforeNewleaderAck,
-            W::WriteBeforeNewleaderAck,
-            W::FsyncBeforeNewleaderAck,
-            W::EpochAfterLog,
-        ],
-        Property::S10 => &[
-            W::FsyncBeforeAck,
-            W::LogBeforeNewleaderAck,
-            W::WriteBeforeNewleaderAck,
-            W::SyncDirectory,
-        ],
-        Property::S11 => &[
-            W::LogBeforeNewleaderAck,
-            W::WriteBeforeNewleaderAck,
-            W::FsyncBeforeNewleaderAck,
-            W::SyncDirectory,
-            W::FsyncRecovered,
-        ],
-        Property::S14 | Property::S15 => &[W::TruncDropsSnapshots],
-        _ => &[],
-    }
-}
-
-fn named_by_card(property: Property) -> impl Iterator<Item = Switch> {
-    let named = move |s: &Switch| s.card().property == property.name();
-    Switch::ALL.iter().copied().filter(named)
-}
-
-fn damage(command: &Command) -> Option<(ServerId, DamageKind)> {
+/// The damage that a command does, and to whose disk.
+pub(super) fn damage(command: &Command) -> Option<(ServerId, DamageKind)> {
     match command {
         Command::Wipe(server) => Some((*server, DamageKind::Wiped)),
         Command::Copy { to, .. } => Some((*to, DamageKind::Copied)),

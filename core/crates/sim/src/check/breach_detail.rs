@@ -2,6 +2,9 @@
 //!
 //! One variant is one sentence of the catalogue of captions.
 
+use std::sync::Arc;
+
+use super::history::Fault;
 use zablab_store::base::{ClientId, ServerId, SessionId};
 use zablab_store::model::{Epoch, Zxid};
 use zablab_store::storage::epochs::EpochFile;
@@ -291,6 +294,8 @@ pub enum BreachDetail {
         /// The highest that was used before.
         used: Epoch,
     },
+    /// S18, S19: what clients were told is not the history of one tree.
+    Contradiction(Arc<Fault>),
     /// L1: no leader in time.
     NoLeader,
     /// L2: a request is not answered.

@@ -79,6 +79,7 @@ impl Monitor {
     /// Damage by a command: the disk holds something else than before. What an admin restore does to a
     /// disk comes later, and is seen then.
     fn commanded(&mut self, command: &Command, step: &Step, deferred: &mut DeferredChecks) {
+        self.has_loaded |= matches!(command, Command::Load { .. });
         let Some(server) = self.findings.assumptions.note(step) else {
             return;
         };
@@ -135,6 +136,7 @@ impl Monitor {
             | Outcome::Lost(_)
             | Outcome::Sent(_)
             | Outcome::Unknown { .. }
+            | Outcome::TurnedAway { .. }
             | Outcome::Expired { .. }
             | Outcome::Notified { .. }
             | Outcome::Recipe { .. }
@@ -143,6 +145,7 @@ impl Monitor {
             Outcome::Died { server, kind, .. } => {
                 self.ghost.model_mut(*server).serving = false;
                 if *kind == CrashKind::Power {
+                    self.findings.assumptions.note_power_loss(step.id);
                     deferred.disks.insert(*server);
                     deferred.losses = true;
                 }

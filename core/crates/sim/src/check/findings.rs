@@ -1,9 +1,9 @@
 //! Where the checks report: the first breach of each property, with its explanation.
 
 use super::assumption::{Assumptions, BrokenAssumption};
-use super::breach_detail::{BreachDetail, Difference};
+use super::breach_detail::BreachDetail;
 use super::verdict::{Property, Verdicts, Violation};
-use crate::protocol::{Protocol, Switch};
+use crate::protocol::Protocol;
 use zablab_store::base::{Order, ServerId, StepId};
 
 /// All findings of a run so far.
@@ -11,6 +11,8 @@ use zablab_store::base::{Order, ServerId, StepId};
 pub(super) struct Findings {
     pub verdicts: Verdicts,
     pub assumptions: Assumptions,
+    /// Broken properties whose assumption is only a suspect so far.
+    pub untested: Vec<Property>,
     protocol: Protocol,
     /// The step under examination.
     pub step: StepId,
@@ -27,6 +29,7 @@ impl Findings {
         Self {
             verdicts,
             assumptions,
+            untested: Vec::new(),
             protocol,
             step: StepId(0),
         }
@@ -35,6 +38,11 @@ impl Findings {
     /// True when nothing more can be learnt about a property.
     pub(super) fn is_broken(&self, property: Property) -> bool {
         self.verdicts.is_broken(property)
+    }
+
+    /// True when the protocol of this run says that the property holds.
+    pub(super) const fn is_promised(&self, property: Property) -> bool {
+        promises(self.protocol, property)
     }
 
     /// Says that a property is evaluated in this run.
@@ -58,8 +66,8 @@ impl Findings {
         witness.order();
         witness.dedup();
         let assumption = self.told_by_the_tree(&what);
-        let assumption =
-            assumption.or_else(|| self.assumptions.explain(property, concerned, hints(&what)));
+        let assumption = assumption.or_else(|| self.assumptions.suspect(property, concerned));
+        self.untested.push(property);
         let violation = Violation {
             property,
             at: self.step,
@@ -90,17 +98,5 @@ const fn promises(protocol: Protocol, property: Property) -> bool {
         Protocol::Zab | Protocol::WaitForAll => true,
         Protocol::ByTimestamp => matches!(property, Property::S3 | Property::S17),
         Protocol::Gossip => matches!(property, Property::S17),
-    }
-}
-
-/// Corrections that the breach itself points to.
-const fn hints(what: &BreachDetail) -> &'static [Switch] {
-    match what {
-        BreachDetail::TreeDiffers {
-            how: Difference::Children,
-            ..
-        } => &[Switch::ReattachChild],
-        BreachDetail::NewLeaderExtra { .. } => &[Switch::TruncDropsSnapshots],
-        _ => &[],
     }
 }

@@ -35,7 +35,7 @@
 //! | S15 | trees after each transaction, and when a server begins to serve | the digest the leader computed |
 //! | S16 | trees after the close of a session, after a load, at the end | no ephemeral of a closed session |
 //! | S17 | answers that reached a client | order, zxid, own writes |
-//! | S18, S19 | - | not applicable until watches and histories are checked |
+//! | S18, S19 | what the clients were told, at the end of the run | see [`history`]; [`Unjudged`] says when not |
 //! | S20 | `restore` | applies from the first restore on: what was restored is there, and stays |
 //! | L1-L6 | a calm time | on demand, see [`liveness`] |
 //!
@@ -49,7 +49,7 @@
 //! # Verdicts
 //!
 //! The first breach of a property is kept, with the steps to look at, typed reasons, and the
-//! assumption that explains it ([`assumption`]); the property stays broken in this run. A breach
+//! assumption that explains it ([`assumption`], [`blame`]); the property stays broken in this run. A breach
 //! without a broken assumption is a fault of the engine. After a breach the ghost goes on as well as
 //! it can, so further breaches may only be consequences of the first.
 //!
@@ -70,12 +70,14 @@
 //!   clients were told.
 
 pub mod assumption;
+pub mod blame;
 pub mod breach_detail;
 pub mod history;
 pub mod liveness;
 pub mod monitor;
 pub mod verdict;
 
+mod answers;
 mod client;
 mod compare;
 mod deferred_checks;
@@ -95,6 +97,7 @@ mod survey;
 mod tests;
 mod tree;
 
+pub use answers::{REQUESTS_MAX, Unjudged};
 pub use assumption::{BrokenAssumption, Damage, DamageKind};
 pub use breach_detail::{BreachDetail, Difference};
 pub use disaster_cost::DisasterCost;

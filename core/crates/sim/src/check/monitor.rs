@@ -5,6 +5,7 @@
 
 use std::sync::Arc;
 
+use super::answers::Unjudged;
 use super::assumption::Assumptions;
 use super::client::ClientOrder;
 use super::findings::Findings;
@@ -35,6 +36,9 @@ pub struct Monitor {
     pub(super) findings: Findings,
     /// The last joint restore.
     pub(super) restored_at: Option<(StepId, Instant)>,
+    /// A disk was given files from outside of the run.
+    pub(super) has_loaded: bool,
+    pub(super) unjudged: Option<Unjudged>,
 }
 
 /// What is known of a transaction.
@@ -65,6 +69,8 @@ impl Monitor {
             restores: Restores::default(),
             findings: Findings::new(Assumptions::new(config), config.protocol),
             restored_at: None,
+            has_loaded: false,
+            unjudged: None,
         }
     }
 
@@ -73,10 +79,11 @@ impl Monitor {
         self.watch(step, world);
     }
 
-    /// Checks what is only checked at the end of a run: every disk is recovered and every database
-    /// compared in full. The run may go on afterwards.
+    /// Checks what is only checked at the end of a run: every disk is recovered, every database compared in full,
+    /// and the answers to clients are judged. The run may go on afterwards.
     pub fn finish(&mut self, world: &World) {
         self.close(world);
+        self.judge_answers(world);
     }
 
     /// From now on the ensemble is left in peace: liveness is judged from here.

@@ -21,7 +21,7 @@ macro_rules! properties {
             /// Every property, in the order of the reports.
             pub const ALL: &'static [Self] = &[$(Self::$variant,)*];
 
-            /// Its short name, as scripts and reports write it.
+            /// Its short name, for scripts and JSON. Sentences use the long one, since `S3` is also a server.
             pub const fn name(self) -> &'static str {
                 match self { $(Self::$variant => stringify!($variant),)* }
             }
@@ -87,9 +87,15 @@ impl Property {
         )
     }
 
-    /// The property of that name.
+    /// True for S18 and S19, which are judged from what the clients were told, at the end of a run.
+    pub const fn is_of_clients(self) -> bool {
+        matches!(self, Self::S18 | Self::S19)
+    }
+
+    /// The property of that short or long name.
     pub fn from_name(name: &str) -> Option<Self> {
-        Self::ALL.iter().copied().find(|p| p.name() == name)
+        let is_it = |p: &Self| p.name() == name || p.title().eq_ignore_ascii_case(name);
+        Self::ALL.iter().copied().find(is_it)
     }
 }
 
@@ -134,7 +140,7 @@ pub struct Violation {
     pub witness: Vec<StepId>,
     /// What is wrong.
     pub what: BreachDetail,
-    /// The assumption that did not hold in this run and explains it best; `None` means that the
+    /// The assumption that did not hold in this run and explains it; `None` means that the
     /// engine itself is wrong.
     pub assumption: Option<BrokenAssumption>,
 }
@@ -236,6 +242,20 @@ impl Verdicts {
             broken[slot] = Some(Arc::new(violation));
             self.broken = broken.into();
         }
+    }
+
+    /// Takes back that the property holds; a breach stays.
+    pub(super) fn withdraw(&mut self, property: Property) {
+        self.applicable &= !(1 << property as u32);
+    }
+
+    /// Replaces the assumption that a breach names.
+    pub(super) fn explain(&mut self, property: Property, assumption: Option<BrokenAssumption>) {
+        let mut broken = self.broken.to_vec();
+        if let Some(violation) = &mut broken[property as usize] {
+            Arc::make_mut(violation).assumption = assumption;
+        }
+        self.broken = broken.into();
     }
 
     /// True once the property holds or is broken.

@@ -108,7 +108,10 @@ pub const fn decision(decision: &Decision) -> Class {
         Decision::KeptVote { .. } | Decision::IgnoredOldRound { .. } | Decision::RepeatedVote => {
             class(Election, Detail)
         }
-        Decision::AdoptedVote { .. } | Decision::BetterVoteCame { .. } => class(Election, Event),
+        Decision::AdoptedVote { .. }
+        | Decision::BetterVoteCame { .. }
+        | Decision::TooFewVotes { .. }
+        | Decision::NamedOldLeader { .. } => class(Election, Event),
         Decision::StartedRound { .. }
         | Decision::JoinedRound { .. }
         | Decision::QuorumOfVotes { .. }
@@ -175,7 +178,7 @@ pub fn outcome(outcome: &Outcome) -> Class {
                 Phase
             },
         ),
-        Outcome::Notified { .. } => class(Client, Event),
+        Outcome::Notified { .. } | Outcome::TurnedAway { .. } => class(Client, Event),
         Outcome::Recipe { standing, .. } => class(Client, recipe(standing.state)),
         Outcome::Stored { token, highest, .. } => class(
             Client,

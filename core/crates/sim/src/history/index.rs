@@ -144,6 +144,7 @@ impl StepIndex {
                 Outcome::Effect(_)
                 | Outcome::Refused(_)
                 | Outcome::Unknown { .. }
+                | Outcome::TurnedAway { .. }
                 | Outcome::Expired { .. }
                 | Outcome::Recipe { .. }
                 | Outcome::Stored { .. }

@@ -35,6 +35,7 @@ pub mod index;
 pub mod message_trace;
 pub mod recording;
 pub mod timeline;
+mod trial;
 pub mod walk;
 
 pub use causality::Cone;

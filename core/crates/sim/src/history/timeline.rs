@@ -5,6 +5,8 @@ use std::sync::Arc;
 use super::checkpoint::{Checkpoint, Checkpoints, Growth};
 use super::index::{StepBrief, StepIndex};
 use super::recording::{Beat, Recorded, Recording};
+use super::trial;
+use crate::check::blame::Replay;
 use crate::check::{Monitor, Verdicts};
 use crate::protocol::Config;
 use crate::world::{Command, Refusal, Step, World};
@@ -39,6 +41,8 @@ pub struct Timeline {
     checkpoints: Checkpoints,
     growth: Growth,
     view: View,
+    /// It finds the cause of a breach itself, by replaying its recording.
+    finds_causes: bool,
 }
 
 /// The state of a run with its checks.
@@ -82,6 +86,7 @@ impl Timeline {
             checkpoints: Checkpoints::default(),
             growth: Growth::default(),
             view: View::default(),
+            finds_causes: true,
         };
         timeline.checkpoint();
         timeline
@@ -115,6 +120,19 @@ impl Timeline {
     /// The checks at the head, for questions that are asked at the end of a run.
     pub fn monitor_mut(&mut self) -> (&mut Monitor, &World) {
         (&mut self.head.monitor, &self.head.world)
+    }
+
+    /// Says whether the cause of a breach is looked for in the step that shows it. An owner who has the script turns this off
+    /// and calls [`Self::find_causes`], because a script waits for facts and a recording only for instants.
+    pub fn set_finds_causes(&mut self, itself: bool) {
+        self.finds_causes = itself;
+    }
+
+    /// Finds the causes of new breaches with that replay.
+    pub fn find_causes(&mut self, replay: Replay<'_>) {
+        self.head
+            .monitor
+            .find_causes(&self.recording.config, replay);
     }
 
     /// What a user decided so far.
@@ -241,12 +259,15 @@ impl Timeline {
                 here: None,
                 close: self.view.close.up_to(steps).to_vec(),
             },
+            finds_causes: false,
         };
         while fork.len() < steps {
             let step = self.rerun(&mut fork.head.world);
             let step = step.expect("what happened once happens again");
             fork.add_step(step);
         }
+        fork.head.monitor.adopt_causes(self.monitor());
+        fork.finds_causes = true;
         fork.last = fork
             .last
             .or_else(|| self.steps(steps.checked_sub(1)?..steps).pop());
@@ -305,6 +326,10 @@ impl Timeline {
     fn add_step(&mut self, step: Step) -> &Step {
         let Head { world, monitor } = &mut self.head;
         monitor.observe(&step, world);
+        if self.finds_causes && monitor.has_untested_breach() {
+            let (recording, end) = (&self.recording, world.now());
+            monitor.find_causes(&recording.config, &|it| trial::play(recording, end, it));
+        }
         if self.keep == Keep::Everything {
             let fold = self.recording.config.tick.times(FOLD_TICKS);
             self.index.push(&step, fold);

@@ -74,6 +74,22 @@ pub enum Decision {
     },
     /// Nobody answered: it says its vote again.
     RepeatedVote,
+    /// The same, for the first time with this count of votes: they are too few for a quorum.
+    TooFewVotes {
+        /// Whom it votes for.
+        leader: ServerId,
+        /// Equal votes that it knows, its own included.
+        votes: usize,
+        /// Servers that may vote.
+        voters: usize,
+    },
+    /// It is still ending its old role: it names the old leader and forgets the vote that came.
+    NamedOldLeader {
+        /// Whose vote came.
+        to: ServerId,
+        /// The leader that it had.
+        leader: ServerId,
+    },
     // --- discovery ---
     /// As leader: a quorum has announced its acceptedEpoch, so the new epoch is fixed.
     ProposedEpoch {
@@ -292,6 +308,8 @@ pub enum LeaveReason {
     NeedsTree,
     /// A commit came for a proposal that it no longer knew.
     UnknownCommit,
+    /// The history that the leader sent skips a write of the same epoch.
+    GapInDiff,
     /// A proposal was not acknowledged in time.
     SlowAck,
     /// An operator gave it another tree, which it has to write down first.

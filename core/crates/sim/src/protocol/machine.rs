@@ -213,11 +213,13 @@ pub enum Timer {
     SessionBucket,
     /// Without a leader: the next write may be carried out, or a neighbour is told what is new.
     Turn,
+    /// Observer: the pause between leaving a leader and looking for one is over.
+    ObserverDelay,
 }
 
 impl Timer {
     /// Every timer.
-    pub const ALL: [Self; 10] = [
+    pub const ALL: [Self; 11] = [
         Self::Notify,
         Self::Finalize,
         Self::Reconnect,
@@ -228,6 +230,7 @@ impl Timer {
         Self::Reaper,
         Self::SessionBucket,
         Self::Turn,
+        Self::ObserverDelay,
     ];
 }
 

@@ -210,6 +210,12 @@ impl Profile {
         self == Self::Zablab
     }
 
+    /// Whether an observer pauses before it looks for a new leader, as in the releases. `zablab` behaves as a server with
+    /// `observer.election.DelayMs=0`, because stored scripts count on its timing.
+    pub fn delays_observers(self) -> bool {
+        self != Self::Zablab
+    }
+
     /// What it lacks.
     pub fn switches(self) -> Switches {
         let (shipped, lacking): (&[Switch], &[Switch]) = match self {

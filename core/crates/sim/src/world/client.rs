@@ -5,6 +5,10 @@
 //! and not answered is *unknown*: it may or may not happen. The client then tries the next server of
 //! its list, with the same session.
 //!
+//! A request does not wait for ever. The Java client ends all waiting requests with CONNECTIONLOSS whenever an attempt to connect
+//! fails, and programs then repeat them. A script cannot, so here a request outlives a failed attempt during the client's
+//! first round of its list, and as long as some server of the list would take the client.
+//!
 //! A session that is over ends everything: what was sent is unknown, what was not sent has failed for
 //! sure. The ensemble says that it is over, or the client itself, when it has reached nobody for longer
 //! than any server would keep it.
@@ -32,6 +36,8 @@ use zablab_store::model::{ErrorCode, Reply, Request, WatchEvent, Zxid};
 const RECONNECT_WITHIN: Duration = Duration::from_s(1);
 /// Pause of a client that never had a session.
 const KNOCK_AFTER: Duration = Duration::from_ms(100);
+/// How long the requests of a new client wait for its first session, since a script starts servers and clients together.
+const FIRST_SESSION_WITHIN: Duration = Duration::from_s(2);
 /// What is added before the server that it was connected to last is tried again. ZooKeeper: the
 /// `spinDelay` of `StaticHostProvider.next`.
 const ROUND_AFTER: Duration = Duration::from_s(1);
@@ -93,7 +99,7 @@ pub enum RequestOutcome {
         /// By which server.
         server: ServerId,
     },
-    /// The connection broke first.
+    /// The connection broke first, or none could be made. ZooKeeper: `CONNECTIONLOSS`.
     Unknown {
         /// When.
         at: Instant,
@@ -144,6 +150,21 @@ pub struct Connection {
     pub dead: bool,
     /// Last arrival at the server and at the client: lines are FIFO.
     pub last_arrival: [Instant; 2],
+    /// Why no session will come of it, as far as that is known.
+    pub obstacle: Option<Obstacle>,
+}
+
+/// Why a client gets no session at a server.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum Obstacle {
+    /// The server runs, but has no leader or is not up to date yet.
+    NotServing,
+    /// The server is behind what the client has seen.
+    Behind,
+    /// No process listens there.
+    Down,
+    /// Nothing came back in time, or the connection broke.
+    NoAnswer,
 }
 
 /// A client.
@@ -189,6 +210,9 @@ pub struct Client {
     pub(super) unsent: Queue<u32>,
     pub(super) in_flight: Ordered<i32, u32>,
     pub(super) next_server: usize,
+    /// Attempts to connect that have failed since it last had a session at a server.
+    pub(super) failed_attempts: usize,
+    pub(super) created: Instant,
     pub(super) next_cxid: i32,
     pub(super) last_heard: Instant,
     /// When a server last answered at all, or took a connection.
@@ -213,6 +237,7 @@ impl Client {
         name: String,
         servers: Vec<ServerId>,
         timeout: Duration,
+        created: Instant,
     ) -> Self {
         Self {
             id,
@@ -238,6 +263,8 @@ impl Client {
             unsent: Queue::new(),
             in_flight: Ordered::new(),
             next_server: 0,
+            failed_attempts: 0,
+            created,
             next_cxid: 1,
             last_heard: Instant::ZERO,
             last_sign: Instant::ZERO,
@@ -292,6 +319,12 @@ impl Client {
             false => Duration::ZERO,
         };
         (round, round + RECONNECT_WITHIN)
+    }
+
+    /// True when every server of its list has failed it, and it is not just waiting for a new ensemble to start.
+    pub(super) fn has_tried_all(&self, now: Instant) -> bool {
+        let is_new = self.session == SessionId(0) && now < self.created + FIRST_SESSION_WITHIN;
+        self.failed_attempts >= self.servers.len() && !is_new
     }
 
     /// When it holds its session for lost, though nobody said so: four thirds of the timeout after it

@@ -4,8 +4,8 @@ use std::sync::Arc;
 
 use super::agenda::{Event, Slot};
 use super::client::{
-    AUTH_XID, Client, ClientState, Connection, Invocation, Notice, PING_XID, RequestOutcome,
-    SET_WATCHES_XID,
+    AUTH_XID, Client, ClientState, Connection, Invocation, Notice, Obstacle, PING_XID,
+    RequestOutcome, SET_WATCHES_XID,
 };
 use super::dice::Drawer;
 use super::message::{End, Payload};
@@ -13,6 +13,7 @@ use super::recipe::ProgramEvent;
 use super::refusal::Refusal;
 use super::step::{Actor, Cause, Outcome, Step};
 use super::world::World;
+use crate::protocol::zab::Peer;
 use crate::protocol::{ClientPacket, Profile, ServerPacket};
 use zablab_store::base::{ClientId, ConnId, Duration, Instant, ServerId, SessionId};
 use zablab_store::model::session::Password;
@@ -29,8 +30,8 @@ impl World {
 
     pub(super) fn add_client(&mut self, name: &str, servers: Vec<ServerId>, timeout: Duration) {
         let id = ClientId(self.clients.len() as u16);
-        self.clients
-            .push(Client::new(id, name.to_owned(), servers, timeout));
+        let client = Client::new(id, name.to_owned(), servers, timeout, self.now);
+        self.clients.push(client);
         self.wake_client(id, Duration::ZERO);
     }
 
@@ -206,6 +207,7 @@ impl World {
         client.password = password;
         client.timeout_ms = timeout_ms;
         client.state = ClientState::Connected;
+        client.failed_attempts = 0;
         let here = client
             .servers
             .iter()
@@ -305,8 +307,9 @@ impl World {
     fn dial(&mut self, id: ClientId, outcomes: &mut Vec<Outcome>) {
         let now = self.now;
         let conn = self.network.next_conn();
+        let server = self.client(id).next_server();
+        let is_down = !self.host(server).is_up();
         let client = self.client_mut(id);
-        let server = client.next_server();
         client.next_server = (client.next_server + 1) % client.servers.len();
         client.server = Some(server);
         client.last_heard = now;
@@ -315,6 +318,7 @@ impl World {
             server,
             dead: false,
             last_arrival: [Instant::ZERO; 2],
+            obstacle: is_down.then_some(Obstacle::Down),
         });
         let packet = ClientPacket::Connect {
             last_zxid: client.last_zxid,
@@ -325,7 +329,7 @@ impl World {
         let patience = client.connect_timeout();
         self.wake_client(id, patience);
         let (a, b) = (End::Client(id), End::Server(server));
-        let refused = !self.host(server).is_up() && !self.is_cut(a, b);
+        let refused = is_down && !self.is_cut(a, b);
         if !self.host(server).has_power() {
             self.kill_line(id, server);
         } else if refused {
@@ -443,6 +447,12 @@ impl World {
         let Some(line) = self.client(id).line.filter(|l| l.conn == conn) else {
             return;
         };
+        let serves = self.host(server).process.as_ref().is_some_and(Peer::serves);
+        let obstacle = Some(match serves {
+            true => Obstacle::Behind,
+            false => Obstacle::NotServing,
+        });
+        self.client_mut(id).line = Some(Connection { obstacle, ..line });
         self.shut(End::Server(server), conn, outcomes);
         if !line.dead {
             let closed = Event::ClientClosed(id, conn);
@@ -477,13 +487,15 @@ impl World {
     /// next server after a pause; when it is closing it gives up, and what it never sent fails too.
     fn lose_line(&mut self, id: ClientId, outcomes: &mut Vec<Outcome>) {
         let now = self.now;
+        self.count_failed_attempt(id, outcomes);
+        let gives_up = self.client(id).has_tried_all(now) && !self.would_be_served(id);
         let client = self.client_mut(id);
         let mut entries: Vec<u32> = std::mem::take(&mut client.in_flight)
             .values()
             .copied()
             .collect();
         let over = client.state == ClientState::Expired;
-        if client.closing && !over {
+        if !over && (client.closing || gives_up) {
             entries.extend(client.unsent.drain_all());
         }
         for entry in &entries {
@@ -519,6 +531,35 @@ impl World {
         if was_connected {
             self.hear(id, ProgramEvent::Disconnected, outcomes);
         }
+    }
+
+    /// If the connection that ends never gave a session, that is counted, and told once for each server of the list.
+    fn count_failed_attempt(&mut self, id: ClientId, outcomes: &mut Vec<Outcome>) {
+        let client = self.client_mut(id);
+        let connecting = client.state == ClientState::Connecting && !client.closing;
+        let Some(line) = client.line.filter(|_| connecting) else {
+            return;
+        };
+        client.failed_attempts += 1;
+        if client.failed_attempts <= client.servers.len() {
+            outcomes.push(Outcome::TurnedAway {
+                client: id,
+                server: line.server,
+                why: line.obstacle.unwrap_or(Obstacle::NoAnswer),
+                next: client.next_server(),
+            });
+        }
+    }
+
+    /// True when a server of the client's list would give it a session now.
+    fn would_be_served(&self, id: ClientId) -> bool {
+        let client = self.client(id);
+        client.servers.iter().any(|server| {
+            let host = self.host(*server);
+            let takes = |peer: &Peer| peer.serves() && peer.db().last_zxid >= client.last_zxid;
+            let is_cut = self.is_cut(End::Client(id), End::Server(*server));
+            host.process.as_ref().is_some_and(takes) && !host.paused && !is_cut
+        })
     }
 
     /// What was never sent has failed for sure.

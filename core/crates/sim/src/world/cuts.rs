@@ -142,11 +142,12 @@ impl World {
     /// One end of a connection closes: nobody reads what is under way to it, and what it could not send
     /// is gone.
     pub(super) fn shut(&mut self, me: End, conn: ConnId, outcomes: &mut Vec<Outcome>) {
-        let streams = self.streams(me, conn);
+        let receiver = self.stream(me, conn).map(|tree| tree.to);
+        let streams = receiver.is_some();
         let gone = |m: &Message| m.conn == conn && (m.to == me || streams && m.from == me);
         self.lose(gone, outcomes);
-        if let (true, End::Server(from)) = (streams, me) {
-            self.network.forget_arrivals(from);
+        if let (End::Server(from), Some(End::Server(to))) = (me, receiver) {
+            self.network.forget_arrivals(from, to, Channel::Quorum);
         }
         let gone = |held: &Held| {
             held.from == me && matches!(&held.event, Event::Deliver(m) if m.conn == conn)

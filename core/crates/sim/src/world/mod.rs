@@ -48,7 +48,7 @@ pub mod config {
     pub use crate::protocol::config::*;
 }
 
-pub use client::{Client, ClientState, Invocation, RequestOutcome};
+pub use client::{Client, ClientState, Invocation, Obstacle, RequestOutcome};
 pub use command::{Command, CrashKind, CrashPoint, DiskFault, Endpoint, PacketMatch};
 pub use config::{Config, Range};
 pub use host::{DownReason, Host};

@@ -185,9 +185,17 @@ impl Network {
         *last
     }
 
-    /// What `from` sent on its connections is lost: nothing that follows has to wait for it.
-    pub fn forget_arrivals(&mut self, from: ServerId) {
-        self.arrivals.retain(|(key, _)| key.0 != from.0 || !key.2);
+    /// What is sent from now on in that direction does not wait for what was sent before: that was lost, or belongs to an
+    /// earlier connection.
+    pub fn forget_arrivals(&mut self, from: ServerId, to: ServerId, channel: Channel) {
+        let way = (from.0, to.0, channel == Channel::Quorum);
+        self.arrivals.retain(|(key, _)| *key != way);
+    }
+
+    /// A new connection between two servers begins with nothing under way.
+    pub fn begin_anew(&mut self, a: ServerId, b: ServerId, channel: Channel) {
+        self.forget_arrivals(a, b, channel);
+        self.forget_arrivals(b, a, channel);
     }
 
     /// The end of `me` is open from now on. False when that connection is no longer known, or dead.

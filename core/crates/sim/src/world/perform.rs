@@ -275,7 +275,7 @@ impl World {
         self.raise_links(id);
     }
 
-    /// The election channels of a server that just started, or whose link just healed.
+    /// The election channels of a server that just started.
     fn raise_links(&mut self, id: ServerId) {
         let peers: Vec<ServerId> = self
             .config
@@ -284,6 +284,7 @@ impl World {
             .filter(|p| *p != id)
             .collect();
         for peer in peers {
+            self.network.begin_anew(id, peer, Channel::Election);
             self.raise_link(id, peer);
         }
     }
@@ -412,6 +413,7 @@ impl World {
                 if let Some(conn) = self.network.conns.get_mut(&(conn.learner, conn.leader)) {
                     conn.dead = true;
                 }
+                self.network.begin_anew(from, to, Channel::Quorum);
                 self.tell_closed(from, to, id);
                 self.tell_closed(to, from, id);
             }
@@ -432,6 +434,7 @@ impl World {
             dead: false,
         };
         self.network.conns.insert((from, to), conn);
+        self.network.begin_anew(from, to, Channel::Quorum);
         self.call(from, to, id);
     }
 

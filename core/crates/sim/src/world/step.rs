@@ -5,6 +5,7 @@
 
 use std::sync::Arc;
 
+use super::client::Obstacle;
 use super::command::{Command, CrashKind, CrashPoint};
 use super::message::{End, Message};
 use super::recipe::{Recipe, Standing};
@@ -127,6 +128,17 @@ pub enum Outcome {
         /// Indexes in the client's history.
         entries: Vec<u32>,
     },
+    /// A client got no session at a server. It is told once for each server while the client looks for one.
+    TurnedAway {
+        /// Who.
+        client: ClientId,
+        /// Where.
+        server: ServerId,
+        /// Why not.
+        why: Obstacle,
+        /// The server that it will try next.
+        next: ServerId,
+    },
     /// A client's session is over: these requests were never sent.
     Expired {
         /// Who.
@@ -241,6 +253,8 @@ fn mix_outcome(digest: Mix, outcome: &Outcome) -> Mix {
         Outcome::Unknown { client, entries } => {
             digest.add(4 << 48 | u64::from(client.0) << 32 | entries.len() as u64)
         }
+        // It only explains a connection that ends, which the cause of the step has already added.
+        Outcome::TurnedAway { .. } => digest,
         Outcome::Expired { client, entries } => {
             digest.add(6 << 48 | u64::from(client.0) << 32 | entries.len() as u64)
         }

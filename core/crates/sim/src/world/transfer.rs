@@ -28,7 +28,7 @@ impl World {
     }
 
     /// The tree that `me` is still sending on that connection.
-    fn stream(&self, me: End, conn: ConnId) -> Option<&Arc<Message>> {
+    pub(super) fn stream(&self, me: End, conn: ConnId) -> Option<&Arc<Message>> {
         self.config.snap_rate?;
         let takes_time = |m: &Message| self.transfer_time(&m.payload) > Duration::ZERO;
         self.in_flight()

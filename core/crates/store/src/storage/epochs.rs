@@ -79,8 +79,30 @@ impl EpochFile {
 /// leaves a log ahead of currentEpoch. With `resume` that is accepted as long as the epoch was
 /// promised: such a server has acknowledged nothing of it, and its vote names the old epoch.
 pub fn read(disk: &impl ReadFiles, last: Zxid, resume: bool) -> Result<Epochs, EpochRefusal> {
-    let of_log = last.epoch();
+    examine(disk, last, resume, &mut Vec::new())
+}
+
+/// The files that a server has already written when [`read`] refuses its start, in order. ZooKeeper writes each value as
+/// soon as it has chosen it, and compares the two epochs last.
+pub fn written_before_refusal(
+    disk: &impl ReadFiles,
+    last: Zxid,
+    resume: bool,
+) -> Vec<(EpochFile, Epoch)> {
     let mut write = Vec::new();
+    match examine(disk, last, resume, &mut write) {
+        Ok(_) => Vec::new(),
+        Err(_) => write,
+    }
+}
+
+fn examine(
+    disk: &impl ReadFiles,
+    last: Zxid,
+    resume: bool,
+    write: &mut Vec<(EpochFile, Epoch)>,
+) -> Result<Epochs, EpochRefusal> {
+    let of_log = last.epoch();
     let mut from_tmp = false;
     let mut current = match number(disk, EpochFile::Current.name())? {
         Some(epoch) => epoch,
@@ -114,7 +136,7 @@ pub fn read(disk: &impl ReadFiles, last: Zxid, resume: bool) -> Result<Epochs, E
     Ok(Epochs {
         accepted,
         current,
-        write,
+        write: std::mem::take(write),
         from_tmp,
     })
 }

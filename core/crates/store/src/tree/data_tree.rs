@@ -360,4 +360,13 @@ impl DataTree {
             node.acl = self.acls.take(list);
         }
     }
+
+    /// Points a node of a fuzzy snapshot to the list that its replayed create names. The old number is not given
+    /// back: the snapshot's table may have lacked it, and then this use was never counted. ZooKeeper:
+    /// `DataTree.createNode`.
+    pub(super) fn renew_acl(&mut self, path: &str, list: &[Acl]) {
+        if let Some(node) = self.nodes.get_mut(path) {
+            Arc::make_mut(node).acl = self.acls.take(list);
+        }
+    }
 }

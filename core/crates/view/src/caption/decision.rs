@@ -50,6 +50,20 @@ pub(super) fn sentence(s: ServerId, decision: &Decision, quorum: &Text) -> Text 
         Decision::RepeatedVote => {
             text!("{s} has no answer and sends its vote again.", "{s} 没有收到回应，重发选票。"; s)
         }
+        Decision::TooFewVotes {
+            leader,
+            votes,
+            voters,
+        } => text!(
+            "{s} counts {votes} of {voters} votes for {leader}. That is too few, so it keeps asking.",
+            "{s} 只数到 {voters} 票中的 {votes} 票投给 {leader}，不足以当选，于是继续询问。";
+            s, votes, voters, leader
+        ),
+        Decision::NamedOldLeader { to, leader } => text!(
+            "{s} is still finishing its writes. It tells {to} that {leader} leads, and forgets the vote.",
+            "{s} 还在完成自己的写入，它回答 {to}：领导者是 {leader}，并丢弃这张选票。";
+            s, to, leader
+        ),
         Decision::ProposedEpoch { epoch } => text!(
             "{quorum} has reported to {s}, so it proposes a new epoch: e{epoch}.", "{quorum}的服务器已向 {s} 报到，它提出新纪元 e{epoch}。"; quorum, s, epoch
         ),
@@ -300,6 +314,10 @@ fn because(why: LeaveReason) -> Text {
         LeaveReason::UnknownCommit => text!(
             "it no longer knew the proposal that was committed (ZOOKEEPER-4394)",
             "它已不记得被提交的那条提案（ZOOKEEPER-4394）"
+        ),
+        LeaveReason::GapInDiff => text!(
+            "the history that it was sent skips a write (ZOOKEEPER-4925)",
+            "收到的历史漏掉了一个写入（ZOOKEEPER-4925）"
         ),
         LeaveReason::NeedsTree => {
             text!("it needs a full copy of the data tree", "它需要整棵数据树")

@@ -1,7 +1,7 @@
 //! The sentences of what happens by itself. What a user did, what a server decided and what clients do together have
 //! files of their own.
 
-use super::{Caption, MessageRef, Run, command, decision, recipe, vault, z};
+use super::{Caption, MessageRef, Run, client, command, decision, recipe, vault, z};
 use crate::{Text, findings};
 use zablab_sim::protocol::zab::election::Vote;
 use zablab_sim::protocol::{HaltReason, Protocol, Timer};
@@ -18,8 +18,15 @@ pub(super) fn sentence(caption: &Caption) -> Text {
             kind,
             point,
             lost,
+            kept,
             torn,
-        } => died(*server, *kind, *point, *lost, *torn),
+            undone,
+        } => died(
+            *server,
+            *kind,
+            *point,
+            power_loss(*lost, *kept, *torn, *undone),
+        ),
         Caption::Halted(server, reason) => halted(*server, reason),
         Caption::Lost(messages) => lost(messages),
         Caption::Booted(s) => text!("{s} starts from its disk.", "{s} 从自己的磁盘启动。"; s),
@@ -216,7 +223,19 @@ pub(super) fn sentence(caption: &Caption) -> Text {
                 ),
             }
         }
-        Caption::Unknown { client, requests } => unknown(client, requests),
+        Caption::Unknown { client, requests } => client::unknown(client, requests),
+        Caption::NoServer { client, requests } => client::no_server(client, requests),
+        Caption::TurnedAway {
+            client,
+            server,
+            why,
+            next,
+        } => client::turned_away(client, *server, *why, *next),
+        Caption::WatchesAgain { client, server } => text!(
+            "Client {client} sets its watches again at {server}. They fire only for what differs now.",
+            "客户端 {client} 在 {server} 上重新注册监听，只有现在仍有差异的才会触发。";
+            client, server
+        ),
         Caption::NeverSent { client, requests } => match requests.as_slice() {
             [one] => text!(
                 "The session of client {client} is over. {one} was never sent.",
@@ -263,8 +282,8 @@ pub(super) fn sentence(caption: &Caption) -> Text {
         Caption::Asked {
             client, request, ..
         } => text!(
-            "Client {client} wants {request}, but is not connected yet.",
-            "客户端 {client} 要执行 {request}，但尚未连接。";
+            "Client {client} is not connected, so {request} waits.",
+            "客户端 {client} 尚未连接，{request} 只能等待。";
             client, request
         ),
         Caption::Dialled { client, server } => {
@@ -290,24 +309,6 @@ pub(super) fn sentence(caption: &Caption) -> Text {
             to = first(to), from = within(from)
         ),
         Caption::Pinged(by) => text!("{by} sends a heartbeat.", "{by}发送心跳。"; by = first(by)),
-    }
-}
-
-fn unknown(client: &str, requests: &[String]) -> Text {
-    match requests {
-        [] => {
-            text!("Client {client} loses its connection.", "客户端 {client} 的连接断开。"; client)
-        }
-        [one] => text!(
-            "Client {client} loses its connection. It cannot know whether {one} was carried out.",
-            "客户端 {client} 的连接断开，{one} 的结果未知。";
-            client, one
-        ),
-        [one, ..] => text!(
-            "Client {client} loses its connection. It cannot know the results of {n} requests, such as {one}.",
-            "客户端 {client} 的连接断开，{one} 等 {n} 个请求的结果未知。";
-            client, n = requests.len(), one
-        ),
     }
 }
 
@@ -365,13 +366,7 @@ fn lost(messages: &[MessageRef]) -> Text {
     }
 }
 
-fn died(
-    server: ServerId,
-    kind: CrashKind,
-    point: Option<CrashPoint>,
-    lost: u64,
-    torn: bool,
-) -> Text {
+fn died(server: ServerId, kind: CrashKind, point: Option<CrashPoint>, loss: Text) -> Text {
     let at = point.map(moment).map_or_else(Text::default, |at| {
         let at = &at;
         text!(" {at}", "{at}，"; at)
@@ -382,20 +377,35 @@ fn died(
             "{at}{server} 的进程退出，已写入磁盘的内容保留。";
             server, at
         ),
-        CrashKind::Power if lost == 0 => text!(
-            "{server} loses power{at}. All that it had written was on disk.",
-            "{at}{server} 断电，已写入的内容全部落盘，没有丢失。";
-            server, at
-        ),
-        CrashKind::Power if torn => text!(
-            "{server} loses power{at}. {lost} bytes were not on disk yet and are lost, and the last record is torn.",
-            "{at}{server} 断电，尚未落盘的 {lost} 字节丢失，最后一条记录残缺。";
-            server, at, lost
-        ),
         CrashKind::Power => text!(
-            "{server} loses power{at}. {lost} bytes were not on disk yet and are lost.",
-            "{at}{server} 断电，尚未落盘的 {lost} 字节丢失。";
-            server, at, lost
+            "{server} loses power{at}. {loss}", "{at}{server} 断电，{loss}"; server, at, loss
+        ),
+    }
+}
+
+/// What became of the writes that no fsync had covered. Some of them may survive, but nothing had promised that.
+fn power_loss(lost: u64, kept: u64, torn: bool, undone: usize) -> Text {
+    match (lost, kept) {
+        (0, 0) if undone > 0 => text!(
+            "Its files keep their content, but the last change to its directory was not on disk yet and is undone.",
+            "文件内容都在，但目录的最后一次变更尚未落盘，已被撤销。"
+        ),
+        (0, 0) => text!(
+            "All that it had written was on disk.",
+            "已写入的内容全部落盘，没有丢失。"
+        ),
+        (0, _) => text!(
+            "{kept} bytes had no fsync yet and survive only by luck.",
+            "有 {kept} 字节尚未刷盘，只是侥幸保留了下来。";
+            kept
+        ),
+        _ if torn => text!(
+            "{lost} bytes were not on disk yet and are lost, and the last record is torn.",
+            "尚未落盘的 {lost} 字节丢失，最后一条记录残缺。";
+            lost
+        ),
+        _ => text!(
+            "{lost} bytes were not on disk yet and are lost.", "尚未落盘的 {lost} 字节丢失。"; lost
         ),
     }
 }
@@ -486,5 +496,8 @@ fn timer_fired(s: ServerId, timer: Timer) -> Text {
             text!("{s} looks for sessions that have timed out.", "{s} 检查有没有会话已经超时。"; s)
         }
         Timer::Turn => text!("{s} looks for what is due.", "{s} 检查轮到哪件事了。"; s),
+        Timer::ObserverDelay => {
+            text!("The pause of observer {s} is over.", "观察者 {s} 的等待结束。"; s)
+        }
     }
 }

@@ -14,7 +14,7 @@ use zablab_sim::protocol::zab::election::Vote;
 use zablab_sim::protocol::zab::packet::Packet;
 use zablab_sim::protocol::zab::state::Role;
 use zablab_sim::protocol::{ClientPacket, Decision, Effect, ServerPacket, Timer};
-use zablab_sim::world::client::PING_XID;
+use zablab_sim::world::client::{PING_XID, SET_WATCHES_XID};
 use zablab_sim::world::{
     Actor, Cause, Client, Command, End, Endpoint, Invocation, Message, Outcome, Payload,
     RequestOutcome, Step, VaultEvent, World,
@@ -260,17 +260,24 @@ impl<'a> Teller<'a> {
                     kind: *kind,
                     point: *point,
                     lost: files.clone().map(|f| f.lost).sum(),
+                    kept: files.clone().map(|f| f.kept).sum(),
                     torn: files.clone().any(|f| f.torn),
+                    undone: lost.as_ref().map_or(0, |lost| lost.names.len()),
                 });
             }
             Outcome::Told { client, entry, txn } => self.add_answer(*client, *entry, *txn),
-            Outcome::Unknown { client, entries } => {
-                let requests = self.requests(*client, entries);
-                let client = self.name(*client);
-                self.said
-                    .retain(|c| !matches!(c, Caption::Disconnected(_) | Caption::Stranded(_)));
-                self.say(Caption::Unknown { client, requests });
-            }
+            Outcome::Unknown { client, entries } => self.unanswered(*client, entries),
+            Outcome::TurnedAway {
+                client,
+                server,
+                why,
+                next,
+            } => self.say_instead_of_disconnected(Caption::TurnedAway {
+                client: self.name(*client),
+                server: *server,
+                why: *why,
+                next: *next,
+            }),
             Outcome::Expired { client, entries } => self.say(Caption::NeverSent {
                 client: self.name(*client),
                 requests: self.requests(*client, entries),
@@ -299,6 +306,23 @@ impl<'a> Teller<'a> {
                 accepted: *accepted,
             }),
         }
+    }
+
+    fn unanswered(&mut self, id: ClientId, entries: &[u32]) {
+        let history = self.client(id).map(|c| &c.history);
+        let mut asked = entries.iter().filter_map(|at| history?.get(*at as usize));
+        let sent = asked.any(|it| it.server.is_some() || *it.request == Request::CloseSession);
+        let (client, requests) = (self.name(id), self.requests(id, entries));
+        self.say_instead_of_disconnected(match sent {
+            true => Caption::Unknown { client, requests },
+            false => Caption::NoServer { client, requests },
+        });
+    }
+
+    fn say_instead_of_disconnected(&mut self, caption: Caption) {
+        let plain = |c: &Caption| matches!(c, Caption::Disconnected(_) | Caption::Stranded(_));
+        self.said.retain(|c| !plain(c));
+        self.say(caption);
     }
 
     fn notified(&mut self, client: ClientId, entry: u32) {
@@ -387,6 +411,13 @@ impl<'a> Teller<'a> {
     }
 
     fn sent(&mut self, message: &Message) {
+        if let Payload::ToServer(ClientPacket::Request { cxid, .. }) = message.payload
+            && let (SET_WATCHES_XID, End::Client(id), End::Server(server)) =
+                (cxid, message.from, message.to)
+        {
+            let client = self.name(id);
+            return self.say(Caption::WatchesAgain { client, server });
+        }
         let (s, Payload::Peer(packet), End::Server(to)) =
             (self.actor(), &message.payload, message.to)
         else {
@@ -405,7 +436,10 @@ impl<'a> Teller<'a> {
                     Caption::Voted(..) | Caption::NamedLeader(..) | Caption::Expects(..) => true,
                     Caption::Decided(_, d) | Caption::DecidedByHalf(_, d) => matches!(
                         d,
-                        Decision::StartedRound { .. } | Decision::AdoptedVote { .. }
+                        Decision::StartedRound { .. }
+                            | Decision::AdoptedVote { .. }
+                            | Decision::TooFewVotes { .. }
+                            | Decision::NamedOldLeader { .. }
                     ),
                     _ => false,
                 });

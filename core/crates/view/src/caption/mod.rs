@@ -9,6 +9,7 @@
 
 mod answer;
 mod change;
+mod client;
 mod command;
 mod decision;
 mod event;
@@ -29,7 +30,8 @@ use zablab_sim::history::classify::{self, Weight};
 use zablab_sim::protocol::zab::election::Vote;
 use zablab_sim::protocol::{Decision, HaltReason, Protocol, Timer};
 use zablab_sim::world::{
-    Command, CrashKind, CrashPoint, Endpoint, Recipe, Running, Standing, VaultEvent, World,
+    Command, CrashKind, CrashPoint, Endpoint, Obstacle, Recipe, Running, Standing, VaultEvent,
+    World,
 };
 use zablab_store::base::{ServerId, Text};
 use zablab_store::model::{ErrorCode, WatchEvent, Zx, Zxid};
@@ -49,8 +51,12 @@ pub enum Caption {
         point: Option<CrashPoint>,
         /// Bytes its disk lost.
         lost: u64,
+        /// Bytes that no fsync had covered and that survived by chance.
+        kept: u64,
         /// The last write that was kept is not whole.
         torn: bool,
+        /// Files that were created, renamed or deleted, and are as before again.
+        undone: usize,
     },
     /// A process ended itself, and why.
     Halted(ServerId, HaltReason),
@@ -176,6 +182,31 @@ pub enum Caption {
         client: String,
         /// Its requests.
         requests: Vec<String>,
+    },
+    /// A client gives up requests that it could not send, because no server took it.
+    NoServer {
+        /// Who.
+        client: String,
+        /// Its requests.
+        requests: Vec<String>,
+    },
+    /// A client gets no session at a server.
+    TurnedAway {
+        /// Who.
+        client: String,
+        /// Where.
+        server: ServerId,
+        /// Why not.
+        why: Obstacle,
+        /// The server that it will try next.
+        next: ServerId,
+    },
+    /// A client sets its watches on a new connection.
+    WatchesAgain {
+        /// Who.
+        client: String,
+        /// Where.
+        server: ServerId,
     },
     /// A client hears from a watch.
     Notified {
@@ -359,6 +390,8 @@ impl Caption {
             | Self::Told { .. }
             | Self::Notified { .. }
             | Self::NeverSent { .. }
+            | Self::TurnedAway { .. }
+            | Self::WatchesAgain { .. }
             | Self::Asked { .. }
             | Self::Connected { .. } => Weight::Event,
             Self::Stored { .. }
@@ -367,6 +400,7 @@ impl Caption {
             | Self::Halted(..)
             | Self::Committed { .. }
             | Self::Unknown { .. }
+            | Self::NoServer { .. }
             | Self::Expired(_)
             | Self::DiskFailed(_) => Weight::Milestone,
         }

@@ -87,6 +87,9 @@ fn clock(clock: ClockView, now_us: u64) -> Text {
 fn outcome(asked: &Invocation) -> Text {
     match &asked.outcome {
         RequestOutcome::Pending => text!("waits for the answer", "等待响应"),
+        RequestOutcome::Unknown { .. } if asked.server.is_none() => {
+            text!("CONNECTIONLOSS, never sent", "CONNECTIONLOSS，从未发出")
+        }
         RequestOutcome::Unknown { .. } => {
             text!(
                 "unknown, because the connection broke",

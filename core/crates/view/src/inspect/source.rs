@@ -92,7 +92,12 @@ pub const fn of_decision(decision: &Decision) -> Source {
         Decision::JoinedEstablished { .. } => {
             ("FastLeaderElection.receivedFollowingNotification", Oracle)
         }
-        Decision::RepeatedVote => ("FastLeaderElection.sendNotifications", Oracle),
+        Decision::NamedOldLeader { .. } => {
+            return Source::code("FastLeaderElection.WorkerReceiver");
+        }
+        Decision::RepeatedVote | Decision::TooFewVotes { .. } => {
+            ("FastLeaderElection.sendNotifications", Oracle)
+        }
         Decision::ProposedEpoch { .. } => ("Leader.getEpochToPropose", Discovery),
         Decision::AcceptedEpoch { .. }
         | Decision::AcceptedEpochAgain { .. }
@@ -147,6 +152,7 @@ const fn left(why: LeaveReason) -> Source {
         | LeaveReason::LeaderUnreachable
         | LeaveReason::OldEpoch
         | LeaveReason::UnknownCommit => "Follower.followLeader",
+        LeaveReason::GapInDiff => "Learner.enforceContinuousProposal",
         LeaveReason::SlowAck => "LearnerHandler.ping",
         LeaveReason::DiskError => "SyncRequestProcessor.run",
     })

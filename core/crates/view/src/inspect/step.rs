@@ -218,6 +218,13 @@ fn timer_why(timer: Timer) -> (Text, &'static str) {
             ),
             "SessionTrackerImpl.run",
         ),
+        Timer::ObserverDelay => (
+            text!(
+                "An observer waits up to 200 ms before it looks for a leader, so that not all observers come at once.",
+                "观察者最多等待 200 ms 再寻找领导者，以免所有观察者同时涌来。"
+            ),
+            "Observer.waitForObserverElectionDelay",
+        ),
         Timer::Turn => (
             text!(
                 "ZooKeeper has no such timer. Here no leader orders the writes, and each server works by its own clock.",

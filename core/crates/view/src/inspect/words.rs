@@ -25,6 +25,7 @@ pub(super) fn timer(timer: Timer) -> Text {
         Timer::SnapshotWalk => text!("next piece of its snapshot in", "快照下一段还剩"),
         Timer::Reaper => text!("looks for empty containers in", "检查空容器还剩"),
         Timer::SessionBucket => text!("next sessions expire in", "下一批会话过期还剩"),
+        Timer::ObserverDelay => text!("looks for a leader in", "距开始寻找领导者还剩"),
         Timer::Turn => text!("next turn in", "下一轮还剩"),
     }
 }

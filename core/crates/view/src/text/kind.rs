@@ -163,6 +163,7 @@ const fn of_decision(decision: &Decision) -> Kind {
         | Decision::QuorumOfVotes { .. }
         | Decision::BetterVoteCame { .. }
         | Decision::RepeatedVote
+        | Decision::NamedOldLeader { .. }
         | Decision::AcceptedEpoch { .. }
         | Decision::AckedNewLeader { .. }
         | Decision::Serving
@@ -194,6 +195,10 @@ pub fn of_caption(caption: &Caption) -> Option<Kind> {
         | Caption::Told { .. }
         | Caption::Unknown { .. }
         | Caption::NeverSent { .. }
+        | Caption::NoServer { .. }
+        | Caption::TurnedAway { .. }
+        | Caption::WatchesAgain { .. }
+        | Caption::Asked { server: None, .. }
         | Caption::Notified { .. }
         | Caption::Recipe { .. }
         | Caption::Stored { .. } => Kind::Client,

@@ -52,13 +52,13 @@ impl fmt::Display for TextLine {
     }
 }
 
-/// `!! S9 LeaderCompleteness is broken: S2 leads epoch 2 but lacks 1.7. Committed data is lost.`
+/// `!! Guarantee LeaderCompleteness is broken: S2 leads epoch 2 but lacks the committed write 1.7.`
 pub fn violation(v: &Violation, world: &World) -> String {
     let what = breach::what(&v.what, world);
     let why = v.assumption.as_ref().map(breach::assumption);
     let why = why.map_or_else(String::new, |why| format!(" {}", in_script(&why)));
-    let (name, title) = (v.property.name(), v.property.title());
-    format!("!! {name} {title} is broken: {}{why}", in_script(&what))
+    let title = v.property.title();
+    format!("!! Guarantee {title} is broken: {}{why}", in_script(&what))
 }
 
 /// The lines of one step, those that `filter` wants. `world` is the world after the step.

@@ -69,7 +69,10 @@ impl Scene<'_> {
 pub(super) fn ended(asked: &Invocation, wanted: Option<ReplyOutcome>) -> bool {
     match (&asked.outcome, wanted) {
         (RequestOutcome::Pending, Some(ReplyOutcome::Pending))
-        | (RequestOutcome::Unknown { .. }, Some(ReplyOutcome::Unknown))
+        | (
+            RequestOutcome::Unknown { .. },
+            Some(ReplyOutcome::Unknown | ReplyOutcome::Told(ErrorCode::ConnectionLoss)),
+        )
         | (
             RequestOutcome::Told { .. }
             | RequestOutcome::Unknown { .. }

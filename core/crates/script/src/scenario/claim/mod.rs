@@ -22,6 +22,7 @@ use zablab_store::model::Zxid;
 use zablab_store::storage::ReadFiles;
 use zablab_store::storage::epochs::EpochFile;
 use zablab_view::LogIndex;
+use zablab_view::breach;
 
 /// All that a claim may look at.
 #[derive(Clone, Copy, Debug)]
@@ -204,7 +205,7 @@ impl Scene<'_> {
                 }
             }
             Fact::Lamp { name, .. } => verdict_text(name, &self.lamp(name)),
-            Fact::Property { name, .. } => verdict_text(name, &self.property(name)),
+            Fact::Property { name, .. } => self.property_text(name),
             Fact::Sync(server, _) => match self.book.sync_of(*server) {
                 Some(plan) => format!("{server} was synced by {}", plan.mode.word()),
                 None => format!("{server} was not synced"),
@@ -391,6 +392,22 @@ impl Scene<'_> {
         found.map_or(Verdict::NotApplicable, |l| l.verdict)
     }
 
+    fn property_text(&self, name: &str) -> String {
+        let Some(property) = Property::from_name(name) else {
+            return format!("{name} is no guarantee");
+        };
+        let title = property.title();
+        match (self.property(name), self.monitor.unjudged()) {
+            (Verdict::NotApplicable, _) if !property.is_safety() => {
+                format!("{title} was not asked: it is judged a minute after `beat calm`")
+            }
+            (Verdict::NotApplicable, Some(why)) if property.is_of_clients() => {
+                format!("{title} is not judged: {}", breach::unjudged(why).en)
+            }
+            (verdict, _) => verdict_text(title, &verdict),
+        }
+    }
+
     fn property(&self, name: &str) -> Verdict {
         let found = Property::from_name(name);
         found.map_or(Verdict::NotApplicable, |p| self.monitor.verdicts().of(p))
@@ -535,9 +552,6 @@ fn node_text(peer: &Peer, path: &str) -> String {
 
 fn verdict_text(name: &str, verdict: &Verdict) -> String {
     match verdict {
-        Verdict::NotApplicable if name.starts_with('L') => {
-            format!("{name} was not asked: it is judged a minute after `beat calm`")
-        }
         Verdict::NotApplicable => format!("{name} does not apply"),
         Verdict::Holds => format!("{name} holds"),
         Verdict::Broken(v) => format!("{name} is broken since step {}", v.at.0),

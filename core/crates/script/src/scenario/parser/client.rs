@@ -7,6 +7,7 @@ use super::super::error::ScriptError;
 use super::super::print;
 use super::args::Args;
 use super::expected;
+use super::suggest;
 use super::{Scope, fresh_name, recipe, value};
 use zablab_sim::world::command::Command;
 use zablab_store::base::{Duration, ServerId};
@@ -105,7 +106,13 @@ pub fn action(client: String, args: &mut Args) -> Result<Action, ScriptError> {
             None => match write(word, args)? {
                 Some(request) => request,
                 None => {
-                    return Err(verb.expected_word(expected::DEED, VERBS));
+                    let words = VERBS.into_iter();
+                    return Err(suggest::unknown(
+                        &verb,
+                        expected::DEED,
+                        suggest::OF_CLIENTS,
+                        words,
+                    ));
                 }
             },
         },

@@ -5,6 +5,7 @@ use super::super::error::{Phrase, ScriptError};
 use super::args::{Args, Piece};
 use super::expected;
 use super::{Scope, WITHIN, recipe, value};
+use zablab_sim::check::Property;
 use zablab_sim::protocol::zab::state::Role;
 use zablab_sim::protocol::zab::sync_plan::SyncMode;
 use zablab_sim::world::client::ClientState;
@@ -201,16 +202,12 @@ fn lamp(args: &mut Args) -> Result<Fact, ScriptError> {
 /// `property S9 true`; also the liveness properties `L1` to `L6`.
 fn property(args: &mut Args) -> Result<Fact, ScriptError> {
     let piece = args.word(sentence!("a property, like S9", "性质，如 S9"))?;
-    let numbered = |letter: char, last: u32| {
-        let digits = piece.text.strip_prefix(letter)?;
-        digits.parse().ok().filter(|n| (1..=last).contains(n))
-    };
-    let known = numbered('S', 20).or_else(|| numbered('L', 6)).is_some();
-    if !known || piece.text[1..].starts_with(['0', '+']) {
-        return Err(piece.expected(sentence!(
-            "a property, S1 to S20 or L1 to L6",
-            "性质，S1 到 S20 或 L1 到 L6"
-        )));
+    if Property::from_name(&piece.text).is_none() {
+        let what = sentence!(
+            "a property, S1 to S20 or L1 to L6, or its name",
+            "性质，S1 到 S20 或 L1 到 L6，或它的名称"
+        );
+        return Err(piece.expected_word(what, Property::ALL.iter().map(|it| it.title())));
     }
     let words = [("true", true), ("false", false)];
     let holds = value::choice(&args.word(expected::TRUTH)?, expected::TRUTH, &words)?;

@@ -15,6 +15,7 @@ mod fact;
 mod fault;
 mod recipe;
 mod setup;
+mod suggest;
 pub mod value;
 mod vault;
 
@@ -330,7 +331,7 @@ fn unknown(first: &Piece, args: &mut Args, scope: &Scope) -> ScriptError {
     let words = VERBS
         .into_iter()
         .chain(scope.clients.iter().map(String::as_str));
-    first.expected_word(expected::VERB, words)
+    suggest::unknown(first, expected::VERB, suggest::OF_LINES, words)
 }
 
 fn step_count(args: &mut Args) -> Result<u64, ScriptError> {

@@ -35,6 +35,8 @@
 //!   them down before the close is applied (`PrepRequestProcessor.pRequest2Txn`, `closeSession`).
 //! - Times: `ctime` and `mtime` are the leader's clock, which jumps; they are not compared.
 //! - Access control lists are not read back, only their version.
+//! - A refusal for a reason that the model does not know, such as `NOAUTH`, a quota or a bad argument, is taken as it is
+//!   and changes nothing. Nor does the model know the nodes below `/zookeeper`, which servers write themselves.
 
 mod clients;
 mod contradiction;
@@ -87,11 +89,20 @@ struct Answered<'a> {
 impl Histories {
     /// The histories of a world; clients whose name begins with `last` read everything back.
     pub fn of(world: &World, order: Option<Order>, last: &str) -> Self {
+        let mut histories = Self::told_in(world, order);
+        for story in &mut histories.stories {
+            story.last = story.name.starts_with(last);
+        }
+        histories
+    }
+
+    /// The histories of a world in which no client has to read everything back.
+    pub fn told_in(world: &World, order: Option<Order>) -> Self {
         let stories = world.clients().iter().map(|client| Story {
             name: client.name.clone(),
             asked: client.history.iter().map(|i| (**i).clone()).collect(),
             heard: client.events.iter().map(|n| (**n).clone()).collect(),
-            last: client.name.starts_with(last),
+            last: false,
         });
         Self {
             stories: stories.collect(),

@@ -16,7 +16,7 @@ use crate::protocol::{Decision, Effect};
 use crate::world::World;
 use crate::world::step::{Outcome, Step};
 use zablab_store::base::SessionId;
-use zablab_store::model::{Epoch, ErrorCode, TxnBody, Zxid};
+use zablab_store::model::{Epoch, ErrorCode, Record, TxnBody, Zxid};
 
 /// A proposal.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -43,25 +43,42 @@ pub struct Order {
     last: Zxid,
 }
 
+impl Entry {
+    fn of(record: &Record) -> Self {
+        let (header, body) = (record.txn.header, &record.txn.body);
+        Self {
+            session: header.session,
+            cxid: header.cxid,
+            closes: matches!(body, TxnBody::CloseSession { .. }),
+            opens: matches!(body, TxnBody::CreateSession { .. }),
+            reaps: match body {
+                TxnBody::DeleteContainer { path } => Some(path.clone()),
+                _ => None,
+            },
+            error: error(body),
+        }
+    }
+}
+
 impl Order {
+    /// The order of a sequence that is known to be the committed one.
+    pub fn of<'a>(committed: impl Iterator<Item = &'a Record>) -> Self {
+        let mut order = Self::default();
+        for record in committed {
+            let zxid = record.zxid();
+            order.began.entry(zxid.epoch()).or_insert(order.last);
+            order.proposals.insert(zxid, Entry::of(record));
+            order.last = zxid;
+        }
+        order
+    }
+
     /// Takes in a step.
     pub fn note(&mut self, step: &Step) {
         for outcome in &step.outcomes {
             match outcome {
                 Outcome::Effect(Effect::Propose(record)) => {
-                    let (header, body) = (record.txn.header, &record.txn.body);
-                    let entry = Entry {
-                        session: header.session,
-                        cxid: header.cxid,
-                        closes: matches!(body, TxnBody::CloseSession { .. }),
-                        opens: matches!(body, TxnBody::CreateSession { .. }),
-                        reaps: match body {
-                            TxnBody::DeleteContainer { path } => Some(path.clone()),
-                            _ => None,
-                        },
-                        error: error(body),
-                    };
-                    self.proposals.insert(header.zxid, entry);
+                    self.proposals.insert(record.zxid(), Entry::of(record));
                 }
                 Outcome::Effect(Effect::Decide(Decision::Established { epoch, history })) => {
                     self.began.insert(*epoch, *history);

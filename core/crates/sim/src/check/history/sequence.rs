@@ -14,7 +14,7 @@ use super::model::{Answer, Model, Place, timeless};
 use super::{Answered, Entry, Fault, Histories, Kind, Named, Story};
 use crate::world::client::RequestOutcome;
 use zablab_store::base::SessionId;
-use zablab_store::model::{ErrorCode, Request, Zxid};
+use zablab_store::model::{ErrorCode, Reply, ReplyBody, Request, Zxid};
 
 /// One transaction of the order.
 enum Write<'a> {
@@ -163,15 +163,8 @@ impl Sequence<'_> {
                 let request = &told.asked.request;
                 let code = told.reply.outcome();
                 let fits = |a: &Answer| *a == answer;
-                if !of_session(code) {
-                    let kind = Kind::WrongResult;
-                    self.carry_out(
-                        (session, zxid),
-                        request,
-                        fits,
-                        (kind, told.named(), &answer),
-                    );
-                }
+                let found: Found<'_> = (Kind::WrongResult, told.named(), &answer);
+                self.carry_out((session, zxid), request, code, fits, found);
                 self.done.insert(zxid, told.named());
             }
             Write::InDoubt(story, entry, recorded) => {
@@ -179,11 +172,8 @@ impl Sequence<'_> {
                 let code = recorded.error.unwrap_or(ErrorCode::Ok);
                 let fits = |a: &Answer| outcome(a) == code;
                 let named = story.named(*entry);
-                if !of_session(code) {
-                    let place = (asked.session, zxid);
-                    let found: Found<'_> = (Kind::WrongRecord, named.clone(), &code);
-                    self.carry_out(place, &asked.request, fits, found);
-                }
+                let found: Found<'_> = (Kind::WrongRecord, named.clone(), &code);
+                self.carry_out((asked.session, zxid), &asked.request, code, fits, found);
                 self.done.insert(zxid, named);
             }
             Write::Closed(session) => self.model.close(*session, zxid),
@@ -192,30 +182,36 @@ impl Sequence<'_> {
         }
     }
 
-    /// Carries out a write; when it does not fit, perhaps the leader still counted children of a session
-    /// that was closing.
+    /// Carries out a write that ended with `code`. When a NOTEMPTY does not fit, perhaps the leader still counted
+    /// children of a session that was closing.
     fn carry_out(
         &mut self,
         (session, zxid): (SessionId, Zxid),
         request: &Request,
+        code: ErrorCode,
         fits: impl Fn(&Answer) -> bool,
         (kind, named, told): Found<'_>,
     ) {
+        // Release 3.8.0 takes a check outside of a multi, which changes nothing.
+        if !is_modelled(code) || matches!(request, Request::Check { .. }) {
+            return;
+        }
         let place = |slow_close| Place {
             session,
             zxid,
             slow_close,
         };
-        let mut other = self.model.clone();
+        if is_of_servers(request) {
+            return self.carry_out_the_rest(place(false), request, code);
+        }
+        if code == ErrorCode::NotEmpty && fits(&self.model.clone().write(place(true), request)) {
+            return;
+        }
+        let touched = request.path().and_then(|path| self.model.last_touch(path));
         let answer = self.model.write(place(false), request);
         if fits(&answer) {
             return;
         }
-        if fits(&other.write(place(true), request)) {
-            self.model = other;
-            return;
-        }
-        let touched = request.path().and_then(|path| other.last_touch(path));
         let first = touched.and_then(|zxid| self.done.get(&zxid).cloned());
         self.faults.push(Fault {
             kind,
@@ -223,6 +219,15 @@ impl Sequence<'_> {
             second: Some(named),
             detail: format!("told {told:?}; model {answer:?}"),
         });
+    }
+
+    /// A multi that reaches below `/zookeeper` is not judged, but what it did to other nodes counts.
+    fn carry_out_the_rest(&mut self, place: Place, request: &Request, code: ErrorCode) {
+        if let (Request::Multi(operations), ErrorCode::Ok) = (request, code) {
+            for operation in operations.iter().filter(|it| !is_of_servers(it)) {
+                self.model.write(place, operation);
+            }
+        }
     }
 
     /// Compares the reads of the present state.
@@ -238,7 +243,8 @@ impl Sequence<'_> {
         let Some(expected) = self.model.read(read.asked.session, request) else {
             return;
         };
-        if of_session(read.reply.error)
+        if !is_answer_modelled(read.reply)
+            || is_of_servers(request)
             || expected == (read.reply.error, timeless(&read.reply.body))
         {
             return;
@@ -277,17 +283,40 @@ impl Sequence<'_> {
     }
 }
 
-/// Answers about the session, which the model does not know.
-const fn of_session(code: ErrorCode) -> bool {
+/// True for the outcomes that the model can give. It knows no sessions, access lists, quotas or limits.
+const fn is_modelled(code: ErrorCode) -> bool {
     matches!(
         code,
-        ErrorCode::SessionExpired | ErrorCode::SessionMoved | ErrorCode::ConnectionLoss
+        ErrorCode::Ok
+            | ErrorCode::NoNode
+            | ErrorCode::NodeExists
+            | ErrorCode::BadVersion
+            | ErrorCode::NotEmpty
+            | ErrorCode::NoChildrenForEphemerals
     )
+}
+
+fn is_answer_modelled(reply: &Reply) -> bool {
+    match &reply.body {
+        ReplyBody::Multi(results) => results.iter().all(|(code, _)| is_modelled(*code)),
+        _ => is_modelled(reply.error),
+    }
+}
+
+/// True for a request that names `/zookeeper` or a node below it.
+fn is_of_servers(request: &Request) -> bool {
+    match request {
+        Request::Multi(parts) | Request::MultiRead(parts) => parts.iter().any(is_of_servers),
+        _ => request
+            .path()
+            .and_then(|path| path.strip_prefix("/zookeeper"))
+            .is_some_and(|rest| rest.is_empty() || rest.starts_with('/')),
+    }
 }
 
 /// The outcome of an answer, as it is recorded.
 fn outcome((code, body): &Answer) -> ErrorCode {
-    let reply = zablab_store::model::Reply {
+    let reply = Reply {
         zxid: Zxid::ZERO,
         error: *code,
         body: body.clone(),

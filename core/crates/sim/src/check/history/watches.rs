@@ -5,7 +5,7 @@
 //! connection before it asks for anything else, so the rules hold across connections, too. The wire has no
 //! order between an answer and an event of the same instant; such a pair is taken in the order that fits.
 //!
-//! Only one-shot watches are looked at: a client that adds persistent ones is left out.
+//! Only one-shot watches are looked at: a client that adds persistent ones, or removes any, is left out.
 
 use std::collections::BTreeMap;
 
@@ -36,12 +36,15 @@ struct Look<'a> {
 /// Everything that does not fit.
 pub(super) fn judge(histories: &Histories) -> Vec<Fault> {
     let mut faults = Vec::new();
-    let adds = |s: &&Story| {
-        !s.asked
-            .iter()
-            .any(|i| matches!(*i.request, Request::AddWatch { .. }))
+    let has_one_shots_only = |s: &&Story| {
+        !s.asked.iter().any(|i| {
+            matches!(
+                *i.request,
+                Request::AddWatch { .. } | Request::RemoveWatches { .. }
+            )
+        })
     };
-    for story in histories.stories.iter().filter(adds) {
+    for story in histories.stories.iter().filter(has_one_shots_only) {
         let looks: Vec<Look<'_>> = story.answered().filter_map(look).collect();
         waited_for(story, &looks, &mut faults);
         told_in_time(story, &looks, &mut faults);

@@ -174,7 +174,7 @@ fn s12_a_commit_without_a_quorum() {
 }
 
 #[test]
-fn a_breach_names_the_correction_that_guards_the_property() {
+fn a_monitor_without_a_replay_names_no_correction() {
     let mut switches = Profile::Zablab.switches();
     for off in [Switch::RefuseGap, Switch::StrictQuorum] {
         switches = switches.with(off, false);
@@ -188,7 +188,7 @@ fn a_breach_names_the_correction_that_guards_the_property() {
     stage.establish(S2, 1);
     let verdict = stage.monitor.verdicts().of(Property::S1);
     let violation = verdict.violation().expect("two leaders");
-    let named = BrokenAssumption::SwitchOff(Switch::StrictQuorum);
+    let named = BrokenAssumption::SwitchesUntried;
     assert_eq!(violation.assumption, Some(named));
     assert!(matches!(violation.what, BreachDetail::TwoLeaders { .. }));
 }

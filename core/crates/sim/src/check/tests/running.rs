@@ -118,7 +118,7 @@ fn power_losses_of_leaders_between_writes_are_survived() {
     let judged = run.monitor.properties();
     let open = judged.iter().filter(|(_, v)| v.as_bool().is_none());
     let open: Vec<_> = open.map(|(name, _)| *name).collect();
-    assert_eq!(open, ["S18", "S19", "S20"]);
+    assert_eq!(open, ["S20"]);
     assert!(
         run.monitor
             .ledger()
@@ -157,8 +157,10 @@ fn a_confirmed_write_dies_with_the_power_when_nobody_waits_for_fsync() {
         let holds = verdict.as_bool() == Some(true);
         assert!(holds || !fsync_first, "seed {seed}");
         let explained = verdict.violation().and_then(|v| v.assumption.clone());
-        let switch = BrokenAssumption::SwitchOff(Switch::FsyncBeforeAck);
-        assert_eq!(explained, (!holds).then_some(switch));
+        assert_eq!(
+            explained,
+            (!holds).then_some(BrokenAssumption::SwitchesUntried)
+        );
         assert!(run.monitor.lost().is_empty() || !holds);
         died += u32::from(!run.monitor.lost().is_empty());
     }

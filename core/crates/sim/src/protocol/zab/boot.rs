@@ -13,7 +13,8 @@ use super::peer::{Cx, Peer};
 use crate::protocol::decision::Decision;
 use crate::protocol::machine::{Effect, HaltReason};
 use crate::protocol::switch::Switch;
-use zablab_store::model::Zxid;
+use zablab_store::model::{Epoch, Zxid};
+use zablab_store::storage::epochs::EpochFile;
 use zablab_store::storage::recovery;
 use zablab_store::storage::report::{Finding, Report};
 use zablab_store::storage::{Disk, DiskStep, ReadFiles, StopWhy, SyncTarget, epochs};
@@ -34,10 +35,7 @@ impl Peer {
             Ok(read) => {
                 self.accepted = read.accepted;
                 self.current = read.current;
-                let mut steps = Vec::new();
-                for (file, epoch) in read.write {
-                    steps.extend(epochs::write_plan(file, epoch, self.sync_directory()));
-                }
+                let mut steps = self.epoch_writes(&read.write);
                 if self.config.switches.on(Switch::FsyncRecovered) {
                     steps.extend(settle_steps(cx.disk));
                 }
@@ -45,8 +43,16 @@ impl Peer {
                 self.start_job(cx, steps, Then::Booted);
                 self.vote_when_settled(cx);
             }
-            Err(refusal) => cx.out.push(Effect::Halt(HaltReason::Epochs(refusal))),
+            Err(refusal) => {
+                let written = epochs::written_before_refusal(cx.disk, self.db.last_zxid, resume);
+                self.start_job(cx, self.epoch_writes(&written), Then::Refuse(refusal));
+            }
         }
+    }
+
+    fn epoch_writes(&self, values: &[(EpochFile, Epoch)]) -> Vec<DiskStep> {
+        let plan = |&(file, epoch)| epochs::write_plan(file, epoch, self.sync_directory());
+        values.iter().flat_map(plan).collect()
     }
 
     /// Loads the database from disk. False when the disk is refused; then the process ends.

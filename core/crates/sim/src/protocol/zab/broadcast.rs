@@ -427,13 +427,13 @@ impl Peer {
         }
     }
 
-    /// COMMIT: must be the head of what is pending.
+    /// COMMIT: must be the head of what is pending. With nothing pending ZooKeeper only logs a warning.
     pub(super) fn on_commit(&mut self, cx: &mut Cx<'_>, zxid: Zxid) {
         let Part::Learning(learning) = &mut self.part else {
             return;
         };
         let head = learning.pending.front().map(|r| r.zxid());
-        if head != Some(zxid) {
+        if head.is_some_and(|head| head != zxid) {
             cx.out.push(Effect::Halt(HaltReason::UnmatchedCommit {
                 commit: zxid,
                 pending: head,

@@ -202,7 +202,7 @@ impl Peer {
         learning.epoch = epoch;
         if epoch > accepted {
             cx.out.decide(Decision::AcceptedEpoch { epoch });
-            learning.busy = true;
+            self.block(cx);
             self.write_epoch(cx, EpochFile::Accepted, epoch, Then::LearnerAccepted(epoch));
         } else if epoch == accepted {
             cx.out.decide(Decision::AcceptedEpochAgain { epoch });

@@ -75,6 +75,17 @@ pub struct Election {
     /// A quorum agrees; only a better vote is still waited for.
     pub finalizing: bool,
     wait: Duration,
+    /// The count of votes that was last reported as too small.
+    reported: usize,
+}
+
+impl Election {
+    /// The servers that vote as this one does in that round.
+    fn agreeing(&self, round: u64) -> Vec<ServerId> {
+        let received = self.received.iter();
+        let same = received.filter(|(_, h)| h.vote == self.vote && h.round == round);
+        same.map(|(id, _)| *id).collect()
+    }
 }
 
 impl Peer {
@@ -93,6 +104,7 @@ impl Peer {
             settled: BTreeMap::new(),
             finalizing: false,
             wait: FINALIZE_WAIT,
+            reported: 0,
         });
         cx.out.decide(Decision::StartedRound {
             round: self.round,
@@ -121,8 +133,13 @@ impl Peer {
         Heard {
             vote: self.vote,
             round: self.round,
-            state: self.role(),
+            state: self.announced_role(),
         }
+    }
+
+    /// ZooKeeper sets its state to LOOKING only when the old role has been shut down.
+    fn announced_role(&self) -> Role {
+        self.leaving.unwrap_or_else(|| self.role())
     }
 
     fn notify(&self, cx: &mut Cx<'_>, to: ServerId) {
@@ -152,7 +169,17 @@ impl Peer {
         };
         election.wait = election.wait.times(2).min(NOTIFY_MAX);
         cx.out.arm(Timer::Notify, election.wait);
-        cx.out.decide(Decision::RepeatedVote);
+        let votes = election.agreeing(self.round).len();
+        let is_news = std::mem::replace(&mut election.reported, votes) != votes;
+        let ensemble = &self.config.ensemble;
+        cx.out.decide(match is_news && ensemble.is_voter(self.id) {
+            true => Decision::TooFewVotes {
+                leader: election.vote.leader,
+                votes,
+                voters: ensemble.voters.len(),
+            },
+            false => Decision::RepeatedVote,
+        });
         self.notify_all(cx);
     }
 
@@ -168,7 +195,7 @@ impl Peer {
                     Some(_) => self.last_vote,
                     None => self.vote,
                 };
-                let (round, state) = (self.round, self.role());
+                let (round, state) = (self.round, self.announced_role());
                 let packet = Packet::Notification { vote, round, state };
                 cx.out.send(from, packet);
             }
@@ -179,9 +206,13 @@ impl Peer {
             if heard.state == Role::Looking && heard.round < self.round {
                 self.notify(cx, from);
             }
-        } else if self.role() == Role::Looking {
+        } else if self.announced_role() == Role::Looking {
             self.early_votes.insert(from, heard);
         } else if heard.state == Role::Looking {
+            if self.leaving.is_some() {
+                let leader = self.vote.leader;
+                cx.out.decide(Decision::NamedOldLeader { to: from, leader });
+            }
             self.notify(cx, from);
         }
     }
@@ -282,12 +313,7 @@ impl Peer {
         let Some(election) = &mut self.election else {
             return;
         };
-        let same: Vec<ServerId> = election
-            .received
-            .iter()
-            .filter(|(_, h)| h.vote == election.vote && h.round == self.round)
-            .map(|(id, _)| *id)
-            .collect();
+        let same = election.agreeing(self.round);
         if self.is_quorum(same) {
             let Some(election) = &mut self.election else {
                 return;

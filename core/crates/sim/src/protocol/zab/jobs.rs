@@ -7,11 +7,11 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use super::peer::{Cx, Part, Peer};
-use crate::protocol::machine::Effect;
+use super::peer::{Cx, Peer};
+use crate::protocol::machine::{Effect, HaltReason};
 use zablab_store::base::WriteId;
 use zablab_store::model::{Epoch, Zxid};
-use zablab_store::storage::epochs::EpochFile;
+use zablab_store::storage::epochs::{EpochFile, EpochRefusal};
 use zablab_store::storage::{DiskStep, SyncTarget};
 
 /// What follows a job.
@@ -19,6 +19,8 @@ use zablab_store::storage::{DiskStep, SyncTarget};
 pub enum Then {
     /// Recovered bytes are durable: look for a leader.
     Booted,
+    /// The epoch files are written as far as a start gets that is refused: the process ends.
+    Refuse(EpochRefusal),
     /// As leader: the new epoch is accepted on disk.
     LeaderAccepted(Epoch),
     /// As leader: the new epoch is current on disk.
@@ -84,6 +86,12 @@ impl Jobs {
         self.waiting.retain(|_, job| !routine(job));
     }
 
+    /// True when the process only finishes a write before it refuses to start.
+    pub(super) fn ends_in_refusal(&self) -> bool {
+        let refuses = |job: &Job| matches!(job.then, Then::Refuse(_));
+        self.waiting.values().any(refuses)
+    }
+
     pub(super) fn clear(&mut self) {
         self.waiting.clear();
     }
@@ -136,6 +144,7 @@ impl Peer {
     fn finish_job(&mut self, cx: &mut Cx<'_>, then: Then) {
         match then {
             Then::Booted | Then::Nothing => {}
+            Then::Refuse(refusal) => cx.out.push(Effect::Halt(HaltReason::Epochs(refusal))),
             Then::LeaderAccepted(epoch) => {
                 self.accepted = epoch;
                 self.offer_epoch(cx, epoch);
@@ -160,15 +169,6 @@ impl Peer {
             }
             Then::Restored(epoch) => self.epochs_reach(epoch),
             Then::SnapshotDone { zxid, fuzzy_to } => self.snapshot_done(cx, zxid, fuzzy_to),
-        }
-    }
-
-    /// Lets a learner's main thread go on after a disk wait, then hands it the packets it missed.
-    fn unblock(&mut self, cx: &mut Cx<'_>, go_on: impl FnOnce(&mut Self, &mut Cx<'_>)) {
-        if let Part::Learning(learning) = &mut self.part {
-            learning.busy = false;
-            go_on(self, cx);
-            self.drain_stalled(cx);
         }
     }
 

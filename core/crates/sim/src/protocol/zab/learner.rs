@@ -9,8 +9,7 @@
 //!   TRUNC ─► cut the log, load it ───►        │ dirty: applied at once, a snapshot comes first
 //!   SNAP ──► take over the tree ─────►        ┘
 //! ```
-//! While the main thread waits for the disk it is *busy*, and packets are stalled in order. A learner
-//! that leaves while memory holds what no file holds (*dirty*) forgets it and reads its disk again.
+//! A learner that leaves while memory holds what no file holds (*dirty*) forgets it and reads its disk again.
 //!
 //! In ZooKeeper: `Learner.syncWithLeader`.
 
@@ -24,7 +23,7 @@ use super::state::Phase;
 use super::sync_plan::SyncMode;
 use crate::protocol::decision::{Decision, LeaveReason};
 use crate::protocol::machine::{Effect, HaltReason, Timer};
-use crate::protocol::switch::{Switch, Switches};
+use crate::protocol::switch::{Profile, Switch, Switches};
 use zablab_store::base::{Queue, ServerId, SessionId};
 use zablab_store::model::{Epoch, Record, Zxid};
 use zablab_store::storage::epochs::EpochFile;
@@ -113,6 +112,10 @@ pub struct Learning {
     pub busy: bool,
     /// Packets that wait.
     pub stalled: Queue<Packet>,
+    /// The connection closed behind those packets.
+    pub closed: bool,
+    /// Zxid of the last proposal of the synchronisation.
+    pub last_received: Option<Zxid>,
     /// The mode that was chosen for it.
     pub mode: Option<SyncMode>,
     /// Received and not logged yet.
@@ -142,6 +145,8 @@ impl Learning {
             tries: 0,
             busy: false,
             stalled: Queue::new(),
+            closed: false,
+            last_received: None,
             mode: None,
             not_logged: Queue::new(),
             committed: Queue::new(),
@@ -186,6 +191,9 @@ impl Peer {
             Packet::Snap { zxid, image } => {
                 self.set_mode(SyncMode::Snap);
                 self.load_image(cx, zxid, &image);
+            }
+            Packet::Proposal(record) | Packet::Inform(record) if self.refuses_gap(&record) => {
+                self.leave(cx, LeaveReason::GapInDiff);
             }
             Packet::Proposal(record) => self.queue_synced(record, false),
             Packet::Inform(record) => self.queue_synced(record, true),
@@ -241,9 +249,7 @@ impl Peer {
             self.drop_snapshots(cx);
         }
         let steps = truncation_steps(newer, cut, self.config.switches);
-        if let Part::Learning(learning) = &mut self.part {
-            learning.busy = true;
-        }
+        self.block(cx);
         self.start_job(cx, steps, Then::Truncated(zxid));
     }
 
@@ -288,10 +294,22 @@ impl Peer {
         let Part::Learning(learning) = &mut self.part else {
             return;
         };
+        learning.last_received = Some(zxid);
         learning.not_logged.push_back(record);
         if committed {
             self.commit_synced(zxid);
         }
+    }
+
+    /// Since 3.9.4 each proposal of a synchronisation must follow the one before it, or belong to a later epoch
+    /// (ZOOKEEPER-4925). The first one is not compared with anything.
+    fn refuses_gap(&self, record: &Record) -> bool {
+        let Part::Learning(learning) = &self.part else {
+            return false;
+        };
+        let zxid = record.zxid();
+        let skips = |last: Zxid| zxid.0 != last.0 + 1 && zxid.epoch() <= last.epoch();
+        self.config.profile != Profile::V3_8_0 && learning.last_received.is_some_and(skips)
     }
 
     /// A release that leaves its history to the log queue no longer knows, after NEWLEADER, what was
@@ -339,8 +357,8 @@ impl Peer {
             let epoch = learning.epoch;
             match verb {
                 Durably::Snapshot => {
-                    learning.busy = true;
                     learning.dirty = false;
+                    self.block(cx);
                     self.write_synced_snapshot(cx);
                     return;
                 }
@@ -361,14 +379,14 @@ impl Peer {
                 }
                 Durably::Fsync if self.pipeline.durable == self.pipeline.logged => {}
                 Durably::Fsync => {
-                    learning.busy = true;
+                    self.block(cx);
                     let steps = vec![DiskStep::Sync(self.log_target())];
                     let then = Then::HistorySynced(self.pipeline.logged);
                     self.start_job(cx, steps, then);
                     return;
                 }
                 Durably::CurrentEpoch => {
-                    learning.busy = true;
+                    self.block(cx);
                     let then = Then::LearnerCurrent(epoch);
                     self.write_epoch(cx, EpochFile::Current, epoch, then);
                     return;
@@ -444,7 +462,6 @@ impl Peer {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::protocol::Profile;
 
     #[test]
     fn the_right_order_is_history_fsync_epoch_ack() {

@@ -60,6 +60,7 @@ mod notices;
 pub mod packet;
 pub mod peer;
 pub mod pipeline;
+mod reading;
 mod restore;
 pub mod service;
 mod sessions;

@@ -27,6 +27,8 @@ use zablab_store::tree::{Database, TreeRules, is_poison};
 /// How long a learner waits between attempts to reach the leader, and how often it tries.
 const RECONNECT_AFTER: Duration = Duration::from_ms(100);
 const RECONNECT_TRIES: u32 = 5;
+/// The longest pause of an observer before it looks for a leader. ZooKeeper: `observer.election.DelayMs`.
+const OBSERVER_DELAY: Duration = Duration::from_ms(200);
 
 /// What a machine sees while it handles one input.
 pub struct Cx<'a> {
@@ -71,9 +73,11 @@ pub struct Peer {
     /// Its vote when the running election began: the leader it had, at first itself.
     pub(super) last_vote: Vote,
     pub(super) election: Option<Election>,
-    /// Newest notifications heard while its own writes settled, before the election begins.
+    /// Newest notifications heard after a start or in an observer's pause, before the election begins.
     pub(super) early_votes: BTreeMap<ServerId, Heard>,
     pub(super) settling: bool,
+    /// The role that it gave up, until its writes have settled. Other servers still hear of that role.
+    pub(super) leaving: Option<Role>,
     /// A cut would have left its disk without a snapshot: it asks for the whole tree.
     pub(super) needs_snap: bool,
     /// What memory holds is to be forgotten: the disk is read again once its writes have settled.
@@ -107,6 +111,7 @@ impl Peer {
             election: None,
             early_votes: BTreeMap::new(),
             settling: false,
+            leaving: None,
             needs_snap: false,
             reload: false,
             reloaded: false,
@@ -284,38 +289,9 @@ impl Peer {
                 self.on_learner_packet(cx, from, packet);
             }
             Part::Learning(learning) if learning.leader == from => {
-                let limit = if learning.stage < LearnStage::Synced {
-                    self.init_limit()
-                } else {
-                    self.sync_limit()
-                };
-                cx.out.arm(Timer::ReadTimeout, limit);
-                let Part::Learning(learning) = &mut self.part else {
-                    return;
-                };
-                if learning.busy {
-                    learning.stalled.push_back(packet);
-                } else {
-                    self.on_leader_packet(cx, packet);
-                }
+                self.receive_from_leader(cx, packet);
             }
             Part::Learning(_) => {}
-        }
-    }
-
-    /// Hands a learner the packets that came while its main thread waited for the disk.
-    pub(super) fn drain_stalled(&mut self, cx: &mut Cx<'_>) {
-        loop {
-            let Part::Learning(learning) = &mut self.part else {
-                return;
-            };
-            if learning.busy {
-                return;
-            }
-            let Some(packet) = learning.stalled.pop_front() else {
-                return;
-            };
-            self.on_leader_packet(cx, packet);
         }
     }
 
@@ -342,7 +318,7 @@ impl Peer {
         }
     }
 
-    fn on_leader_packet(&mut self, cx: &mut Cx<'_>, packet: Packet) {
+    pub(super) fn on_leader_packet(&mut self, cx: &mut Cx<'_>, packet: Packet) {
         let serving = self.serves();
         match packet {
             Packet::LeaderInfo { epoch } => self.on_leader_info(cx, epoch),
@@ -368,6 +344,7 @@ impl Peer {
             Timer::Reaper => self.on_reaper(cx),
             Timer::SessionBucket => self.expire_sessions(cx),
             Timer::Turn => self.on_turn(cx),
+            Timer::ObserverDelay => self.start_election(cx),
         }
     }
 
@@ -414,6 +391,7 @@ impl Peer {
                     cx.out.arm(Timer::Reconnect, RECONNECT_AFTER);
                 }
                 LearnStage::Connecting => self.leave(cx, LeaveReason::LeaderUnreachable),
+                _ if l.busy => l.closed = true,
                 _ => self.leave(cx, LeaveReason::ConnectionLost),
             },
             _ => {}
@@ -424,7 +402,7 @@ impl Peer {
     /// not even take what that writes, the process ends.
     fn on_disk_failed(&mut self, cx: &mut Cx<'_>) {
         cx.out.decide(Decision::DiskRefused);
-        if self.reloaded {
+        if self.reloaded || self.jobs.ends_in_refusal() {
             cx.out.push(Effect::Halt(HaltReason::DiskRefuses));
             return;
         }
@@ -527,6 +505,7 @@ impl Peer {
             Timer::Reaper,
             Timer::SessionBucket,
             Timer::Turn,
+            Timer::ObserverDelay,
         ];
         for timer in timers {
             cx.out.push(Effect::Disarm(timer));
@@ -535,6 +514,7 @@ impl Peer {
             self.abandon_walk(cx);
         }
         self.close_clients(cx);
+        self.leaving = Some(self.role()).filter(|role| *role != Role::Looking);
         match std::mem::replace(&mut self.part, Part::Looking) {
             Part::Looking => Vec::new(),
             Part::Leading(leading) => {
@@ -560,8 +540,15 @@ impl Peer {
             return;
         }
         self.settling = false;
+        let observed = self.leaving.take() == Some(Role::Observing);
+        let pauses = observed && self.config.profile.delays_observers();
         match self.config.protocol.has_leader() {
             _ if self.config.standalone => self.serve_alone(cx),
+            true if pauses => cx.out.push(Effect::Arm {
+                timer: Timer::ObserverDelay,
+                at_least: Duration::ZERO,
+                at_most: OBSERVER_DELAY,
+            }),
             true => self.start_election(cx),
             false => self.serve_among_equals(cx),
         }

@@ -162,8 +162,10 @@ pub fn plan(
     }
     match disk_log() {
         Ok(mut records) if records.iter().any(|r| r.zxid() == min) => {
-            records.retain(|r| r.zxid() < min);
-            records.extend_from_slice(committed);
+            // The record `min` comes from the disk: a leader that started from a snapshot of its last write has
+            // nothing in memory.
+            records.retain(|r| r.zxid() <= min);
+            records.extend(committed.iter().skip(1).cloned());
             walk(peer, &records, last, max, SyncReason::InDiskLog { min })
         }
         found => {
@@ -308,6 +310,14 @@ mod tests {
             (SyncMode::Diff, z(1, 8), vec![z(1, 6), z(1, 7), z(1, 8)])
         );
         assert_eq!(choose(z(1, 5), &window, None).0, SyncMode::Snap);
+    }
+
+    #[test]
+    fn a_leader_with_nothing_in_memory_sends_its_last_write_from_the_disk() {
+        let disk = [z(1, 1), z(1, 2), z(1, 3)];
+        let planned = plan(z(1, 1), &[], z(1, 3), || Ok(log(&disk)));
+        let sent: Vec<Zxid> = planned.records.iter().map(|r| r.zxid()).collect();
+        assert_eq!((planned.plan.mode, &*sent), (SyncMode::Diff, &disk[1..]));
     }
 
     #[test]

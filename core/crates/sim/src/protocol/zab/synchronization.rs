@@ -225,7 +225,7 @@ impl Peer {
     /// with a timeout for each read, not for the whole.
     pub(super) fn on_bytes(&mut self, cx: &mut Cx<'_>, peer: ServerId) {
         self.heard_from(cx.now, peer);
-        if matches!(&self.part, Part::Learning(learning) if learning.leader == peer) {
+        if matches!(&self.part, Part::Learning(l) if l.leader == peer && !l.busy) {
             cx.out.arm(Timer::ReadTimeout, self.init_limit());
         }
     }
@@ -264,8 +264,9 @@ fn disk_log(
     if switches.on(Switch::CheckDiskLog) && peer < floor {
         return Err(NoDiskLog::BeginsLater);
     }
-    let snapshot = newest_snapshot_size(cx.disk).ok_or(NoDiskLog::TooLong)?;
-    if bytes_behind(cx.disk, peer) > snapshot * 33 / 100 {
+    // Without a snapshot the limit is 0, which ZooKeeper reads as no limit.
+    let limit = newest_snapshot_size(cx.disk).unwrap_or(0) * 33 / 100;
+    if limit > 0 && bytes_behind(cx.disk, peer) > limit {
         return Err(NoDiskLog::TooLong);
     }
     let mut records: Vec<Arc<Record>> = Vec::new();

@@ -110,7 +110,7 @@ impl Run<'_> {
         let parent_key = self.tree.key(parent).ok_or(ErrorCode::NoNode)?.clone();
         if self.is_there(birth.path, parent, name) {
             if self.rules.renew_acl {
-                self.tree.give_acl(birth.path, birth.acl);
+                self.tree.renew_acl(birth.path, birth.acl);
             } else {
                 // The list gets into the table for a node that may hold its number already; the
                 // use is counted twice and the list may stay for ever.

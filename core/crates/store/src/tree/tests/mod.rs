@@ -172,6 +172,16 @@ fn created(applied: &Applied) -> &str {
 
 /// The books of a database that saw its transactions once and in order.
 fn assert_books(db: &Database) {
+    assert_books_after(db, false);
+}
+
+/// As in ZooKeeper, a create that is replayed over its own node counts its access list once more. Too many uses only keep a
+/// list until the next start; too few would take it from a node.
+fn assert_books_after_replay(db: &Database) {
+    assert_books_after(db, true);
+}
+
+fn assert_books_after(db: &Database, replayed: bool) {
     let tree = &db.tree;
     let sum = tree
         .iter()
@@ -203,6 +213,10 @@ fn assert_books(db: &Database) {
     }
     for (id, _) in tree.acls().iter() {
         let users = tree.iter().filter(|(_, node)| node.acl == id).count();
-        assert_eq!(tree.acls().uses(id) as usize, users, "uses of {id:?}");
+        let uses = tree.acls().uses(id) as usize;
+        assert!(
+            uses == users || replayed && uses > users,
+            "{id:?}: {uses} uses, {users} nodes"
+        );
     }
 }

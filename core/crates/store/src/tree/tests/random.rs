@@ -189,7 +189,7 @@ proptest! {
         prop_assert_eq!(again.tree.digest(), leader.db.tree.digest());
         prop_assert_eq!(again.last_zxid, leader.db.last_zxid);
         prop_assert_eq!(&again.sessions, &leader.db.sessions);
-        assert_books(&again);
+        assert_books_after_replay(&again);
     }
 
     #[test]
@@ -213,7 +213,7 @@ proptest! {
         prop_assert_eq!(recovered.tree.difference(&leader.db.tree), None);
         prop_assert_eq!(recovered.tree.digest(), leader.db.tree.digest());
         prop_assert_eq!(&recovered.sessions, &leader.db.sessions);
-        assert_books(&recovered);
+        assert_books_after_replay(&recovered);
     }
 
     #[test]

@@ -15,6 +15,8 @@
 //! A claim that fails does not stop the run; a command that the world refuses does, since what
 //! follows would be about another run than the one that was meant.
 
+mod trial;
+
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
@@ -24,9 +26,9 @@ use super::claim::Scene;
 use super::error::{Position, Problem, ScriptError};
 use super::parser::STEPS_MAX;
 use super::print;
-use zablab_sim::check::Property;
 use zablab_sim::check::liveness::calm;
 use zablab_sim::check::verdict::LAMPS;
+use zablab_sim::check::{Property, Violation};
 use zablab_sim::history::{Keep, Timeline};
 use zablab_sim::protocol::{Profile, Switches};
 use zablab_sim::world::config::Config;
@@ -109,6 +111,18 @@ pub struct Runner {
     ended_at: Option<u64>,
     end: Option<Progress>,
     images: Images,
+    purpose: Purpose,
+}
+
+/// What a runner is for. That decides when it looks for the cause of a breach, which takes replays of the whole script.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Purpose {
+    /// The script is whole: it looks at once.
+    Run,
+    /// Lines are still being added: it looks when it is closed.
+    Grow,
+    /// It is such a replay, or nobody reads its causes: it never looks.
+    Trial,
 }
 
 /// Data directories by the names that scripts call them.
@@ -140,10 +154,29 @@ impl Runner {
         if let Some(profile) = options.profile {
             config = Arc::new(under_profile(&config, profile));
         }
+        Self::under(config, program, options, Purpose::Run)
+    }
+
+    /// The same without the search for causes, for callers that run many scripts and only ask what breaks.
+    #[must_use]
+    pub fn without_causes(mut self) -> Self {
+        self.purpose = Purpose::Trial;
+        self
+    }
+
+    fn under(
+        config: Arc<Config>,
+        program: Arc<Program>,
+        options: Options,
+        purpose: Purpose,
+    ) -> Self {
+        let mut timeline = Timeline::new(config, options.keep);
+        timeline.set_finds_causes(false);
         Self {
             program,
             options,
-            timeline: Timeline::new(config, options.keep),
+            timeline,
+            purpose,
             book: Book::default(),
             next: 0,
             wait: None,
@@ -205,6 +238,7 @@ impl Runner {
     pub fn play(&mut self, action: Action, witness: &mut impl Witness) -> Result<(), ScriptError> {
         let line = self.program.lines.len() as u32 + FIRST_LINE;
         let at = Position { line, column: 1 };
+        self.purpose = Purpose::Grow;
         Arc::make_mut(&mut self.program)
             .lines
             .push(Line { at, action });
@@ -222,6 +256,10 @@ impl Runner {
         if self.end.is_none() {
             self.judge_liveness();
             self.judge_the_end();
+            if self.purpose == Purpose::Grow {
+                self.purpose = Purpose::Run;
+            }
+            self.find_causes();
             self.end = Some(Progress::Finished);
         }
     }
@@ -248,7 +286,8 @@ impl Runner {
     }
 
     /// The run, to be taken over: the script ends here.
-    pub fn into_timeline(self) -> Timeline {
+    pub fn into_timeline(mut self) -> Timeline {
+        self.timeline.set_finds_causes(true);
         self.timeline
     }
 
@@ -278,12 +317,16 @@ impl Runner {
     }
 
     /// Properties that are broken although no line says that they must be: neither its name, nor its
-    /// lamp, nor, for S9, that a write is lost, nor, for data that differs, that its digest does.
+    /// lamp, nor, for S9, that a write is lost, nor, for data that differs, that its digest does. What clients
+    /// see of a breach inside the servers (S18, S19) needs no line of its own.
     pub fn unforeseen(&self) -> Vec<Property> {
         let verdicts = self.timeline.monitor().verdicts();
         let broken = verdicts.violations().map(|v| v.property);
-        let follows =
-            |p| matches!(p, Property::S5 | Property::S14) && self.is_foreseen(Property::S15);
+        let inside = |v: &Violation| v.property.is_safety() && !v.property.is_of_clients();
+        let follows = |p: Property| match p {
+            Property::S5 | Property::S14 => self.is_foreseen(Property::S15),
+            _ => p.is_of_clients() && verdicts.violations().any(inside),
+        };
         broken
             .filter(|p| !self.is_foreseen(*p) && !follows(*p))
             .collect()
@@ -340,12 +383,17 @@ impl Runner {
             } => self.wait = Some(Wait::Events(*instant, *n)),
             Action::Until { within, .. } => self.wait = Some(Wait::Claim(now + *within)),
             Action::Expect(claim) => {
-                if asks_for_liveness(claim) {
+                let property = named_property(claim);
+                if property.is_some_and(|it| !it.is_safety()) {
                     self.judge_liveness();
                 }
                 if self.is_at_the_end() {
                     self.judge_the_end();
+                } else if property.is_some_and(Property::is_of_clients) {
+                    let (monitor, world) = self.timeline.monitor_mut();
+                    monitor.judge_answers(world);
                 }
+                self.find_causes();
                 let ok = self.scene().holds(claim);
                 self.judged(line.at, claim, ok, None, witness);
             }
@@ -510,7 +558,8 @@ impl Runner {
         self.next += 1;
     }
 
-    fn tell(&self, witness: &mut impl Witness) {
+    fn tell(&mut self, witness: &mut impl Witness) {
+        self.find_causes();
         if let Some(step) = self.timeline.last() {
             witness.step(step, &self.timeline);
         }
@@ -549,14 +598,20 @@ fn says_broken(claim: &Claim, property: Property) -> bool {
         Fact::Lamp { name, green } => {
             *green == claim.not && LAMPS.iter().any(|l| l.0 == name && l.1 == property)
         }
-        Fact::Property { name, holds } => *holds == claim.not && name == property.name(),
+        Fact::Property { name, holds } => {
+            *holds == claim.not && Property::from_name(name) == Some(property)
+        }
         Fact::Lost(target) => target.is_some() != claim.not && property == Property::S9,
         _ => false,
     }
 }
 
-fn asks_for_liveness(claim: &Claim) -> bool {
-    matches!(&claim.fact, Fact::Property { name, .. } if name.starts_with('L'))
+/// The property that a claim is about, if it names one.
+fn named_property(claim: &Claim) -> Option<Property> {
+    match &claim.fact {
+        Fact::Property { name, .. } => Property::from_name(name),
+        _ => None,
+    }
 }
 
 /// The same run under another release; what was turned off by name stays off.

@@ -1,0 +1,102 @@
+//! What to say of an unknown verb: people bring the words of other tools, and those are no typing errors.
+
+use super::super::error::{Phrase, Problem, ScriptError, nearest};
+use super::args::Piece;
+
+/// Words that people try, and the verbs that do what they mean.
+type Synonyms = &'static [(&'static [&'static str], &'static [&'static str])];
+
+/// For the first word of a line.
+pub const OF_LINES: Synonyms = &[
+    (
+        &[
+            "kill",
+            "die",
+            "fail",
+            "down",
+            "shutdown",
+            "poweroff",
+            "terminate",
+            "halt",
+        ],
+        &["crash"],
+    ),
+    (&["stop"], &["crash", "pause"]),
+    (
+        &[
+            "start", "boot", "reboot", "up", "revive", "recover", "launch",
+        ],
+        &["restart"],
+    ),
+    (&["freeze", "suspend", "hang"], &["pause"]),
+    (&["unfreeze", "unpause", "continue", "thaw"], &["resume"]),
+    (
+        &["isolate", "split", "disconnect", "block", "unplug"],
+        &["partition", "cut"],
+    ),
+    (
+        &["reconnect", "repair", "unblock", "mend", "fix"],
+        &["heal"],
+    ),
+    (&["connect", "session"], &["client"]),
+    (&["drop"], &["lose"]),
+    (&["delay", "lag", "latency"], &["late", "slow"]),
+    (&["sleep", "advance", "tick"], &["run"]),
+    (&["wait", "await"], &["run", "until"]),
+    (&["assert", "check", "verify"], &["expect"]),
+    (&["erase", "format", "clear", "reset"], &["wipe"]),
+    (&["corrupt"], &["disk"]),
+    (&["cluster", "servers", "config"], &["ensemble"]),
+    (&["print", "echo", "comment"], &["note"]),
+];
+
+/// For the word behind the name of a client.
+pub const OF_CLIENTS: Synonyms = &[
+    (&["read", "cat", "getdata"], &["get"]),
+    (&["write", "put"], &["create", "set"]),
+    (&["update", "setdata"], &["set"]),
+    (&["add", "mkdir", "touch", "insert"], &["create"]),
+    (&["rm", "del", "remove", "rmr", "deleteall"], &["delete"]),
+    (&["list", "children", "getchildren"], &["ls"]),
+    (&["stat"], &["exists"]),
+    (&["quit", "exit", "logout"], &["close"]),
+    (&["disconnect", "reconnect"], &["drop", "close"]),
+    (&["kill", "crash"], &["close", "drop"]),
+    (&["addauth", "login"], &["auth"]),
+    (&["addwatch", "subscribe"], &["watch"]),
+    (&["removewatches", "unsubscribe"], &["unwatch"]),
+    (&["setacl"], &["acl"]),
+];
+
+/// The error for a word that is none of `words`. It offers the verbs of that meaning, else the nearest spelling, and else
+/// lists all words.
+pub fn unknown<'a>(
+    found: &Piece,
+    what: Phrase,
+    synonyms: Synonyms,
+    words: impl Iterator<Item = &'a str> + Clone,
+) -> ScriptError {
+    let small = found.text.to_ascii_lowercase();
+    let meant = synonyms
+        .iter()
+        .find(|(tried, _)| tried.contains(&small.as_str()));
+    let offers: Vec<&str> = match meant {
+        Some((_, verbs)) => verbs.to_vec(),
+        None => nearest(&found.text, words.clone()).into_iter().collect(),
+    };
+    let advice = match offers[..] {
+        [] => {
+            let all = words.collect::<Vec<_>>().join(", ");
+            text!("; these can stand here: {all}", "；此处可以写：{all}"; all)
+        }
+        [one] => return ScriptError::new(found.at, Problem::meant(what, &found.text, one)),
+        [first, second, ..] => text!(
+            "; did you mean {first} or {second}?", "；是否想写 {first} 或 {second}？";
+            first = format!("{first:?}"), second = format!("{second:?}")
+        ),
+    };
+    let problem = Problem::expected(what, Some(&found.text)).text();
+    let problem =
+        Problem::Misplaced(text!("{problem}{advice}", "{problem}{advice}"; problem, advice));
+    ScriptError::new(found.at, problem)
+}

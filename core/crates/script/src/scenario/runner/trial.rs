@@ -1,0 +1,40 @@
+//! A script played again under another configuration, to find the [cause](zablab_sim::check::blame) of a breach.
+//!
+//! The lines are played, not the instants of the first run. So "the correction cures this run" is what a reader sees who adds
+//! `on=` to the script.
+
+use std::sync::Arc;
+
+use super::{Options, Purpose, Runner};
+use crate::scenario::ast::Action;
+use zablab_sim::check::blame::Trial;
+
+impl Runner {
+    /// Finds the causes of new breaches, if this is the time for it.
+    pub(super) fn find_causes(&mut self) {
+        if self.purpose != Purpose::Run || !self.timeline.monitor().has_untested_breach() {
+            return;
+        }
+        let config = Arc::clone(self.world().config());
+        let (program, images) = (&self.program, &self.images);
+        self.timeline.find_causes(&|trial| {
+            let (config, program) = (trial.config(&config), Arc::clone(program));
+            let again = Self::under(config, program, Options::default(), Purpose::Trial);
+            again.with_images(images.clone()).play_trial(trial);
+        });
+    }
+
+    fn play_trial(mut self, trial: &mut Trial) {
+        while self.end.is_none() && trial.observe(self.world(), self.timeline.monitor()) {
+            let is_done = match (self.wait, self.line().map(|line| &line.action)) {
+                (Some(wait), _) => self.go_on(wait, &mut ()).is_ok(),
+                (None, Some(Action::Perform(command))) if !trial.admits(command) => false,
+                (None, _) => self.begin_line(&mut ()).is_ok(),
+            };
+            if !is_done {
+                self.line_done();
+            }
+        }
+        trial.observe(self.world(), self.timeline.monitor());
+    }
+}

@@ -1,0 +1,64 @@
+//! A recording played again under another configuration, to find the [cause](crate::check::blame) of a breach.
+
+use super::recording::Recording;
+use crate::check::Monitor;
+use crate::check::blame::Trial;
+use crate::world::{Step, World};
+use zablab_store::base::{Duration, Instant};
+
+/// How long the replay goes on behind the end of the run, so that a breach which is only put off is still seen.
+const GOES_ON: Duration = Duration::from_s(10);
+
+/// Gives each command of a run that ended at `end` at its instant. While the replay is still the same run, that is also the same
+/// step.
+pub(super) fn play(recording: &Recording, end: Instant, trial: &mut Trial) {
+    let config = trial.config(&recording.config);
+    let mut replay = Replay {
+        monitor: Monitor::new(&config),
+        world: World::new(config),
+        trial,
+    };
+    if replay.commands(recording).is_some() && replay.up_to(end + GOES_ON, 0).is_some() {
+        replay.monitor.finish(&replay.world);
+        replay.trial.observe(&replay.world, &replay.monitor);
+    }
+}
+
+/// Its methods give `None` when the trial has seen enough.
+struct Replay<'a> {
+    world: World,
+    monitor: Monitor,
+    trial: &'a mut Trial,
+}
+
+impl Replay<'_> {
+    fn commands(&mut self, recording: &Recording) -> Option<()> {
+        for recorded in &recording.commands {
+            self.up_to(recorded.at, recorded.at_step)?;
+            self.world.advance_to(recorded.at);
+            if self.trial.admits(&recorded.command)
+                && let Ok(step) = self.world.perform(&recorded.command)
+            {
+                self.observe(&step)?;
+            }
+        }
+        Some(())
+    }
+
+    /// Lets every event before the instant happen, and those of the instant until the run has so many steps.
+    fn up_to(&mut self, instant: Instant, steps: u64) -> Option<()> {
+        loop {
+            let before = u64::from(self.world.steps() >= steps);
+            let limit = instant.0.checked_sub(before).map(Instant);
+            match limit.and_then(|limit| self.world.step_until(limit)) {
+                Some(step) => self.observe(&step)?,
+                None => return Some(()),
+            }
+        }
+    }
+
+    fn observe(&mut self, step: &Step) -> Option<()> {
+        self.monitor.observe(step, &self.world);
+        self.trial.observe(&self.world, &self.monitor).then_some(())
+    }
+}
