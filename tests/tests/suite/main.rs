@@ -1,6 +1,7 @@
 //! The native tests that use the engine from outside. They are one program, because each further one is linked with the
 //! whole engine again.
 
+mod causes;
 mod contrast;
 mod decisions;
 mod defects;

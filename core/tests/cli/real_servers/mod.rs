@@ -8,6 +8,7 @@
 //! Needs Java, ZooKeeper's jars and Python: `cargo xtask test oracle` brings them. The servers are
 //! started by `tests/oracle/verify.py`, on loopback, on copies.
 
+mod differential;
 mod live;
 
 use std::fs;
@@ -176,18 +177,22 @@ fn a_real_ensemble_does_as_the_simulated_one() {
         rooms.push(("real disks", real.to_vec(), order));
     }
     none(&side_by_side(&rooms, |(name, disks, order)| {
-        let name = format!("{name}, order {order}");
-        let ours = zablab("boot", disks, &["--order", order])?;
-        let start = || verify(disks, &["--ensemble", "--order", order]);
-        let mut theirs = start()?;
-        for _ in 0..STARTS_MORE {
-            if !elected_again(&ours, &theirs) {
-                break;
-            }
-            theirs = start()?;
-        }
-        same_start(&ours, &theirs).map_err(|why| format!("{name}: {why}"))
+        starts_alike(disks, order, &[]).map_err(|why| format!("{name}, order {order}: {why}"))
     }));
+}
+
+/// Starts the disks in that order with `zablab boot` and its `options`, and with real servers.
+fn starts_alike(disks: &[PathBuf], order: &str, options: &[&str]) -> Result<(), String> {
+    let ours = zablab("boot", disks, &[&["--order", order], options].concat())?;
+    let start = || verify(disks, &["--ensemble", "--order", order]);
+    let mut theirs = start()?;
+    for _ in 0..STARTS_MORE {
+        if !elected_again(&ours, &theirs) {
+            break;
+        }
+        theirs = start()?;
+    }
+    same_start(&ours, &theirs)
 }
 
 /// On a busy machine a real leader may miss its followers and be elected once more. That says nothing about the
@@ -209,7 +214,7 @@ fn same_start(ours: &Value, theirs: &Value) -> Result<(), String> {
     let mut wrong = Vec::new();
     for id in ["1", "2", "3"] {
         let (ours, theirs) = (&ours["servers"][id], &theirs["servers"][id]);
-        for key in ["mode", "epochBefore", "epochAfter", "sync"] {
+        for key in ["mode", "zxid", "epochBefore", "epochAfter", "sync"] {
             if told(&ours[key]) != theirs[key] || theirs["mode"].is_null() {
                 wrong.push(format!(
                     "S{id} {key}: really {}, here {}",
