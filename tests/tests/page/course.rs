@@ -207,3 +207,24 @@ fn ten_thousand_changed_messages_do_no_harm() {
         page.assert_console_clean().await;
     });
 }
+
+#[test]
+fn revealed_answers_are_whole_on_a_low_projector() {
+    in_browser(async |site, browser| {
+        let mut view = View::sized(1280, 720);
+        view.reduced_motion = true;
+        for id in ["all-must-agree", "half-elects"] {
+            let query = format!("s={id}&ui=present");
+            let page = browser.switch(&site.page(), &query, "", &view).await;
+            for _ in 0..12 {
+                if page.count(".hopt.right").await == 0 {
+                    page.press("hall", "next").await;
+                }
+            }
+            let bottom =
+                |css| format!("document.querySelector('{css}').getBoundingClientRect().bottom");
+            let whole = format!("{} <= {}", bottom(".hopt.right"), bottom(".hall"));
+            assert_eq!(page.value(&whole).await, true, "{id}");
+        }
+    });
+}
