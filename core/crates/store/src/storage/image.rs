@@ -14,6 +14,7 @@ use sha2::{Digest, Sha256};
 
 use super::content::Content;
 use super::disk::ReadFiles;
+use super::myid::MyId;
 use super::op::FileName;
 
 /// Bytes that are digested at once.
@@ -47,10 +48,11 @@ impl fmt::Debug for Image {
     }
 }
 
-/// The number in a `myid` file, which may begin with a byte order mark.
+/// The number in a `myid` file, if it is one from 1 to 255.
+#[deprecated(note = "a server may have any 64-bit number: use `MyId::read`")]
 pub fn myid(text: &str) -> Option<u8> {
-    let number = text.trim_start_matches('\u{feff}').trim().parse();
-    number.ok().filter(|number| *number > 0)
+    let number = MyId::read(text.trim_start().as_bytes()).meant()?;
+    u8::try_from(number).ok().filter(|number| *number > 0)
 }
 
 impl ReadFiles for Image {

@@ -14,6 +14,7 @@
 //!   recovery snapshot + log ──► database, with a report
 //!   fields   the names that readers give to bytes                      anatomy   every byte of a file named
 //!   image    the files of a real directory, brought into a run
+//!   myid     the number of a real server   pairing   which directory of logs is whose
 //!   archive  files in a tar archive, read and written piece by piece
 //!   backup   taken, verified, restored
 //!   purge    what may go                damage   what a person breaks
@@ -38,7 +39,9 @@ mod inode;
 pub mod jute;
 pub mod log_reader;
 pub mod log_writer;
+pub mod myid;
 pub mod op;
+pub mod pairing;
 pub mod purge;
 pub mod recovery;
 pub mod report;
@@ -57,6 +60,7 @@ pub use fields::{Field, Name, Value};
 pub use image::{Digesting, Image};
 pub use log_reader::{Found, LogFile, StopWhy};
 pub use log_writer::LogWriter;
+pub use myid::MyId;
 pub use op::{DiskStep, FileName, FileOp, SyncTarget};
 pub use recovery::{GapRule, Progress, RecoverOptions, Recovering, Recovery, recover};
 pub use report::{Finding, Misplaced, Refusal, Report};

@@ -77,6 +77,11 @@ impl Replay {
         options: &RecoverOptions,
         books: &mut Books<'_>,
     ) -> Result<bool, Refusal> {
+        // What lies behind the wanted transaction is not read, because damage there does not matter.
+        if options.until.is_some_and(|until| self.last >= until) {
+            self.end(books.report);
+            return Ok(false);
+        }
         let found = self.log.next();
         self.note_stops(options, books)?;
         let Some(found) = found else {
