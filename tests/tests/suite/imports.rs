@@ -271,6 +271,99 @@ fn three_real_disks_become_an_ensemble_that_runs_on() {
     assert_eq!(lab.transport().branches.len(), 2);
 }
 
+/// The recorded servers with their logs apart. `#` in a name stands for the number of the server.
+fn split_ensemble(data: &str, logs: &str) -> Vec<(String, Vec<u8>)> {
+    let moved = |(path, bytes): (String, Vec<u8>)| {
+        let (server, rest) = path.split_once('/').expect("it lies in a directory");
+        let dir = if rest.contains("/log.") { logs } else { data };
+        (format!("{}/{rest}", dir.replace('#', &server[1..])), bytes)
+    };
+    ensemble().into_iter().map(moved).collect()
+}
+
+fn shown(files: &[(String, Vec<u8>)]) -> Arc<ImportView> {
+    let mut lab = lab();
+    bring_files(&mut lab, files);
+    lab.imported().expect("the disks are shown")
+}
+
+#[track_caller]
+fn assert_noted(view: &ImportView, words: &str) {
+    let has = view.notes.iter().any(|note| note.en.contains(words));
+    assert!(has, "no {words:?} in {:?}", view.notes);
+}
+
+#[test]
+fn each_server_is_joined_with_its_own_log_directory() {
+    let whole = shown(&ensemble());
+    for (data, logs) in [
+        ("zk#/data", "zk#/datalog"),
+        ("zk#.tar.gz/data", "zk#.tar.gz/datalog"),
+        ("zk#-data.tgz/data", "zk#-datalog.tgz/datalog"),
+        ("zk#-data.tgz", "zk#-datalog.zip"),
+        ("all.zip/data/zk#", "all.zip/logs/zk#"),
+        ("zk#.tar.gz/data", "zk#.tar.gz/data"),
+    ] {
+        let view = shown(&split_ensemble(data, logs));
+        assert_eq!(zxids(&view), zxids(&whole), "{data}: {:?}", view.notes);
+        if data != logs {
+            let [data, logs] = [data, logs].map(|name| name.replace('#', "3"));
+            assert_noted(
+                &view,
+                &format!("{logs} is taken as the log directory of {data}"),
+            );
+        }
+    }
+}
+
+#[test]
+fn halves_of_different_servers_are_not_joined() {
+    let mut files = split_ensemble("zk#/data", "zk#/datalog");
+    files.retain(|(path, _)| path.starts_with("zk1/data/") || path.starts_with("zk2/datalog/"));
+    let view = shown(&files);
+    assert_eq!(view.disks.len(), 2);
+    assert_noted(&view, "zk2/datalog has logs and no snapshot");
+}
+
+#[test]
+fn any_myid_orders_the_disks() {
+    let mut files = ensemble();
+    for (server, myid) in [("s1", "1001\n"), ("s2", "0"), ("s3", "20 ")] {
+        let file = files.iter_mut().find(|it| it.0 == format!("{server}/myid"));
+        file.expect("each has one").1 = myid.into();
+    }
+    let view = shown(&files);
+    let names: Vec<&str> = view.disks.iter().map(|disk| disk.name.as_str()).collect();
+    assert_eq!(names, ["s2", "s3", "s1"]);
+    assert_noted(&view, "0, 20, 1001");
+    assert_noted(&view, "does not start from s3: myid has a blank");
+}
+
+#[test]
+fn whatever_is_skipped_gets_a_note() {
+    let file = |path: &str, text: &str| (path.to_owned(), text.as_bytes().to_vec());
+    let mut files = ensemble();
+    files.extend([
+        file("new/myid", "4"),
+        file("s1/version-2/currentEpoch", "9"),
+        file("s1/._run.zab", "attributes"),
+    ]);
+    files.extend((1..=7).map(|n| file(&format!("t{n}/snapshot.0"), "")));
+    let view = shown(&files);
+    assert_noted(&view, "no snapshot and no log in them: new");
+    assert_noted(&view, "of that name already: s1/version-2/currentEpoch");
+    assert_noted(&view, "._run.zab");
+    assert_noted(&view, "the first 9 are shown. Left out: t7");
+
+    let mut files = ensemble();
+    files.extend([file("a.zab", SCRIPT), file("b.zab", SCRIPT)]);
+    let mut lab = lab();
+    bring_files(&mut lab, &files);
+    let told = lab.notice().expect("it is told").text.en;
+    assert!(told.contains("Left out: b.zab"), "{told}");
+    assert!(told.contains("does not load s1, s2, s3"), "{told}");
+}
+
 #[test]
 fn a_run_file_brings_its_disks_and_comes_back_the_same() {
     let mut lab = lab();

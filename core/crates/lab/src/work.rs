@@ -102,6 +102,8 @@ pub(super) struct ScriptRun {
     runner: Runner,
     index: BranchIndex,
     script: Arc<str>,
+    /// Told at the end, unless a claim has failed.
+    note: Option<Notice>,
 }
 
 /// What came of a slice.
@@ -127,6 +129,7 @@ impl ScriptRun {
             runner: Runner::new(program, options).with_images(images),
             index: BranchIndex::default(),
             script: script.into(),
+            note: None,
         })
     }
 
@@ -136,7 +139,7 @@ impl ScriptRun {
             Progress::More => Slice::More(self),
             Progress::Failed(error) => Slice::Failed(error),
             Progress::Finished => {
-                let notice = self.failed_claim();
+                let notice = self.failed_claim().or(self.note);
                 let timeline = self.runner.into_timeline();
                 self.index.close(&timeline);
                 let branch = BranchState {
@@ -244,6 +247,19 @@ impl Lab {
         match ScriptRun::start(script, all) {
             Ok(run) => self.go_on_with(run, Then::Show { scenario, link }),
             Err(error) => self.say_wrong_script(&error),
+        }
+    }
+
+    /// Tells something when the script that was just loaded has run. What is wrong with the script matters more.
+    pub(super) fn say_after_script(&mut self, text: Text) {
+        let note = Notice {
+            kind: NoticeKind::Limit,
+            text,
+            place: None,
+        };
+        match &mut self.job {
+            Some(Job::Script { run, .. }) => run.note = Some(note),
+            _ => self.notice = self.notice.take().or(Some(note)),
         }
     }
 

@@ -8,7 +8,8 @@ use std::collections::VecDeque;
 use std::fmt;
 use std::sync::Arc;
 
-use super::sorting::{Disk, Found};
+use super::servers::Disk;
+use super::sorting::Found;
 use super::{Goal, ImportView};
 use zablab_sim::protocol::{Config, Profile, Switch};
 use zablab_store::storage::{Content, Digesting, Image, RecoverOptions, Recovering};
@@ -128,7 +129,8 @@ impl Judging {
         };
         match self.now.take_if(|_| finished) {
             Some(Now::Digest(work)) => {
-                let myid = self.raw.pop_front().and_then(|disk| disk.myid);
+                let number = self.raw.pop_front().and_then(|disk| disk.number());
+                let myid = number.and_then(|number| u8::try_from(number).ok());
                 let image = work.finish();
                 self.view.disks.push(DiskView::of(&image, myid));
                 self.images.push(Arc::new(image));

@@ -12,12 +12,13 @@
 //!
 //! ```text
 //!   sorting   which file belongs to which server      judging   digests and recovery, in slices
-//!   adopt     disks of a new ensemble
+//!   servers   logs that lie apart, and numbers        adopt     disks of a new ensemble
 //! ```
 
 mod adopt;
 mod judging;
 mod members;
+mod servers;
 mod sorting;
 
 use std::sync::Arc;
@@ -294,7 +295,12 @@ impl Lab {
                 self.imports.shown = Some(Arc::new(judging.view));
                 self.imports.images = judging.images;
             }
-            Goal::Run(script) => self.load(&script, named, None, None),
+            Goal::Run(script) => {
+                self.load(&script, named, None, None);
+                if !judging.view.notes.is_empty() {
+                    self.say_after_script(Text::joined(judging.view.notes, " ", ""));
+                }
+            }
             Goal::Restore(saved) => {
                 self.imports.attic = named;
                 self.restore(&saved);

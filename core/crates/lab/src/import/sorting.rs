@@ -4,17 +4,16 @@
 //!   s1/version-2/log.1   s1/myid   ──► s1          version-2/log.1   myid   log.1   ──► the drop itself
 //!   a/b/snapshot.0                 ──► a/b         run.zab  disks/2/version-2/log.1 ──► a run file
 //! ```
-//! A directory with logs alone, beside one with snapshots alone, is the log directory of the same
-//! server. Files with other names are left out, and said so.
+//! A directory of logs alone joins that of its server, as `storage::pairing` finds it. Whatever is left
+//! out gets a note.
 
-use std::collections::BTreeMap;
-
+use super::servers::{self, Disk};
 use super::{Goal, Unread};
-use zablab_script::scenario::decode_any;
+use zablab_script::scenario::ast::Action;
+use zablab_script::scenario::{decode_any, parse};
 use zablab_store::base::{Order, Text};
-use zablab_store::storage::image::myid;
 use zablab_store::storage::recovery::INITIALIZE;
-use zablab_store::storage::{Content, FileName};
+use zablab_store::storage::{Content, MyId};
 
 /// Bytes of content in all files, less the zeros at their ends.
 pub(super) const CONTENT_MAX: u64 = 64 << 20;
@@ -67,14 +66,6 @@ pub(super) struct Found {
     pub(super) notes: Vec<Text>,
 }
 
-/// The files of one server.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Disk {
-    pub(super) name: String,
-    pub(super) myid: Option<u8>,
-    pub(super) files: BTreeMap<FileName, Content>,
-}
-
 impl Refused {
     pub(super) fn text(&self) -> Text {
         match self {
@@ -119,10 +110,15 @@ impl Refused {
 /// Is it a file that a server reads, or a script?
 pub(super) fn belongs(path: &str) -> bool {
     let name = base(path);
-    is_of_disk(name) || matches!(name, "myid" | "initialize") || name.ends_with(".zab")
+    is_of_disk(name) || matches!(name, "myid" | "initialize") || is_script(path)
 }
 
-fn is_of_disk(name: &str) -> bool {
+/// macOS packs a file `._NAME` with attributes beside each file, which is no script.
+fn is_script(path: &str) -> bool {
+    path.ends_with(".zab") && !base(path).starts_with("._")
+}
+
+pub(super) fn is_of_disk(name: &str) -> bool {
     ["log.", "snapshot.", "acceptedEpoch", "currentEpoch"]
         .iter()
         .any(|prefix| name.starts_with(prefix))
@@ -205,48 +201,38 @@ impl Sorting {
 
     /// All have come.
     pub(super) fn finish(mut self, goal: Goal) -> Result<Found, Refused> {
-        let shown = goal == Goal::Show;
-        let (inside, goal) = match self.script().filter(|_| shown) {
+        let mut notes = Vec::new();
+        let (inside, goal) = match self.script(&mut notes).filter(|_| goal == Goal::Show) {
             Some((dir, script)) => (dir, Goal::Run(script)),
             None => (String::new(), goal),
         };
-        let mut disks: Vec<Disk> = Vec::new();
-        for (path, content) in std::mem::take(&mut self.files) {
-            let name = base(&path);
-            if name.ends_with(".zab") {
-                continue;
-            }
-            let disk = disk_of(&mut disks, server_of(&path));
-            match name {
-                "myid" => disk.myid = number(&content),
-                "initialize" => {
-                    disk.files.insert(INITIALIZE.into(), content);
-                }
-                name => {
-                    disk.files.insert(name.into(), content);
-                }
-            }
-        }
-        disks.retain(|disk| disk.files.keys().any(|name| is_of_disk(name)));
-        let shown = goal == Goal::Show;
-        if disks.is_empty() && shown {
-            return Err(Refused::Nothing(self.names_left_out()));
-        }
-        let mut notes = Vec::new();
-        if shown {
-            join_log_directory(&mut disks, &mut notes);
+        let mut disks = self.directories(&mut notes);
+        if goal == Goal::Show {
+            servers::join_logs(&mut disks, &mut notes);
         }
         for disk in &mut disks {
             disk.name = name_of(&disk.name, &inside);
         }
-        disks.order_by_key(|disk| (disk.myid.is_none(), disk.myid, disk.name.clone()));
-        if shown && disks.len() > DISKS_MAX {
+        let empty = servers::take_empty(&mut disks);
+        if disks.is_empty() && goal == Goal::Show {
+            empty.iter().for_each(|name| self.leave_out(name));
+            return Err(Refused::Nothing(self.names_left_out()));
+        }
+        if !empty.is_empty() {
             notes.push(text!(
-                "{disks} directories were found; the first {it} are shown.",
-                "发现 {disks} 个目录，只显示前 {it} 个。";
-                disks = disks.len(), it = DISKS_MAX
+                "Left out, because there is no snapshot and no log in them: {names}.",
+                "没有快照和日志的目录已略过：{names}。";
+                names = Text::list(empty)
             ));
-            disks.truncate(DISKS_MAX);
+        }
+        disks.order_by_key(|disk| (disk.number().is_none(), disk.number(), disk.name.clone()));
+        match &goal {
+            Goal::Show => {
+                keep_an_ensemble(&mut disks, &mut notes);
+                notes.extend(servers::about_numbers(&disks));
+            }
+            Goal::Run(script) => notes.extend(not_loaded(&disks, script)),
+            Goal::Restore(_) => {}
         }
         if !self.left_out.is_empty() {
             let names = self.names_left_out();
@@ -255,14 +241,51 @@ impl Sorting {
         Ok(Found { disks, goal, notes })
     }
 
+    /// Gives each file to its directory. Of two files with one name there, the first is kept.
+    fn directories(&mut self, notes: &mut Vec<Text>) -> Vec<Disk> {
+        let mut disks: Vec<Disk> = Vec::new();
+        let mut twice = Vec::new();
+        for (path, content) in std::mem::take(&mut self.files) {
+            if is_script(&path) {
+                continue;
+            }
+            let disk = disk_of(&mut disks, server_of(&path));
+            let name = match base(&path) {
+                "initialize" => INITIALIZE,
+                name => name,
+            };
+            if name == "myid" && disk.myid.is_none() {
+                disk.myid = Some(MyId::read(&content.read(0..MyId::BYTES)));
+            } else if name != "myid" && !disk.files.contains_key(name) {
+                disk.files.insert(name.into(), content);
+            } else {
+                twice.push(path);
+            }
+        }
+        if !twice.is_empty() {
+            notes.push(text!(
+                "Left out, because their server has a file of that name already: {names}. Give each server a folder of its own.",
+                "同一台服务器已有同名文件，已略过：{names}。请把每台服务器的文件放在各自的目录中。";
+                names = first_few(&twice)
+            ));
+        }
+        disks
+    }
+
     /// The script of a run file, and the directory it lies in.
-    fn script(&self) -> Option<(String, String)> {
-        let is_script = |path: &str| base(path).ends_with(".zab");
-        let mut scripts = self.files.iter().filter(|(path, _)| is_script(path));
-        let first = scripts.next()?;
-        let (path, content) = scripts
-            .find(|(path, _)| base(path) == "run.zab")
-            .unwrap_or(first);
+    fn script(&self, notes: &mut Vec<Text>) -> Option<(String, String)> {
+        let scripts = self.files.iter().filter(|(path, _)| is_script(path));
+        let mut scripts: Vec<&(String, Content)> = scripts.collect();
+        scripts.order_by_key(|(path, _)| base(path) != "run.zab");
+        let ((path, content), others) = scripts.split_first()?;
+        if !others.is_empty() {
+            let others: Vec<String> = others.iter().map(|(path, _)| path.clone()).collect();
+            notes.push(text!(
+                "Only one script is played, {path}. Left out: {names}.",
+                "只运行一个脚本：{path}。已略过：{names}。";
+                path, names = first_few(&others)
+            ));
+        }
         let bytes = content.read(0..SCRIPT_MAX);
         let dir = path.rsplit_once('/').map_or("", |(dir, _)| dir);
         Some((dir.to_owned(), decode_any(&bytes)))
@@ -281,8 +304,46 @@ impl Sorting {
     }
 }
 
+fn first_few(names: &[String]) -> String {
+    let listed = names[..names.len().min(LISTED)].join(", ");
+    match names.len().saturating_sub(LISTED) {
+        0 => listed,
+        more => format!("{listed} +{more}"),
+    }
+}
+
+fn keep_an_ensemble(disks: &mut Vec<Disk>, notes: &mut Vec<Text>) {
+    let all = disks.len();
+    if all > DISKS_MAX {
+        let rest: Vec<String> = disks.drain(DISKS_MAX..).map(|disk| disk.name).collect();
+        notes.push(text!(
+            "{all} directories were found; the first {it} are shown. Left out: {names}.",
+            "发现 {all} 个目录，只显示前 {it} 个。已略过：{names}。";
+            all, it = DISKS_MAX, names = first_few(&rest)
+        ));
+    }
+}
+
+/// A script that lies among dropped directories is played in place of showing them.
+fn not_loaded(disks: &[Disk], script: &str) -> Option<Text> {
+    let program = parse(script).ok()?;
+    let mut names: Vec<String> = disks.iter().map(|disk| disk.name.clone()).collect();
+    for action in program.actions() {
+        if let Action::Load { dir, .. } = action {
+            names.retain(|name| name != dir);
+        }
+    }
+    (!names.is_empty()).then(|| {
+        text!(
+            "The script does not load {names}. To look at these disks, drop them without the script.",
+            "脚本没有加载 {names}。要查看这些磁盘，请不带脚本再拖入一次。";
+            names = first_few(&names)
+        )
+    })
+}
+
 /// What scripts call the disk of that directory.
-fn name_of(path: &str, inside: &str) -> String {
+pub(super) fn name_of(path: &str, inside: &str) -> String {
     let path = path.strip_prefix(inside).unwrap_or(path);
     let path = path.trim_start_matches('/');
     let name: String = path
@@ -310,34 +371,6 @@ fn disk_of<'a>(disks: &'a mut Vec<Disk>, dir: &str) -> &'a mut Disk {
     &mut disks[place]
 }
 
-/// A server may keep its logs in a directory of their own.
-fn join_log_directory(disks: &mut Vec<Disk>, notes: &mut Vec<Text>) {
-    let has = |disk: &Disk, prefix: &str| disk.files.keys().any(|name| name.starts_with(prefix));
-    let is_log =
-        |disk: &Disk| has(disk, "log.") && !has(disk, "snapshot.") && !has(disk, "currentEpoch");
-    let logs = disks.iter().position(is_log);
-    let (Some(logs), 2) = (logs, disks.len()) else {
-        return;
-    };
-    if has(&disks[1 - logs], "log.") {
-        return;
-    }
-    let apart = disks.remove(logs);
-    let disk = &mut disks[0];
-    notes.push(text!(
-        "{name} is taken as the log directory of {name2}: one server with two directories.",
-        "把 {name} 视为 {name2} 的日志目录：同一台服务器的两个目录。";
-        name = apart.name, name2 = disk.name
-    ));
-    disk.files.extend(apart.files);
-    disk.myid = disk.myid.or(apart.myid);
-}
-
-fn number(content: &Content) -> Option<u8> {
-    let bytes = content.read(0..8);
-    myid(&String::from_utf8_lossy(&bytes))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -352,12 +385,12 @@ mod tests {
         sorting.finish(Goal::Show)
     }
 
-    fn shape(found: &Found) -> Vec<(&str, Option<u8>, Vec<&str>)> {
+    fn shape(found: &Found) -> Vec<(&str, Option<i64>, Vec<&str>)> {
         let disks = found.disks.iter();
         disks
             .map(|disk| {
                 let files = disk.files.keys().map(|name| &**name);
-                (disk.name.as_str(), disk.myid, files.collect())
+                (disk.name.as_str(), disk.number(), files.collect())
             })
             .collect()
     }
@@ -380,7 +413,12 @@ mod tests {
             ("c", None, vec!["log.2"]),
         ];
         assert_eq!(shape(&found), wanted);
-        assert!(found.notes[0].en.contains("notes.txt"), "{:?}", found.notes);
+        assert!(
+            found.notes[1].en.contains("c has logs"),
+            "{:?}",
+            found.notes
+        );
+        assert!(found.notes[2].en.contains("notes.txt"), "{:?}", found.notes);
     }
 
     #[test]
