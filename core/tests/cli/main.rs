@@ -7,3 +7,4 @@ mod layouts;
 mod oracle;
 mod program;
 mod real_servers;
+mod verdicts;

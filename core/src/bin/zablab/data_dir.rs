@@ -22,7 +22,7 @@ use zablab_core::storage::purge::whole_snapshots;
 use zablab_core::storage::recovery::INITIALIZE;
 use zablab_core::storage::scan::log_files;
 use zablab_core::storage::snapshot::zxid_of;
-use zablab_core::storage::{Content, FileName, Packing, ReadFiles};
+use zablab_core::storage::{Content, FileName, MyId, Packing, ReadFiles};
 
 use super::output::Failure;
 
@@ -155,6 +155,12 @@ impl DataDir {
         Ok(true)
     }
 
+    /// Goes on as if a file were not there.
+    pub fn forget(&mut self, name: &FileName) {
+        self.files.remove(name);
+        self.listed.retain(|listed| listed != name);
+    }
+
     /// The newest snapshot, whether temporary names count or not, and the logs behind it.
     fn fill_needed(&mut self) -> Result<(), Failure> {
         let newest = [true, false].map(|tmp| whole_snapshots(&self.files, tmp).into_iter().next());
@@ -192,6 +198,34 @@ pub fn version_2(dir: &Path) -> Result<PathBuf, Failure> {
         true => path::absolute(&found).map_err(|e| bad(&found, &e)),
         false => Err(bad(&found, &"not a directory")),
     }
+}
+
+/// The names in a directory, or none when it cannot be read.
+pub fn names_in(dir: &Path) -> Vec<String> {
+    let entries = fs::read_dir(dir).into_iter().flatten().flatten();
+    let names = entries.map(|entry| entry.file_name().to_string_lossy().into_owned());
+    names.collect()
+}
+
+/// The directory itself has a file whose name begins so; any snapshot or log without a prefix.
+pub fn holds(dir: &Path, prefix: &str) -> bool {
+    let is_data = |name: &str| name.starts_with("snapshot.") || name.starts_with("log.");
+    let names = names_in(dir);
+    names
+        .iter()
+        .any(|name| is_data(name) && name.starts_with(prefix))
+}
+
+/// The file `myid` of a data directory and what it holds, if there is one.
+pub fn myid(dir: &Path) -> Result<Option<(PathBuf, MyId)>, Failure> {
+    let path = dir.join("myid");
+    if !path.is_file() {
+        return Ok(None);
+    }
+    let mut bytes = Vec::new();
+    let read = File::open(&path).and_then(|file| file.take(MyId::BYTES).read_to_end(&mut bytes));
+    read.map_err(|e| bad(&path, &e))?;
+    Ok(Some((path, MyId::read(&bytes))))
 }
 
 fn misplaced(dir: &DataDir, prefix: &str, place: &'static str) -> Option<Misplaced> {

@@ -45,7 +45,7 @@ enum Difference {
 
 /// True when the trees are equal.
 pub fn run(options: &DiffOptions) -> Result<bool, Failure> {
-    let places = layout::places(&options.servers)?;
+    let places = layout::places(&options.servers, options.profile)?;
     let mut notes = Vec::new();
     let mut load = |place| load(place, options, &mut notes);
     let (first, second) = (load(&places[0])?, load(&places[1])?);

@@ -1,13 +1,14 @@
-//! `zablab inspect`: what is in a log or a snapshot, one record or node a line.
+//! `zablab inspect`: what is in logs and snapshots, one record or node a line.
 //!
 //! It reads on as far as it can, and where it cannot it says why.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use serde::Serialize;
 use zablab_core::base::SessionId;
 use zablab_core::model::Zxid;
 use zablab_core::scenario::parser::value::parse_zxid;
+use zablab_core::storage::scan::zxid_in_name;
 use zablab_core::storage::snapshot::{self, ReadRules};
 use zablab_core::storage::{Content, Found, LogFile, Packing, Stop, Why, log_writer};
 use zablab_core::tree::{NodeOwner, TreeRules};
@@ -15,7 +16,9 @@ use zablab_core::view::{findings, text};
 
 use super::args::InspectOptions;
 use super::data_dir;
+use super::layout::Place;
 use super::output::{self, Failure};
+use super::values::{self, Value};
 
 #[derive(Serialize)]
 struct Inspected {
@@ -41,6 +44,9 @@ struct Entry {
     #[serde(skip_serializing_if = "Option::is_none")]
     checksum: Option<String>,
     text: String,
+    /// The text has only the beginning of a long value.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    values: Vec<Value>,
 }
 
 /// Which records and nodes are of interest.
@@ -54,20 +60,58 @@ struct Filter<'a> {
 /// True when every file was whole.
 pub fn run(options: &InspectOptions) -> Result<bool, Failure> {
     let filter = Filter::of(options)?;
-    let mut files = Vec::new();
-    for path in &options.files {
-        let content = data_dir::content(path, &mut 0)?;
-        let file = inspect(path, content, &filter);
-        if !options.json {
-            output::print(&in_words(&file))?;
+    let whole_values = options.whole_values || options.path.is_some();
+    let (mut files, mut whole, mut is_cut) = (Vec::new(), true, false);
+    for named in &options.files {
+        for path in files_of(named)? {
+            let content = data_dir::content(&path, &mut 0)?;
+            let file = inspect(&path, content, &filter);
+            whole &= file.whole;
+            if options.json {
+                files.push(file);
+            } else {
+                is_cut |= !whole_values && file.lines.iter().any(|it| it.text.contains('…'));
+                output::print(&in_words(&file, whole_values))?;
+            }
         }
-        files.push(file);
     }
-    let whole = files.iter().all(|file| file.whole);
     if options.json {
         output::print_json(&Inspected { files })?;
+    } else if is_cut {
+        eprintln!("long values are cut: --whole-values or --path prints them whole");
     }
     Ok(whole)
+}
+
+/// A file itself, or the logs and snapshots of a server, the oldest first.
+fn files_of(named: &Path) -> Result<Vec<PathBuf>, Failure> {
+    if named.exists() && !named.is_dir() {
+        return Ok(vec![named.to_owned()]);
+    }
+    let place = Place::find(named, None)?;
+    place.notes.iter().for_each(|note| eprintln!("{note}"));
+    let mut files = Vec::new();
+    for dir in std::iter::once(&place.dir).chain(&place.log_dir) {
+        let inner = dir.join("version-2");
+        let dir = if inner.is_dir() { &inner } else { dir };
+        let unreadable = |e| Failure::Input(format!("{}: {e}", dir.display()));
+        dir.read_dir().map_err(unreadable)?;
+        for name in data_dir::names_in(dir) {
+            let zxid = zxid_in_name(&name, "log").max(zxid_in_name(&name, "snapshot"));
+            if zxid >= Zxid::ZERO && dir.join(&name).is_file() {
+                files.push((zxid, dir.join(name)));
+            }
+        }
+    }
+    if files.is_empty() {
+        return Err(Failure::Input(format!(
+            "{}: there is no log and no snapshot: name a data directory, its version-2, or a file",
+            place.name
+        )));
+    }
+    files.sort();
+    files.dedup();
+    Ok(files.into_iter().map(|(_, path)| path).collect())
 }
 
 impl<'a> Filter<'a> {
@@ -92,10 +136,7 @@ impl<'a> Filter<'a> {
     }
 
     fn takes_path(&self, path: &str) -> bool {
-        self.path.is_none_or(|wanted| {
-            let below = path.strip_prefix(wanted.trim_end_matches('/'));
-            below.is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
-        })
+        self.path.is_none_or(|top| values::is_within(path, top))
     }
 
     fn takes(&self, found: &Found) -> bool {
@@ -154,7 +195,7 @@ fn log_lines(file: String, name: &str, content: Content, filter: &Filter<'_>) ->
             Ok(Ok(found)) => {
                 records += 1;
                 if filter.takes(&found) {
-                    inspected.lines.push(record(&found));
+                    inspected.lines.push(record(&found, filter));
                 }
                 continue;
             }
@@ -185,6 +226,7 @@ fn log_lines(file: String, name: &str, content: Content, filter: &Filter<'_>) ->
             zxid: None,
             checksum: None,
             text: format!("DAMAGED: a server stops here: {why}"),
+            values: Vec::new(),
         });
     };
     let damaged = match damaged {
@@ -195,8 +237,11 @@ fn log_lines(file: String, name: &str, content: Content, filter: &Filter<'_>) ->
     inspected
 }
 
-fn record(found: &Found) -> Entry {
+fn record(found: &Found, filter: &Filter<'_>) -> Entry {
+    let mut values = Value::in_txn(&found.record.txn.body);
+    values.retain(|value| filter.takes_path(value.path()));
     Entry {
+        values,
         offset: Some(found.offset),
         zxid: Some(format!("{:#x}", found.record.zxid().0)),
         checksum: Some(format!("{:08x}", found.checksum)),
@@ -236,6 +281,7 @@ fn snapshot_lines(
         zxid: None,
         checksum: None,
         text,
+        values: Vec::new(),
     };
     let wanted = |id: &SessionId| filter.session.is_none_or(|session| session == *id);
     for (session, timeout_ms) in db.sessions.iter().filter(|(id, _)| wanted(id)) {
@@ -250,6 +296,7 @@ fn snapshot_lines(
         if owned && node.stat.mzxid >= filter.from && node.stat.mzxid <= filter.to {
             inspected.lines.push(Entry {
                 zxid: Some(format!("{:#x}", node.stat.mzxid.0)),
+                values: Value::of(path, node.data.as_ref()).into_iter().collect(),
                 ..line(text::node(path, node))
             });
         }
@@ -267,7 +314,7 @@ fn snapshot_lines(
     inspected
 }
 
-fn in_words(file: &InspectedFile) -> String {
+fn in_words(file: &InspectedFile, whole_values: bool) -> String {
     let mut words = format!("== {}\n", file.file);
     for entry in &file.lines {
         let offset = entry.offset.map(|offset| format!("{offset} "));
@@ -278,6 +325,8 @@ fn in_words(file: &InspectedFile) -> String {
         }
         words.push_str(&entry.text);
         words.push('\n');
+        let values = entry.values.iter().filter(|_| whole_values);
+        words.extend(values.filter_map(|value| value.below(&entry.text)));
     }
     words.push_str(&file.verdict);
     words.push('\n');

@@ -9,27 +9,17 @@
 //! said. Nothing is written.
 
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::{self, Path, PathBuf};
 
-use zablab_core::storage::{Finding, RecoverOptions, Recovery, Refusal, image, recover};
+use zablab_core::protocol::Profile;
+use zablab_core::storage::{Finding, MyId, RecoverOptions, Recovery, Refusal, recover};
 
 use super::args::Servers;
-use super::data_dir::{self, DataDir, Reading, version_2};
+use super::data_dir::{self, DataDir, Reading, holds};
+use super::log_search::{self, Log};
 use super::output::Failure;
-use super::zoo_cfg::{self, ZooCfg};
+use super::zoo_cfg::{self, Fault, ZooCfg};
 
-/// What images and people call the directory of the log.
-const LOG_NAMES: [&str; 9] = [
-    "datalog",
-    "dataLog",
-    "data-log",
-    "data_log",
-    "log",
-    "logs",
-    "txnlog",
-    "txlog",
-    "transactions",
-];
 /// Data in a wrong place is looked for so many folders deep.
 const DEPTH: usize = 3;
 
@@ -53,31 +43,46 @@ pub struct Member {
     /// Its files.
     pub dir: DataDir,
     /// The number in `myid`.
-    pub myid: Option<u8>,
+    pub myid: Option<i64>,
+    /// What ends the server before it reads its data.
+    pub faults: Vec<Fault>,
     /// Why its configuration lets it start alone at most.
     pub stranger: Option<String>,
     /// What was found and not named, and what looks wrong.
     pub notes: Vec<String>,
 }
 
+/// The configurations that a command names, as this release reads them.
+pub fn configs(servers: &Servers, release: Profile) -> Result<Vec<ZooCfg>, Failure> {
+    let read = |path: &PathBuf| zoo_cfg::read(path, release, servers.multi_address);
+    servers.configs.iter().map(read).collect()
+}
+
 /// The places of all servers that a command names.
-pub fn places(servers: &Servers) -> Result<Vec<Place>, Failure> {
-    let configs = servers.configs.iter().map(|path| zoo_cfg::read(path));
-    let configs: Vec<ZooCfg> = configs.collect::<Result<_, _>>()?;
+pub fn places(servers: &Servers, release: Profile) -> Result<Vec<Place>, Failure> {
+    places_with(servers, &configs(servers, release)?)
+}
+
+/// The same with configurations that are read already.
+pub fn places_with(servers: &Servers, configs: &[ZooCfg]) -> Result<Vec<Place>, Failure> {
+    if let Some(config) = configs.iter().find(|config| config.data_dir.is_none()) {
+        let path = config.path.display();
+        return Err(Failure::Input(format!(
+            "{path}: no dataDir: is this the zoo.cfg of a server?"
+        )));
+    }
     let log_dir = servers.log_dir.as_deref();
     let dirs = servers.dirs.iter();
-    match &configs[..] {
+    match configs {
         [] => dirs.map(|dir| Place::find(dir, log_dir)).collect(),
         configs if servers.dirs.is_empty() => {
-            let named = configs.iter().zip(&servers.configs);
-            named
-                .map(|(config, path)| Place::configured(config, path, log_dir))
-                .collect()
+            let place = |config| Place::configured(config, log_dir);
+            configs.iter().map(place).collect()
         }
         configs if configs.len() == 1 || configs.len() == servers.dirs.len() => {
             let configs = configs.iter().cycle();
             let found = dirs.zip(configs).map(|(dir, config)| {
-                let mut place = Place::find(dir, log_dir)?;
+                let mut place = Place::named(dir, log_dir)?;
                 if place.log_dir.is_none() {
                     place.expect_log_of(config);
                 }
@@ -95,39 +100,57 @@ pub fn places(servers: &Servers) -> Result<Vec<Place>, Failure> {
 impl Place {
     /// What a directory holds, or lies beside it.
     pub fn find(named: &Path, log_dir: Option<&Path>) -> Result<Self, Failure> {
+        let mut place = Self::named(named, log_dir)?;
+        if place.log_dir.is_none() {
+            place.search_log();
+        }
+        Ok(place)
+    }
+
+    fn named(named: &Path, log_dir: Option<&Path>) -> Result<Self, Failure> {
         let (split, beside) = split(named);
         let dir = inner(&split);
-        let mut notes = Vec::new();
-        if dir != split {
-            notes.push(format!("the data is in {}", dir.display()));
-        }
-        let mut log_dir = log_dir.map(Path::to_path_buf).or(beside);
-        if log_dir.is_none() {
-            log_dir = log_of(&dir)?;
-            let found = log_dir.iter();
-            notes.extend(found.map(|log| format!("the log is in {}", log.display())));
-        }
+        data_dir::version_2(&dir)?;
+        let moved = (dir != split).then(|| format!("the data is in {}", dir.display()));
         Ok(Self {
             name: named.display().to_string(),
             dir,
-            log_dir,
+            log_dir: log_dir.map(Path::to_path_buf).or(beside),
             config: None,
-            notes,
+            notes: moved.into_iter().collect(),
         })
     }
 
+    fn search_log(&mut self) {
+        match log_search::beside(&self.dir) {
+            Some(Log::In(found)) => {
+                self.notes
+                    .push(format!("the log is in {}", found.display()));
+                self.log_dir = Some(found);
+            }
+            Some(Log::Unclear(all)) => {
+                let all: Vec<String> = all.iter().map(|it| it.display().to_string()).collect();
+                self.notes.push(format!(
+                    "the logs in {} are not read, because it is not clear whose they are: name the right one as DIR:LOGDIR",
+                    all.join(", ")
+                ));
+            }
+            None => {}
+        }
+    }
+
     /// What `zoo.cfg` names, and nothing else: a server looks nowhere else either.
-    fn configured(config: &ZooCfg, path: &Path, log_dir: Option<&Path>) -> Result<Self, Failure> {
-        let path = path.display();
+    fn configured(config: &ZooCfg, log_dir: Option<&Path>) -> Result<Self, Failure> {
+        let path = config.path.display();
+        let dir = config.data_dir.clone().unwrap_or_default();
         let log_dir = log_dir
             .map(Path::to_path_buf)
             .or_else(|| config.log_dir.clone());
-        let named = || {
-            [Some(&config.data_dir), log_dir.as_ref()]
-                .into_iter()
-                .flatten()
-        };
+        let named = || [Some(&dir), log_dir.as_ref()].into_iter().flatten();
         if let Some(gone) = named().find(|dir| !dir.is_dir()) {
+            if let Some(fault) = config.misread.first() {
+                return Err(Failure::Input(format!("{fault}: {}", fault.next)));
+            }
             let gone = gone.display();
             return Err(Failure::Input(format!(
                 "{path}: {gone} is not here: name the directory, too, as in DIR --config {path}"
@@ -141,7 +164,7 @@ impl Place {
         }
         Ok(Self {
             name: path.to_string(),
-            dir: config.data_dir.clone(),
+            dir,
             log_dir,
             config: Some(config.clone()),
             notes: Vec::new(),
@@ -150,16 +173,32 @@ impl Place {
 
     /// The log of a server whose directory was named beside its configuration.
     fn expect_log_of(&mut self, config: &ZooCfg) {
-        let Some(log) = &config.log_dir else { return };
-        let real = |path: &Path| fs::canonicalize(path).ok();
-        if real(&self.dir).is_some_and(|dir| Some(dir) == real(&config.data_dir)) {
-            self.log_dir = Some(log.clone());
-        } else if *log != config.data_dir {
+        if self.is_dir_of(config) {
+            // The server itself looks nowhere else, whatever lies around.
+            self.log_dir.clone_from(&config.log_dir);
+            return;
+        }
+        self.search_log();
+        if let Some(log) = &config.log_dir
+            && self.log_dir.is_none()
+            && config.log_dir != config.data_dir
+        {
             let log = log.display();
             self.notes.push(format!(
                 "the server has its log in {log}: name the copy of that with --log-dir"
             ));
         }
+    }
+
+    fn is_dir_of(&self, config: &ZooCfg) -> bool {
+        let real = |path: &Path| fs::canonicalize(data_dir::version_2(path).ok()?).ok();
+        let configured = config.data_dir.as_deref().and_then(real);
+        configured.is_some() && real(&self.dir) == configured
+    }
+
+    /// True when the configuration names this very directory, so that this is no copy on another machine.
+    pub fn is_at_home(&self) -> bool {
+        self.config.as_ref().is_some_and(|it| self.is_dir_of(it))
     }
 
     /// How this server recovers: as the command line asks, and as its configuration has it.
@@ -183,10 +222,16 @@ pub fn member(place: &Place) -> Result<Member, Failure> {
 /// Reads what a server needs to start, and starts it.
 pub fn recovered(place: &Place, rules: &RecoverOptions) -> Result<(Member, Recovery), Failure> {
     let mut member = read(place, Reading::Needed)?;
+    let recovery = recovery(&mut member.dir, rules)?;
+    Ok((member, recovery))
+}
+
+/// Recovers from files that may be read in part, and reads more of them as they are needed.
+pub fn recovery(dir: &mut DataDir, rules: &RecoverOptions) -> Result<Recovery, Failure> {
     loop {
-        let recovery = recover(&member.dir, rules);
-        if !fill_refused(&mut member.dir, &recovery)? {
-            return Ok((member, recovery));
+        let recovery = recover(dir, rules);
+        if !fill_refused(dir, &recovery)? {
+            return Ok(recovery);
         }
     }
 }
@@ -223,30 +268,37 @@ fn read(place: &Place, reading: Reading) -> Result<Member, Failure> {
         notes.push("there is no log: what was written after the snapshot is not here".to_owned());
     }
     notes.append(&mut read.left_out);
-    let myid = myid(&place.dir);
+    let file = myid(&place.dir)?;
+    let myid = file.as_ref().and_then(|(_, myid)| myid.meant());
+    let unreadable = file.and_then(|(path, myid)| {
+        let next = "write nothing but the number of the server into the first line";
+        let at = format!("{}:1", path.display());
+        Some(Fault::new(&at, myid.fault()?.en, next))
+    });
+    let mut faults = Vec::new();
+    let mut stranger = None;
     if let Some(config) = &place.config {
         notes.extend(config.notes.iter().cloned());
+        faults.extend(config.faults.iter().cloned());
+        faults.extend(myid.and_then(|myid| config.fault_of(myid)));
+        notes.extend(config.misread.iter().map(|it| format!("{it}: {}", it.next)));
+        match &config.dynamic_missing {
+            Some(missing) if place.is_at_home() => faults.push(missing.clone()),
+            Some(missing) if config.members.is_none() => {
+                notes.push(format!("{missing}, so the members are not known"));
+            }
+            _ => {}
+        }
+        stranger = config.stranger(myid).filter(|_| unreadable.is_none());
     }
+    faults.extend(unreadable);
     Ok(Member {
         myid,
-        stranger: place
-            .config
-            .as_ref()
-            .and_then(|config| stranger(myid, config)),
+        faults,
+        stranger,
         dir: read,
         notes,
     })
-}
-
-/// Why the configuration lets no server of this number start.
-fn stranger(myid: Option<u8>, config: &ZooCfg) -> Option<String> {
-    let members = &config.members;
-    match myid {
-        _ if members.len() < 2 => None,
-        None => Some("there is no myid with its number".to_owned()),
-        Some(id) if members.contains(&u64::from(id)) => None,
-        Some(id) => Some(format!("its myid is {id}, and zoo.cfg has no server.{id}")),
-    }
 }
 
 /// `DIR:LOGDIR`, unless there is a directory of that whole name.
@@ -268,40 +320,16 @@ fn inner(dir: &Path) -> PathBuf {
     if is_it { data } else { dir.to_path_buf() }
 }
 
-/// The log of a directory that has snapshots only: in it, or beside it.
-fn log_of(dir: &Path) -> Result<Option<PathBuf>, Failure> {
-    let files = version_2(dir)?;
-    if !holds(&files, "snapshot.") || holds(&files, "log.") {
-        return Ok(None);
+/// `myid` lies beside `version-2`, so it is one level up when that folder itself was named.
+fn myid(dir: &Path) -> Result<Option<(PathBuf, MyId)>, Failure> {
+    let own = data_dir::myid(dir)?;
+    let is_inner =
+        !dir.join("version-2").is_dir() && (dir.ends_with("version-2") || holds(dir, ""));
+    let whole = path::absolute(dir).unwrap_or_default();
+    match whole.parent() {
+        Some(above) if own.is_none() && is_inner => data_dir::myid(above),
+        _ => Ok(own),
     }
-    let is_version_2 = dir.file_name().is_some_and(|name| name == "version-2");
-    let home = if is_version_2 {
-        dir.parent()
-    } else {
-        Some(dir)
-    };
-    let around = home.into_iter().chain(home.and_then(Path::parent));
-    let mut near = around.flat_map(|place| LOG_NAMES.map(|name| place.join(name)));
-    Ok(near.find(|log| version_2(log).is_ok_and(|logs| holds(&logs, "log."))))
-}
-
-/// The directory itself has a file whose name begins so; any snapshot or log without a prefix.
-fn holds(dir: &Path, prefix: &str) -> bool {
-    let entries = fs::read_dir(dir).into_iter().flatten().flatten();
-    let mut names = entries.map(|entry| entry.file_name().to_string_lossy().into_owned());
-    let is_data = |name: &str| name.starts_with("snapshot.") || name.starts_with("log.");
-    names.any(|name| is_data(&name) && name.starts_with(prefix))
-}
-
-/// The number of the server: its file lies in the data directory, beside `version-2`.
-fn myid(dir: &Path) -> Option<u8> {
-    let above = dir.parent().map(|above| above.join("myid"));
-    let places = [Some(dir.join("myid")), above];
-    let text = places
-        .into_iter()
-        .flatten()
-        .find_map(|path| fs::read_to_string(path).ok())?;
-    image::myid(&text)
 }
 
 /// Where data lies deeper than a server looks.

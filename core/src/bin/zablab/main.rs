@@ -4,16 +4,19 @@
 //! JSON alone; everything else goes to standard error. The exit code is 0 when the command reached
 //! its result, 1 when an expectation, check or comparison failed, 2 when the input was bad.
 
+mod access;
 mod args;
 mod backup;
 mod bench;
 mod boot;
 mod data_dir;
 mod diff;
+mod earlier;
 mod export;
 mod inspect;
 mod layout;
 mod lesson;
+mod log_search;
 mod output;
 mod recover;
 mod replay;
@@ -22,6 +25,7 @@ mod run;
 mod shrink;
 mod swarm;
 mod tree_json;
+mod values;
 mod zoo_cfg;
 
 use std::process::ExitCode;

@@ -11,14 +11,17 @@ use zablab_core::view::{findings, next_step, text};
 
 use super::args::RecoverOptions;
 use super::data_dir::DataDir;
-use super::layout::{self, Member};
+use super::layout::{self, Member, Place};
 use super::output::{self, Failure};
-use super::tree_json::Dump;
+use super::tree_json::{self, Dump};
+use super::values::Value;
+use super::zoo_cfg::Fault;
+use super::{access, earlier};
 
 /// So many nodes are named.
 const NAMED: usize = 5;
 
-#[derive(Serialize)]
+#[derive(Default, Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Verdict<'a> {
     started: bool,
@@ -37,6 +40,15 @@ struct Verdict<'a> {
     /// What to do about it.
     #[serde(skip_serializing_if = "Option::is_none")]
     next: Option<String>,
+    /// All that ends the server before it reads its data. `error` is the first of them.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    setup_errors: Vec<String>,
+    /// Why the files themselves let no server start.
+    #[serde(skip)]
+    files_error: Option<String>,
+    /// What may still stop a server that `--check` has passed.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    not_judged: Vec<String>,
     warnings: Vec<String>,
     sessions: Vec<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -47,7 +59,17 @@ struct Verdict<'a> {
 
 /// True when a verdict was reached, whatever it is. With `--check` it must be that the server starts.
 pub fn run(options: &RecoverOptions) -> Result<bool, Failure> {
-    let place = layout::places(&options.servers)?.remove(0);
+    let configs = layout::configs(&options.servers, options.profile)?;
+    let faults = configs.first().map_or(&[][..], |config| &config.faults);
+    let place = match layout::places_with(&options.servers, &configs) {
+        Ok(mut places) => places.remove(0),
+        // A server ends over its configuration before it looks for any directory.
+        Err(_) if options.check && !faults.is_empty() => {
+            let verdict = Verdict::default().refused(faults);
+            return tell(options, &verdict, "", "").map(|()| false);
+        }
+        Err(failure) => return Err(failure),
+    };
     let rules = place.rules(Rules {
         trust_empty: options.trust_empty,
         autocreate: options.autocreate,
@@ -56,31 +78,69 @@ pub fn run(options: &RecoverOptions) -> Result<bool, Failure> {
         window: 0,
         ..release(options.profile)
     });
-    let (member, recovery) = layout::recovered(&place, &rules)?;
+    let (member, recovery) = match options.until {
+        Some(until) => earlier::recovered(&place, &rules, until)?,
+        None => layout::recovered(&place, &rules)?,
+    };
     let Member {
         dir,
         mut notes,
+        mut faults,
         stranger,
         ..
     } = member;
+    // Who only looks at a directory, such as a copy that cannot be written to, does not ask for a start.
+    if options.check {
+        faults.extend(access::faults(&place));
+    }
     let served = served(&recovery, rules.extended_types);
     notes.extend(deleted(&recovery, served.as_ref()));
-    let epochs = odd_epochs(&dir, &recovery, options.profile);
-    let verdict = Verdict {
-        member_error: epochs
-            .as_ref()
-            .map(|why| text::in_files(&findings::epochs(why)))
-            .or(stranger),
-        next: next(&dir, &recovery, epochs.as_ref()),
-        ..verdict(&dir, &notes, &recovery, served.as_ref(), options.no_tree)
-    };
-    if options.json {
-        output::print_json(&verdict)?;
-    } else {
-        output::print(&in_words(&notes, &recovery, &verdict))?;
+    let mut verdict = verdict(&dir, &notes, &recovery, served.as_ref(), options);
+    if options.until.is_none() {
+        let epochs = odd_epochs(&dir, &recovery, options.profile);
+        let odd = epochs.as_ref().map(findings::epochs);
+        let mend = "make myid and the lines server.N agree".to_owned();
+        verdict.next = next(&dir, &recovery, epochs.as_ref());
+        verdict.next = verdict.next.or(stranger.as_ref().map(|_| mend));
+        verdict.member_error = odd.map(|why| text::in_files(&why)).or(stranger);
+        verdict = verdict.refused(&faults);
     }
     let starts = verdict.started && verdict.member_error.is_none();
+    if options.check && starts {
+        verdict.not_judged = not_judged(&place);
+    }
+    let found = recovery.report.iter().map(in_one_line);
+    let story: String = notes.into_iter().chain(found).map(|it| it + "\n").collect();
+    let znodes = served.as_ref().zip(options.path.as_deref());
+    let znodes = znodes.map_or(String::new(), |(db, top)| znodes_in_words(db, top));
+    tell(options, &verdict, &story, &znodes)?;
     Ok(starts || !options.check)
+}
+
+impl Verdict<'_> {
+    /// What was found in the files stays, because it holds as soon as the faults are mended.
+    fn refused(self, faults: &[Fault]) -> Self {
+        let Some(first) = faults.first() else {
+            return self;
+        };
+        Self {
+            started: false,
+            error: Some(first.to_string()),
+            next: Some(first.next.clone()),
+            setup_errors: faults.iter().map(ToString::to_string).collect(),
+            ..self
+        }
+    }
+}
+
+fn not_judged(place: &Place) -> Vec<String> {
+    let setup = match place.config {
+        Some(_) => {
+            "host names, free ports, free space, key stores, classes, Java's flags, and settings that a server reads only after its parser"
+        }
+        None => "zoo.cfg, which --config would name; nor free ports, free space and Java's flags",
+    };
+    vec![access::not_judged(place), setup.to_owned()]
 }
 
 /// Why the epoch files of this directory let no member start. A server that runs alone has none.
@@ -156,7 +216,7 @@ fn verdict<'a>(
     notes: &[String],
     recovery: &Recovery,
     served: Option<&'a Database>,
-    no_tree: bool,
+    options: &'a RecoverOptions,
 ) -> Verdict<'a> {
     let report = &recovery.report;
     let misplaced = dir.misplaced.as_ref().map(ToString::to_string);
@@ -190,9 +250,8 @@ fn verdict<'a>(
             .collect(),
         digest_mismatches: db.map(|_| mismatches(report)),
         nodes: db.map_or(0, |db| db.tree.len()),
+        files_error: error.clone(),
         error,
-        member_error: None,
-        next: None,
         warnings: warnings(notes, report),
         sessions: db.map_or(Vec::new(), |db| {
             db.sessions
@@ -201,7 +260,10 @@ fn verdict<'a>(
                 .collect()
         }),
         digest: db.map(|db| db.tree.digest().to_string()),
-        tree: db.filter(|_| !no_tree).map(|db| Dump(&db.tree)),
+        tree: db
+            .filter(|_| !options.no_tree)
+            .map(|db| Dump(&db.tree, options.path.as_deref().unwrap_or("/"))),
+        ..Verdict::default()
     }
 }
 
@@ -228,34 +290,57 @@ fn warnings(notes: &[String], report: &[Finding]) -> Vec<String> {
     notes.iter().cloned().chain(found).collect()
 }
 
-fn in_words(notes: &[String], recovery: &Recovery, verdict: &Verdict<'_>) -> String {
-    let mut text = String::new();
+fn znodes_in_words(db: &Database, top: &str) -> String {
+    let mut words = String::new();
+    for path in tree_json::visible(&db.tree, top) {
+        let Some(node) = db.tree.node(&path) else {
+            continue;
+        };
+        let line = text::node(&path, node) + "\n";
+        let value = Value::of(&path, node.data.as_ref()).and_then(|value| value.below(&line));
+        words.extend([line].into_iter().chain(value));
+    }
+    if words.is_empty() {
+        return format!("there is no {top} in this tree\n");
+    }
+    words
+}
+
+/// For people, the story of the recovery comes before the verdict, and the znodes that were asked for behind it.
+fn tell(
+    options: &RecoverOptions,
+    verdict: &Verdict<'_>,
+    story: &str,
+    znodes: &str,
+) -> Result<(), Failure> {
+    if options.json {
+        return output::print_json(verdict);
+    }
+    let mut text = story.to_owned();
     let mut line =
         |words: &str| writeln!(text, "{words}").expect("writing to a string cannot fail");
-    for note in notes {
-        line(note);
+    if let Some((zxid, digest)) = verdict.zxid.as_ref().zip(verdict.digest.as_ref()) {
+        let what = match (options.until, verdict.started) {
+            (Some(_), _) => "the tree at",
+            (None, true) => "starts at",
+            (None, false) => "the files hold the tree at",
+        };
+        let nodes = verdict.nodes;
+        line(&format!("{what} {zxid}: {nodes} znodes, digest {digest}"));
     }
-    for finding in &recovery.report {
-        line(&in_one_line(finding));
-    }
-    match (&verdict.error, &verdict.zxid) {
-        (Some(error), _) => line(&format!("does not start: {error}")),
-        (None, zxid) => {
-            let zxid = zxid.as_deref().unwrap_or("nothing");
-            let nodes = verdict.nodes;
-            let digest = verdict.digest.as_deref().unwrap_or("0");
-            line(&format!(
-                "starts at {zxid}: {nodes} znodes, digest {digest}"
-            ));
-        }
+    for error in verdict.setup_errors.iter().chain(&verdict.files_error) {
+        line(&format!("does not start: {error}"));
     }
     if let Some(why) = &verdict.member_error {
         line(&format!(
             "as a member of an ensemble it does not start: {why}"
         ));
     }
+    for open in &verdict.not_judged {
+        line(&format!("not judged: {open}"));
+    }
     if let Some(next) = &verdict.next {
         line(&format!("what to do: {next}"));
     }
-    text
+    output::print(&(text + znodes))
 }

@@ -10,8 +10,8 @@ use zablab_core::tree::{DataTree, Znode};
 /// Each server rewrites this node for itself, so it differs between healthy members.
 const CONFIG: &str = "/zookeeper/config";
 
-/// A tree that can be written as JSON.
-pub struct Dump<'a>(pub &'a DataTree);
+/// A tree that can be written as JSON, from a path downwards.
+pub struct Dump<'a>(pub &'a DataTree, pub &'a str);
 
 /// One node.
 #[derive(Debug, PartialEq, Serialize)]
@@ -48,7 +48,7 @@ struct Numbers {
 
 impl Serialize for Dump<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let paths = visible(self.0);
+        let paths = visible(self.0, self.1);
         let mut map = serializer.serialize_map(Some(paths.len()))?;
         for path in paths {
             if let Some(found) = self.0.node(&path) {
@@ -61,15 +61,15 @@ impl Serialize for Dump<'_> {
 
 /// Every path by which two members can be compared.
 pub fn compared(tree: &DataTree) -> Vec<String> {
-    let mut paths = visible(tree);
+    let mut paths = visible(tree, "/");
     paths.retain(|path| path != CONFIG);
     paths
 }
 
-/// Every path that can be reached from the root by lists of children, parents first.
-fn visible(tree: &DataTree) -> Vec<String> {
+/// Every path that can be reached from `top` by lists of children, parents first.
+pub fn visible(tree: &DataTree, top: &str) -> Vec<String> {
     let mut paths = Vec::new();
-    let mut waiting = vec![String::from("/")];
+    let mut waiting = vec![top.to_owned()];
     while let Some(path) = waiting.pop() {
         let Some(node) = tree.node(&path) else {
             continue;

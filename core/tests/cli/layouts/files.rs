@@ -400,7 +400,7 @@ fn a_configuration_names_everything_at_once() {
         }
         let home = dir.display();
         let text = format!(
-            "\u{feff}# the ensemble\r\n\r\ntickTime=2000\r\ndataDir = {home} \r\ndataLogDir={home}/log\r\n\
+            "\u{feff}# the ensemble\r\n\r\ninitLimit=10\r\nsyncLimit=5\r\ndataDir = {home} \r\ndataLogDir={home}/log\r\n\
              server.1=zk1:2888:3888;2181\r\nserver.2=zk2:2888:3888;2181\r\nserver.3 = zk3:2888:3888;2181\r\n"
         );
         fs::write(dir.join("zoo.cfg"), text).expect("written");
@@ -457,6 +457,7 @@ fn a_restore_says_what_a_server_still_needs() {
         let done = zablab("backup", &[], &["restore", "--vault", &vault, "--to", &to]);
         let next = done.expect("an answer")["next"].to_string();
         assert_eq!(next.contains("/myid"), needs_myid, "{next}");
-        assert!(next.contains("clients"), "{next}");
+        assert!(next.contains("\"restart the clients"), "{next}");
+        assert!(next.contains("an ensemble lets them in"), "{next}");
     }
 }

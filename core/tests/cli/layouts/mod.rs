@@ -99,6 +99,42 @@ fn a_log_in_a_directory_of_its_own_is_found() {
 }
 
 #[test]
+fn each_server_finds_its_own_log_among_those_of_the_others() {
+    for (data, log) in [("zk#-data", "zk#-datalog"), ("data/zk#", "txnlog/zk#")] {
+        let dirs = member_dirs("logs-by-name");
+        let wanted = start(&dirs);
+        let home = scratch("volumes");
+        let named = |form: &str, id: usize| home.join(form.replace('#', &id.to_string()));
+        for (id, dir) in (1..).zip(&dirs) {
+            set_log_apart(dir);
+            for (from, to) in [("data", named(data, id)), ("datalog", named(log, id))] {
+                fs::create_dir_all(&to).expect("a folder");
+                fs::rename(dir.join(from), to).expect("it moves");
+            }
+        }
+        assert_eq!(
+            start(&[1, 2, 3].map(|id| named(data, id))),
+            wanted,
+            "{data}"
+        );
+    }
+}
+
+#[test]
+fn a_log_that_may_be_anothers_is_named_and_not_read() {
+    let dirs = member_dirs("unclear-log");
+    let home = scratch("unclear");
+    for (dir, name) in dirs.iter().zip(["one", "two"]) {
+        set_log_apart(dir);
+        fs::rename(dir.join("data"), home.join(name)).expect("it moves");
+    }
+    fs::rename(dirs[1].join("datalog"), home.join("logs")).expect("it moves");
+    let told = ends(&home.join("one"), &[]).0;
+    assert!(told.contains("not clear whose"), "{told}");
+    assert!(!told.contains("replays"), "{told}");
+}
+
+#[test]
 fn a_directory_belongs_to_the_server_of_its_myid() {
     let mut dirs = member_dirs("myid");
     let wanted = start(&dirs);

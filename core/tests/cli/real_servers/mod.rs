@@ -8,6 +8,7 @@
 //! Needs Java, ZooKeeper's jars and Python: `cargo xtask test oracle` brings them. The servers are
 //! started by `tests/oracle/verify.py`, on loopback, on copies.
 
+mod configs;
 mod differential;
 mod live;
 

@@ -4,7 +4,9 @@ use std::path::PathBuf;
 
 use lexopt::prelude::{Long, Short, Value};
 use zablab_core::base::ServerId;
+use zablab_core::model::Zxid;
 use zablab_core::protocol::Profile;
+use zablab_core::scenario::parser::value::parse_zxid;
 use zablab_core::storage::jute;
 
 use super::{Verb, bad, profile, size, text};
@@ -21,6 +23,8 @@ pub struct Servers {
     pub configs: Vec<PathBuf>,
     /// Their `jute.maxbuffer`, when it is not the usual one.
     pub max_buffer: Option<i32>,
+    /// They are started with `-Dzookeeper.multiAddress.enabled=true`.
+    pub multi_address: bool,
 }
 
 impl Servers {
@@ -76,6 +80,10 @@ pub struct RecoverOptions {
     pub extended_types: bool,
     /// Fail when the server would not start.
     pub check: bool,
+    /// Stop after this transaction.
+    pub until: Option<Zxid>,
+    /// Print this znode and those below it.
+    pub path: Option<String>,
 }
 
 /// Options of `boot`.
@@ -83,8 +91,8 @@ pub struct RecoverOptions {
 pub struct BootOptions {
     /// The servers.
     pub servers: Servers,
-    /// The servers in the order in which they start.
-    pub order: Option<Vec<ServerId>>,
+    /// The numbers of the servers in the order in which they start.
+    pub order: Option<Vec<i64>>,
     /// JSON instead of text.
     pub json: bool,
     /// Their release.
@@ -111,7 +119,7 @@ pub struct ExportOptions {
 /// Options of `inspect`.
 #[derive(Debug)]
 pub struct InspectOptions {
-    /// Logs and snapshots.
+    /// Logs, snapshots and directories.
     pub files: Vec<PathBuf>,
     /// Records from here on.
     pub from: Option<String>,
@@ -121,6 +129,8 @@ pub struct InspectOptions {
     pub path: Option<String>,
     /// Records of this session.
     pub session: Option<String>,
+    /// Values are printed whole.
+    pub whole_values: bool,
     /// JSON instead of text.
     pub json: bool,
 }
@@ -146,6 +156,8 @@ pub(super) fn recover(mut parser: lexopt::Parser) -> Result<Verb, Failure> {
         no_tree: false,
         extended_types: true,
         check: false,
+        until: None,
+        path: None,
     };
     while let Some(arg) = parser.next().map_err(bad)? {
         match arg {
@@ -158,6 +170,9 @@ pub(super) fn recover(mut parser: lexopt::Parser) -> Result<Verb, Failure> {
             Long("no-autocreate") => options.autocreate = false,
             Long("no-tree") => options.no_tree = true,
             Long("check") => options.check = true,
+            Long("multi-address") => options.servers.multi_address = true,
+            Long("until") => options.until = Some(zxid(&text(&mut parser)?)?),
+            Long("path") => options.path = Some(znode(&text(&mut parser)?)?),
             Long("no-extended-types") => options.extended_types = false,
             Short('h') | Long("help") => return Ok(Verb::Help),
             Value(value) if options.servers.dirs.is_empty() => {
@@ -166,9 +181,31 @@ pub(super) fn recover(mut parser: lexopt::Parser) -> Result<Verb, Failure> {
             other => return Err(bad(other.unexpected())),
         }
     }
+    if options.check && options.until.is_some() {
+        return Err(missing(
+            "recover: --check judges a start, and no server stops at --until; give one of them",
+        ));
+    }
     match options.servers.count() {
         1 => Ok(Verb::Recover(options)),
         _ => Err(missing("recover: which DIR, or which --config zoo.cfg?")),
+    }
+}
+
+fn zxid(word: &str) -> Result<Zxid, Failure> {
+    parse_zxid(word).ok_or_else(|| {
+        missing(&format!(
+            "recover: expected a zxid like 1.7 or 0x100000007, found {word:?}"
+        ))
+    })
+}
+
+fn znode(word: &str) -> Result<String, Failure> {
+    match word.strip_prefix('/') {
+        Some(below) => Ok(format!("/{}", below.trim_end_matches('/'))),
+        None => Err(missing(&format!(
+            "recover: expected the path of a znode like /app, found {word:?}"
+        ))),
     }
 }
 
@@ -184,6 +221,7 @@ pub(super) fn boot(mut parser: lexopt::Parser) -> Result<Verb, Failure> {
         match arg {
             Long("json") => options.json = true,
             Long("as") => options.profile = profile(&text(&mut parser)?)?,
+            Long("multi-address") => options.servers.multi_address = true,
             Long("order") => options.order = Some(order(&text(&mut parser)?)?),
             Long("no-extended-types") => options.extended_types = false,
             Long("config") => options.servers.config(&mut parser)?,
@@ -198,31 +236,14 @@ pub(super) fn boot(mut parser: lexopt::Parser) -> Result<Verb, Failure> {
             "boot: an ensemble has 2 to 9 directories, one for each server",
         ));
     }
-    check_order(&options)?;
     Ok(Verb::Boot(options))
 }
 
 /// Servers that vote.
 const SERVERS_MAX: usize = 9;
 
-fn check_order(options: &BootOptions) -> Result<(), Failure> {
-    let Some(order) = &options.order else {
-        return Ok(());
-    };
-    let mut sorted: Vec<usize> = order.iter().map(|id| usize::from(id.0)).collect();
-    sorted.sort_unstable();
-    let all: Vec<usize> = (1..=options.servers.count()).collect();
-    let each_once = sorted == all;
-    each_once.then_some(()).ok_or_else(|| {
-        missing("boot: --order names every server once, like 2,1,3 for three directories")
-    })
-}
-
-fn order(list: &str) -> Result<Vec<ServerId>, Failure> {
-    let ids: Option<Vec<ServerId>> = list
-        .split(',')
-        .map(|id| id.parse().ok().map(ServerId))
-        .collect();
+fn order(list: &str) -> Result<Vec<i64>, Failure> {
+    let ids: Option<Vec<i64>> = list.split(',').map(|id| id.parse().ok()).collect();
     ids.ok_or_else(|| {
         Failure::Input(format!(
             "zablab boot: expected servers like 2,1,3, found {list:?}"
@@ -269,6 +290,7 @@ pub(super) fn inspect(mut parser: lexopt::Parser) -> Result<Verb, Failure> {
         to: None,
         path: None,
         session: None,
+        whole_values: false,
         json: false,
     };
     while let Some(arg) = parser.next().map_err(bad)? {
@@ -277,6 +299,7 @@ pub(super) fn inspect(mut parser: lexopt::Parser) -> Result<Verb, Failure> {
             Long("from") => options.from = Some(text(&mut parser)?),
             Long("to") => options.to = Some(text(&mut parser)?),
             Long("path") => options.path = Some(text(&mut parser)?),
+            Long("whole-values") => options.whole_values = true,
             Long("session") => options.session = Some(text(&mut parser)?),
             Short('h') | Long("help") => return Ok(Verb::Help),
             Value(value) => options.files.push(PathBuf::from(value)),
@@ -284,7 +307,7 @@ pub(super) fn inspect(mut parser: lexopt::Parser) -> Result<Verb, Failure> {
         }
     }
     if options.files.is_empty() {
-        return Err(missing("inspect: which FILE?"));
+        return Err(missing("inspect: which FILE or DIR?"));
     }
     Ok(Verb::Inspect(options))
 }

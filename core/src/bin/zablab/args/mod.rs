@@ -37,24 +37,29 @@ usage: zablab VERB [options]
       --log-dir D        where the log is, when it is not in DIR too; DIR:D says the same
       --config zoo.cfg   the directories and rules of this server, in place of DIR or beside it
       --jute-maxbuffer N  the server was started with -Djute.maxbuffer=N: 4194304, 4M
-      --check            exit code 1 when the server would not start
+      --multi-address    the server was started with -Dzookeeper.multiAddress.enabled=true
+      --check            exit code 1 when its files, its zoo.cfg or the right to write stop the server
+      --until Z          the tree as it was after this zxid: 1.7 or 0x100000007
+      --path P           print this znode and those below it, with whole values
       --trust-empty      logs without a snapshot are good (snapshot.trust.empty)
       --no-autocreate    an empty directory is not good (db.autocreate)
       --no-extended-types  nodes with a time to live are not known, as in a server's default
       --no-tree          without the tree
   boot DIR DIR DIR     start an ensemble from the directories of its servers, DIR or DIR:LOGDIR
-      --order 2,1,3      one after the other; otherwise all at once
+      --order 2,1,3      one after the other, by the numbers in myid; otherwise all at once
       --as PROFILE       the release: 3.8.0 (default), 3.9.4, zablab
-      --config, --jute-maxbuffer, --no-extended-types  as for recover; a --config for each server, or one for all
+      --config, --jute-maxbuffer, --multi-address, --no-extended-types  as for recover;
+                         a --config for each server, or one for all
   replay TRACE.json    replay a recorded client trace of a real server and compare
       --as PROFILE       the release that was recorded: 3.8.0 (default), 3.9.4, zablab
   export FILE.zab      run a script and write a server's disk as a real directory
       --server N         whose disk
       --out DIR          where to: DIR/myid, DIR/version-2/...
       --durable          only what would survive a power loss
-  inspect FILE...      a log or a snapshot as text, one record or node a line
+  inspect FILE|DIR...  logs and snapshots as text, one record or node a line
       --from Z --to Z    only these zxids: 1.7 or 0x100000007
-      --path P           only this path and what is below it
+      --path P           only this path and what is below it, with whole values
+      --whole-values     whole values for every path
       --session S        only what this session did
   diff DIR DIR         recover two directories and compare their trees
       --as PROFILE       the judgement of 3.8.0 (default), 3.9.4, zablab

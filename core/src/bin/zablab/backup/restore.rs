@@ -222,7 +222,7 @@ fn next(to: &Path) -> Vec<String> {
         ));
     }
     steps.push(
-        "if the server runs alone, restart the clients that have seen later writes: it refuses them".to_owned(),
+        "restart the clients that have seen later writes: a server that runs alone refuses them, and an ensemble lets them in with what they remember of writes that are gone".to_owned(),
     );
     steps
 }

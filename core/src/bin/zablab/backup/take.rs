@@ -5,6 +5,7 @@ use std::path::Path;
 use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 
 use serde::Serialize;
+use zablab_core::protocol::Profile;
 use zablab_core::storage::backup::{
     BackupId, Heading, Kind, Manifest, Source, State, Step, Stopped, Taking,
 };
@@ -37,7 +38,7 @@ struct Answer<'a> {
 
 /// True when the backup is whole.
 pub fn run(options: &TakeOptions) -> Result<bool, Failure> {
-    let place = layout::places(&options.server)?.remove(0);
+    let place = layout::places(&options.server, Profile::V3_8_0)?.remove(0);
     place.notes.iter().for_each(|note| eprintln!("{note}"));
     let snapshots = version_2(&place.dir)?;
     let logs = place.log_dir.as_deref();

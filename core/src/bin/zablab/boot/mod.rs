@@ -3,7 +3,11 @@
 //! Without an order all servers start at once. With one, the first of them that make a quorum start
 //! one right after the other; each later one starts when those before it serve.
 
-use std::collections::{BTreeMap, BTreeSet};
+mod disks;
+mod lost;
+mod numbers;
+
+use std::collections::BTreeMap;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -17,7 +21,7 @@ use zablab_core::protocol::{Config, Decision, Effect};
 use zablab_core::scenario::ast::Action;
 use zablab_core::scenario::{Images, Program};
 use zablab_core::storage::epochs::EpochFile;
-use zablab_core::storage::{Image, ReadFiles, RecoverOptions};
+use zablab_core::storage::{self, Image, ReadFiles, RecoverOptions};
 use zablab_core::tree::DataTree;
 use zablab_core::view::caption::Caption;
 use zablab_core::view::text;
@@ -26,8 +30,11 @@ use zablab_core::world::host::DownReason;
 use zablab_core::world::step::{Actor, Outcome, Step};
 use zablab_core::world::{Command, Host};
 
+use self::disks::Disk;
+use self::lost::{Before, Loss};
+use self::numbers::Numbers;
 use super::args::BootOptions;
-use super::layout::{self, Member, Place};
+use super::layout::{self, Place};
 use super::output::{self, Failure};
 use super::recover;
 use super::tree_json::{self, Node};
@@ -40,11 +47,16 @@ const LISTED_MAX: usize = 20;
 #[derive(Serialize)]
 #[serde(rename_all = "camelCase")]
 struct Booted {
-    servers: BTreeMap<String, Server>,
+    servers: BTreeMap<i64, Server>,
     trees_equal: bool,
     nodes: Vec<Option<usize>>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     differing_paths: Vec<String>,
+    /// What a directory had and the ensemble has not.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    lost: Vec<Loss>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    warnings: Vec<String>,
     ok: bool,
 }
 
@@ -67,63 +79,38 @@ struct Server {
 struct Room {
     timeline: Timeline,
     servers: BTreeMap<ServerId, Server>,
+    numbers: Numbers,
+    before: Vec<Before>,
 }
 
-/// True when every server serves, with the same tree and without a mismatch.
+/// True when every server would start and serves, with the same tree, without a mismatch, and with all data that
+/// most of the directories had.
 pub fn run(options: &BootOptions) -> Result<bool, Failure> {
-    let places = layout::places(&options.servers)?;
-    let mut room = Room::with(options, &places, disks(&places)?);
-    match &options.order {
-        None => {
-            room.wait_for(&room.ids());
-        }
-        Some(order) => room.start_in(order),
+    let places = layout::places(&options.servers, options.profile)?;
+    let (numbers, disks) = disks::read(&places)?;
+    let order = options.order.as_ref().map(|order| numbers.order(order));
+    let order = order.transpose()?;
+    let is_refused = disks.iter().any(|disk| disk.is_refused);
+    let other_members = disks::other_members(&places, &numbers);
+    let mut room = Room::with(options, &places, numbers, disks);
+    match order {
+        None => room.wait_for(&room.ids()),
+        Some(order) => room.start_in(&order),
     }
-    let booted = room.report();
+    let mut booted = room.report();
+    booted.warnings.extend(other_members);
+    if is_refused {
+        let why =
+            "a real server does not start as it is set up: this is the start once that is mended";
+        booted.warnings.push(why.to_owned());
+        booted.ok = false;
+    }
     if options.json {
         output::print_json(&booted)?;
     } else {
         output::print(&in_words(&booted))?;
     }
     Ok(booted.ok)
-}
-
-/// The disk of a server, and what is to be said of it.
-type Found = (Arc<Image>, Vec<String>);
-
-/// The disks of servers 1, 2, and so on.
-///
-/// `myid` says whose a directory is when each has a number of its own; else its place says it.
-fn disks(places: &[Place]) -> Result<Vec<Found>, Failure> {
-    let read = |(at, place): (usize, &Place)| Ok((at, layout::member(place)?));
-    let members = places.iter().enumerate().map(read);
-    let mut members: Vec<(usize, Member)> = members.collect::<Result<_, Failure>>()?;
-    let ids: BTreeSet<u8> = members
-        .iter()
-        .filter_map(|(_, member)| member.myid)
-        .collect();
-    if ids.len() == members.len() {
-        members.sort_by_key(|(_, member)| member.myid);
-    }
-    let disk = |(at, (place, member)): (usize, (usize, Member))| {
-        let name = places[place].name.clone();
-        let mut notes = member.notes;
-        let stranger = member.stranger.iter();
-        notes.extend(stranger.map(|why| format!("a real server does not start: {why}")));
-        let misplaced = member.dir.misplaced.iter();
-        notes.extend(misplaced.map(|it| format!("a real server does not start: {it}")));
-        match member.myid {
-            Some(id) if at != place || usize::from(id) != at + 1 => {
-                notes.push(format!("this is {name}, its myid is {id}"));
-            }
-            None if !ids.is_empty() => {
-                notes.push(format!("{name} has no myid: without it no member starts"));
-            }
-            _ => {}
-        }
-        (Arc::new(Image::new(&name, member.dir.files)), notes)
-    };
-    Ok(members.into_iter().enumerate().map(disk).collect())
 }
 
 /// The directories that a script loads. Their paths start from where the script is.
@@ -146,7 +133,7 @@ pub fn images_of(script: &Path, program: &Program) -> Result<Images, Failure> {
 
 impl Room {
     /// Every machine has its disk. Without an order all processes are about to start.
-    fn with(options: &BootOptions, places: &[Place], disks: Vec<Found>) -> Self {
+    fn with(options: &BootOptions, places: &[Place], numbers: Numbers, disks: Vec<Disk>) -> Self {
         let asked = RecoverOptions {
             extended_types: options.extended_types,
             ..RecoverOptions::V3_8_0
@@ -165,11 +152,21 @@ impl Room {
             longest_record: options.servers.longest(),
             ..Config::default()
         };
+        let recovers = RecoverOptions {
+            window: 0,
+            ..config.recover_options()
+        };
         let mut room = Self {
             timeline: Timeline::new(Arc::new(config), Keep::NoHistory),
             servers: BTreeMap::new(),
+            numbers,
+            before: Vec::new(),
         };
-        for (id, (image, notes)) in (1..).map(ServerId).zip(disks) {
+        for (id, Disk { image, notes, .. }) in (1..).map(ServerId).zip(disks) {
+            let recovery = storage::recover(&*image, &recovers);
+            let tree = recover::served(&recovery, recovers.extended_types).map(|db| db.tree);
+            let number = room.numbers.real(id);
+            room.before.push(Before::new(number, tree, &*image));
             let server = Server {
                 epoch_before: epochs(&*image),
                 notes,
@@ -241,7 +238,7 @@ impl Room {
                 plan,
             } = decision
             {
-                let (learner, sent) = (*learner, sent(*learner, *peer, plan));
+                let (learner, sent) = (*learner, sent(self.numbers.real(*learner), *peer, plan));
                 self.server(leader).sent.push(sent);
                 self.server(learner).sync.push(mode(plan.mode));
             }
@@ -250,6 +247,7 @@ impl Room {
         if let Some(DownReason::Halted(reason)) = down {
             let server = leader;
             let words = text::in_files(&Caption::Halted(server, reason).text());
+            let words = self.numbers.in_sentence(&words, server);
             let errors = &mut self.server(leader).errors;
             if errors.last() != Some(&words) {
                 errors.push(words);
@@ -283,8 +281,18 @@ impl Room {
         }
         let trees_equal = trees.iter().all(|tree| tree.is_some() && *tree == trees[0]);
         let unharmed = |server: &Server| server.digest_mismatches.as_deref() == Some("0");
+        let leader = world.hosts().iter().find_map(|host| {
+            let peer = host.process.as_ref().filter(|_| serves(host))?;
+            (peer.role() == Role::Leading).then_some((&peer.db().tree, &host.disk))
+        });
+        let lost = leader.map_or(Vec::new(), |(tree, disk)| {
+            lost::losses(&self.before, tree, disk)
+        });
+        let is_whole = !lost.iter().any(|loss| loss.majority);
         Booted {
-            ok: trees_equal && self.servers.values().all(unharmed),
+            ok: trees_equal && is_whole && self.servers.values().all(unharmed),
+            lost,
+            warnings: lost::empty_majority(&self.before).into_iter().collect(),
             trees_equal,
             nodes: trees
                 .iter()
@@ -294,7 +302,7 @@ impl Room {
             servers: self
                 .servers
                 .into_iter()
-                .map(|(id, server)| (id.0.to_string(), server))
+                .map(|(id, server)| (self.numbers.real(id), server))
                 .collect(),
         }
     }
@@ -329,10 +337,10 @@ fn mode(mode: SyncMode) -> &'static str {
 }
 
 /// As a real leader's log has it.
-fn sent(learner: ServerId, peer: zablab_core::model::Zxid, plan: &SyncPlan) -> String {
+fn sent(learner: i64, peer: zablab_core::model::Zxid, plan: &SyncPlan) -> String {
     match plan.mode {
-        SyncMode::Diff => format!("DIFF zxid={:#x} for peer sid: {}", plan.zxid.0, learner.0),
-        SyncMode::Trunc => format!("TRUNC zxid={:#x} for peer sid: {}", plan.zxid.0, learner.0),
+        SyncMode::Diff => format!("DIFF zxid={:#x} for peer sid: {learner}", plan.zxid.0),
+        SyncMode::Trunc => format!("TRUNC zxid={:#x} for peer sid: {learner}", plan.zxid.0),
         SyncMode::Snap => format!(
             "snapshot last zxid of peer is {:#x}, zxid of leader is {:#x}, send zxid of db as {:#x}",
             peer.0, plan.zxid.0, plan.zxid.0
@@ -388,5 +396,7 @@ fn in_words(booted: &Booted) -> String {
     } else {
         "the trees are not equal\n"
     });
+    words.extend(booted.lost.iter().map(|loss| loss.in_words() + "\n"));
+    words.extend(booted.warnings.iter().map(|it| format!("warning: {it}\n")));
     words
 }

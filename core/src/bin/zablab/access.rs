@@ -1,0 +1,95 @@
+//! Whether a server could write to its directories, judged for the user who runs this command.
+//!
+//! The system is asked and nothing is written, so access control lists and read-only mounts count. In ZooKeeper: the
+//! constructor of `FileTxnSnapLog`.
+
+use std::path::{self, Path, PathBuf};
+
+use super::data_dir;
+use super::layout::Place;
+use super::zoo_cfg::Fault;
+
+/// The directories of a server that it must write to, and cannot.
+pub fn faults(place: &Place) -> Vec<Fault> {
+    let config = place.config.as_ref();
+    let mut faults = Vec::new();
+    for dir in written(place) {
+        let is_fresh = !dir.ends_with("version-2") && !data_dir::holds(&dir, "");
+        if is_fresh && config.is_some_and(|config| !config.makes_dirs) {
+            faults.push(Fault::new(
+                &dir.display().to_string(),
+                "there is no version-2, and datadir.autocreate=false forbids making it",
+                "make the directory version-2 there",
+            ));
+        }
+        faults.extend(unwritable(&dir, "a server must write here"));
+    }
+    let copied = config.filter(|config| config.is_copied && place.is_at_home());
+    if let Some(file) = copied.and_then(|config| path::absolute(&config.path).ok()) {
+        let why = "with reconfigEnabled a server must write beside its configuration";
+        faults.extend(file.parent().and_then(|dir| unwritable(dir, why)));
+    }
+    faults
+}
+
+/// `version-2` of both directories, or the directory itself where the server has yet to make that.
+fn written(place: &Place) -> Vec<PathBuf> {
+    let named = std::iter::once(&place.dir).chain(&place.log_dir);
+    let found = named.filter_map(|dir| data_dir::version_2(dir).ok());
+    let mut dirs: Vec<PathBuf> = found.collect();
+    dirs.dedup();
+    dirs
+}
+
+#[cfg(unix)]
+fn unwritable(dir: &Path, why: &str) -> Option<Fault> {
+    use rustix::fs::{Access, access};
+    let refused = access(dir, Access::WRITE_OK | Access::EXEC_OK).err()?;
+    let (user, about) = (rustix::process::getuid().as_raw(), owner_and_mode(dir));
+    Some(Fault::new(
+        &dir.display().to_string(),
+        format!("{why}, and user {user} may not write: {refused}; {about}"),
+        "give the server's user the right to write there, and run this check as that user",
+    ))
+}
+
+/// What is left open about the right to write.
+#[cfg(unix)]
+pub fn not_judged(place: &Place) -> String {
+    let user = rustix::process::getuid();
+    let who = match user.is_root() {
+        true => "root, whom no mode stops".to_owned(),
+        false => format!("user {}", user.as_raw()),
+    };
+    let about = |dir: &PathBuf| format!("{} has {}", dir.display(), owner_and_mode(dir));
+    let dirs: Vec<String> = written(place).iter().map(about).collect();
+    format!(
+        "whether the server may read and write its files, if it runs as another user than {who}; {}",
+        dirs.join("; ")
+    )
+}
+
+#[cfg(unix)]
+fn owner_and_mode(dir: &Path) -> String {
+    use std::os::unix::fs::MetadataExt;
+    let Ok(about) = dir.metadata() else {
+        return "an unknown owner".to_owned();
+    };
+    let (owner, group, mode) = (about.uid(), about.gid(), about.mode() & 0o7777);
+    let locked = match mode & 0o222 {
+        0 => " (not writable for any user but root)",
+        _ => "",
+    };
+    format!("owner {owner}, group {group}, mode {mode:03o}{locked}")
+}
+
+#[cfg(not(unix))]
+fn unwritable(_dir: &Path, _why: &str) -> Option<Fault> {
+    None
+}
+
+/// What is left open about the right to write.
+#[cfg(not(unix))]
+pub fn not_judged(_place: &Place) -> String {
+    "whether the server may write to its directories".to_owned()
+}

@@ -1,0 +1,77 @@
+//! The directories of an ensemble before it starts: whose each one is, and what a real server would say to it.
+
+use std::sync::Arc;
+
+use zablab_core::storage::Image;
+
+use super::numbers::Numbers;
+use crate::layout::{self, Member, Place};
+use crate::output::Failure;
+
+/// The disk of one server.
+pub struct Disk {
+    pub image: Arc<Image>,
+    pub notes: Vec<String>,
+    /// A real server would end before it reads these files.
+    pub is_refused: bool,
+}
+
+/// The disks in the order of their servers.
+///
+/// `myid` says whose a directory is when each has a number of its own; else its place says it.
+pub fn read(places: &[Place]) -> Result<(Numbers, Vec<Disk>), Failure> {
+    let members = places.iter().map(layout::member);
+    let members: Vec<Member> = members.collect::<Result<_, _>>()?;
+    let myids: Vec<Option<i64>> = members.iter().map(|member| member.myid).collect();
+    let mut members: Vec<(usize, Member)> = members.into_iter().enumerate().collect();
+    let own = Numbers::of(&myids);
+    if own.is_some() {
+        members.sort_by_key(|(_, member)| member.myid);
+    }
+    let numbers = own.unwrap_or_else(|| Numbers::counted(places.len()));
+    let disk = |(at, (place, member)): (usize, (usize, Member))| {
+        let name = &places[place].name;
+        let mut notes = member.notes;
+        let faults = member.faults.iter().map(ToString::to_string);
+        let misplaced = member.dir.misplaced.iter().map(ToString::to_string);
+        let refusals: Vec<String> = faults.chain(member.stranger).chain(misplaced).collect();
+        let told = refusals.iter();
+        notes.extend(told.map(|why| format!("a real server does not start: {why}")));
+        match member.myid {
+            Some(id) if myids.iter().filter(|it| **it == Some(id)).count() > 1 => {
+                notes.push(format!(
+                    "this is {name}, its myid is {id}, as that of another directory: each member needs its own"
+                ));
+            }
+            Some(id) if at != place || id != numbers.all()[at] => {
+                notes.push(format!("this is {name}, its myid is {id}"));
+            }
+            None if myids.iter().any(Option::is_some) => {
+                notes.push(format!("{name} has no myid: without it no member starts"));
+            }
+            _ => {}
+        }
+        Disk {
+            image: Arc::new(Image::new(name, member.dir.files)),
+            notes,
+            is_refused: !refusals.is_empty(),
+        }
+    };
+    let disks = members.into_iter().enumerate().map(disk).collect();
+    Ok((numbers, disks))
+}
+
+/// Every directory is played as a voter of a plain majority. This says so when a configuration has it otherwise.
+pub fn other_members(places: &[Place], numbers: &Numbers) -> Option<String> {
+    let configs = places.iter().filter_map(|place| place.config.as_ref());
+    let mut configs = configs.filter(|config| config.is_member);
+    let other = configs.find(|config| {
+        config.members.as_ref().is_some_and(|members| {
+            members.has_groups || !members.voters().eq(numbers.all().iter().copied())
+        })
+    })?;
+    Some(format!(
+        "{} has other voters, or groups: here each directory is one voter, and a majority of them decides",
+        other.path.display()
+    ))
+}

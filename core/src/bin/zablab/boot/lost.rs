@@ -1,0 +1,251 @@
+//! Data that a directory had before the start, and that the ensemble has lost.
+//!
+//! A znode that is gone is not lost for that: the directory may lag, and the others may have deleted it since. It is
+//! lost when the write that made it is no part of the leader's history. The leader's log tells that; where the log
+//! is purged, the counters of the parent often do; and otherwise it is said that nobody can tell.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde::Serialize;
+use zablab_core::model::Zxid;
+use zablab_core::storage::purge::whole_snapshots;
+use zablab_core::storage::scan::log_files;
+use zablab_core::storage::{FileName, LogFile, ReadFiles};
+use zablab_core::tree::{DataTree, NodeOwner, NodeStat, Znode, path};
+
+/// Paths that are named for each kind of loss.
+const NAMED: usize = 20;
+
+/// What a directory held before the start.
+pub struct Before {
+    pub number: i64,
+    /// None when no server starts from it.
+    pub tree: Option<DataTree>,
+    /// It has never had a transaction.
+    pub is_empty: bool,
+}
+
+/// What became of a znode.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+#[serde(rename_all = "camelCase")]
+enum Kind {
+    /// The znode is lost.
+    Znode,
+    /// The znode is there, and has lost its last value.
+    Value,
+    /// The znode is there, and has lost its last access control list.
+    Acl,
+    /// The znode is gone, and may have been deleted.
+    Unknown,
+}
+
+/// Znodes that the same servers had, and that met the same fate.
+#[derive(Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct Loss {
+    kind: Kind,
+    count: usize,
+    /// The first of them.
+    paths: Vec<String>,
+    had_by: Vec<i64>,
+    /// Most of the directories with data had them, so they are taken for confirmed.
+    pub majority: bool,
+}
+
+/// The transactions that the leader is known to have.
+struct History {
+    /// The time of each record. It tells the same zxid of another ensemble apart.
+    records: BTreeMap<Zxid, i64>,
+    snapshots: BTreeSet<Zxid>,
+}
+
+impl Before {
+    pub fn new(number: i64, tree: Option<DataTree>, files: &impl ReadFiles) -> Self {
+        let is_untouched = |tree: &DataTree| {
+            let mut stats = tree.iter().filter(|(path, _)| &***path != path::CONFIG);
+            stats.all(|(_, node)| node.stat.mzxid.max(node.stat.pzxid) <= Zxid::ZERO)
+        };
+        let is_empty = tree.as_ref().is_some_and(is_untouched) && records(files).next().is_none();
+        Self {
+            number,
+            tree,
+            is_empty,
+        }
+    }
+}
+
+/// What the directories had and `now` lacks, the worst first. `files` are those of the server whose tree that is.
+pub fn losses(before: &[Before], now: &DataTree, files: &impl ReadFiles) -> Vec<Loss> {
+    let history = History {
+        records: records(files).collect(),
+        snapshots: whole_snapshots(files, true).iter().map(|it| it.0).collect(),
+    };
+    let mut had: BTreeMap<(Kind, &str), Vec<i64>> = BTreeMap::new();
+    for directory in before {
+        let Some(tree) = &directory.tree else {
+            continue;
+        };
+        for (path, kind) in fates(tree, now, &history) {
+            had.entry((kind, path)).or_default().push(directory.number);
+        }
+    }
+    let mut alike: BTreeMap<(Kind, Vec<i64>), Vec<&str>> = BTreeMap::new();
+    for ((kind, path), servers) in had {
+        alike.entry((kind, servers)).or_default().push(path);
+    }
+    let with_data = before.iter().filter(|it| !it.is_empty).count();
+    let loss = |((kind, had_by), paths): ((Kind, Vec<i64>), Vec<&str>)| Loss {
+        kind,
+        count: paths.len(),
+        paths: paths.into_iter().take(NAMED).map(str::to_owned).collect(),
+        majority: kind != Kind::Unknown && had_by.len() > with_data / 2,
+        had_by,
+    };
+    let mut losses: Vec<Loss> = alike.into_iter().map(loss).collect();
+    losses.sort_by_key(|loss| !loss.majority);
+    losses
+}
+
+/// Ephemeral znodes are left out, because they end with their sessions anyway.
+fn fates<'a>(then: &'a DataTree, now: &DataTree, history: &History) -> BTreeMap<&'a str, Kind> {
+    let mut fates = BTreeMap::new();
+    // A parent comes before its children in this order.
+    for (path, old) in then.iter() {
+        let path = path::normal(path);
+        if path == path::CONFIG || matches!(old.stat.owner(), NodeOwner::Session(_)) {
+            continue;
+        }
+        let fate = match now.node(path).filter(|new| is_same(&old.stat, &new.stat)) {
+            Some(new) => changed(old, new, history),
+            None => {
+                let parent = path::ancestors(path).next().unwrap_or(path::ROOT);
+                let is_lost = fates.get(parent) == Some(&Kind::Znode);
+                match history.has(old.stat.czxid, old.stat.ctime) {
+                    Some(true) => None,
+                    Some(false) => Some(Kind::Znode),
+                    None if is_lost || never_deleted(path, &old.stat, now) => Some(Kind::Znode),
+                    None => Some(Kind::Unknown),
+                }
+            }
+        };
+        fates.extend(fate.map(|fate| (path, fate)));
+    }
+    fates
+}
+
+/// A path may have been deleted and created again.
+fn is_same(old: &NodeStat, new: &NodeStat) -> bool {
+    (old.czxid, old.ctime) == (new.czxid, new.ctime)
+}
+
+fn changed(old: &Znode, new: &Znode, history: &History) -> Option<Kind> {
+    let (was, is) = (&old.stat, &new.stat);
+    let is_no_later = is.version <= was.version || is.mzxid <= was.mzxid;
+    let is_foreign = was.version > 0 && history.has(was.mzxid, was.mtime) == Some(false);
+    // Each server counts the bytes under a quota for itself.
+    let is_written = was.mzxid > Zxid::ZERO && (was.mzxid, was.mtime) != (is.mzxid, is.mtime);
+    if is_written && old.data != new.data && (is_no_later || is_foreign) {
+        Some(Kind::Value)
+    } else {
+        (is.aversion < was.aversion).then_some(Kind::Acl)
+    }
+}
+
+/// A delete leaves traces in the nearest znode above that still exists.
+fn never_deleted(path: &str, old: &NodeStat, now: &DataTree) -> bool {
+    let above = path::ancestors(path).find_map(|path| Some((path, now.node(path)?)));
+    above.is_some_and(|(path, node)| {
+        // `cversion` counts creates, and `/zookeeper` was never created.
+        let children = node
+            .children
+            .size()
+            .saturating_sub((path == path::ROOT).into());
+        let has_all = usize::try_from(node.stat.cversion) == Ok(children);
+        node.stat.pzxid <= old.czxid || (has_all && node.stat.czxid <= old.czxid)
+    })
+}
+
+impl History {
+    /// None when the transaction would lie in a stretch for which there is only a snapshot.
+    fn has(&self, zxid: Zxid, time_ms: i64) -> Option<bool> {
+        if let Some(time) = self.records.get(&zxid) {
+            return Some(*time == time_ms);
+        }
+        let record_after = self.records.range(zxid..).next().map(|(zxid, _)| *zxid);
+        let snapshot_after = self.snapshots.range(zxid..).next().copied();
+        let record_before = self.records.range(..zxid).next_back();
+        let snapshot_before = self.snapshots.range(..zxid).next_back();
+        let before = record_before.map(|(zxid, _)| zxid).max(snapshot_before);
+        match (record_after, snapshot_after) {
+            (None, None) => Some(false),
+            (Some(record), snapshot) if snapshot.is_none_or(|snapshot| snapshot >= record) => {
+                record.follows(*before?).then_some(false)
+            }
+            _ => None,
+        }
+    }
+}
+
+/// The zxid and the time of each record, in each file up to the first damage.
+fn records(files: &impl ReadFiles) -> impl Iterator<Item = (Zxid, i64)> {
+    let open = |(_, name): (Zxid, FileName)| {
+        let content = files.content(&name)?.clone();
+        LogFile::open(name, content).ok()
+    };
+    let logs = log_files(files).into_iter().filter_map(open);
+    logs.flat_map(|mut log| {
+        std::iter::from_fn(move || {
+            let header = log.next_record().ok()?.ok()?.record.txn.header;
+            Some((header.zxid, header.time_ms))
+        })
+    })
+}
+
+impl Loss {
+    /// One line for people.
+    pub fn in_words(&self) -> String {
+        let mut paths = self.paths.join(", ");
+        if self.count > self.paths.len() {
+            paths.push_str(&format!(" and {} more", self.count - self.paths.len()));
+        }
+        let what = match self.kind {
+            Kind::Znode | Kind::Unknown => paths,
+            Kind::Value => format!("the last value of {paths}"),
+            Kind::Acl => format!("the last ACL of {paths}"),
+        };
+        let who = servers(&self.had_by);
+        match (self.kind, self.majority) {
+            (Kind::Unknown, _) => format!(
+                "gone: {what}; only {who} had that, and the leader's log does not go back far enough to tell whether it was deleted"
+            ),
+            (_, true) => format!(
+                "lost: {what}; {who} had that, which is a majority of the directories with data"
+            ),
+            (_, false) => {
+                format!("dropped: {what}; only {who} had that, so it may have been unconfirmed")
+            }
+        }
+    }
+}
+
+/// Empty servers that are a majority can elect one of their own, whose empty tree then replaces all others.
+pub fn empty_majority(before: &[Before]) -> Option<String> {
+    let numbers = |is_empty: bool| -> Vec<i64> {
+        let alike = before.iter().filter(|it| it.is_empty == is_empty);
+        alike.map(|it| it.number).collect()
+    };
+    let (empty, others) = (numbers(true), numbers(false));
+    (empty.len() > before.len() / 2 && !others.is_empty()).then(|| {
+        format!(
+            "{} are empty and a majority: if they elect a leader without {}, all data is lost; give them a copy of its version-2 before they start",
+            servers(&empty),
+            servers(&others)
+        )
+    })
+}
+
+fn servers(numbers: &[i64]) -> String {
+    let all: Vec<String> = numbers.iter().map(i64::to_string).collect();
+    let word = if all.len() == 1 { "server" } else { "servers" };
+    format!("{word} {}", all.join(", "))
+}

@@ -1,0 +1,236 @@
+//! The members of an ensemble: the lines `server.N`, `group.N` and `weight.N`.
+//!
+//! Unlike other values these are not trimmed, so a blank at the end of a line is a fault. In ZooKeeper:
+//! `QuorumPeerConfig.parseDynamicConfig`, `QuorumServer`, `QuorumHierarchical`.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::net::IpAddr;
+
+use super::Fault;
+use super::properties::{Entry, Properties, as_typed};
+use super::settings::{literal, port};
+
+const FORM: &str = "HOST:PORT:PORT, then :observer or ;CLIENTPORT if wanted";
+const ANY_HOST: &str = "0.0.0.0";
+
+/// The servers that a file names.
+#[derive(Clone, Debug, Default)]
+pub struct Members {
+    pub servers: BTreeMap<i64, Server>,
+    /// Quorums are counted by groups and weights.
+    pub has_groups: bool,
+}
+
+/// One line `server.N`.
+#[derive(Clone, Debug)]
+pub struct Server {
+    pub votes: bool,
+    /// Where it listens for clients, if its line says so.
+    client: Option<Address>,
+    entry: Entry,
+}
+
+/// A host and a port.
+#[derive(Clone, Debug)]
+pub struct Address(String, u16);
+
+/// True for the keys that must be in the dynamic file when there is one.
+pub fn is_of_members(key: &str) -> bool {
+    key.starts_with("server.") || is_of_groups(key)
+}
+
+fn is_of_groups(key: &str) -> bool {
+    key.starts_with("group") || key.starts_with("weight")
+}
+
+impl Members {
+    /// A server whose line is wrong still counts as a voter, so that one fault does not bring on others.
+    pub fn read(lines: &Properties, multi_address: bool, faults: &mut Vec<Fault>) -> Self {
+        let mut members = Self::default();
+        for entry in lines.all() {
+            members.has_groups |= is_of_groups(&entry.key);
+            if entry.key == "version" && i64::from_str_radix(&entry.raw, 16).is_err() {
+                faults.push(entry.is_not("a hexadecimal number"));
+            }
+            if !entry.key.starts_with("server.") {
+                continue;
+            }
+            let mut server = Server {
+                votes: true,
+                client: None,
+                entry: entry.clone(),
+            };
+            faults.extend(server.read(multi_address).err());
+            match number_in_key(entry) {
+                Ok(number) => drop(members.servers.insert(number, server)),
+                Err(fault) => faults.push(fault),
+            }
+        }
+        // An oracle takes the place of groups.
+        members.has_groups &= lines.get("oraclePath").is_none();
+        if members.has_groups {
+            faults.extend(members.check_groups(lines).err());
+        }
+        members
+    }
+
+    /// The numbers of the servers that vote.
+    pub fn voters(&self) -> impl Iterator<Item = i64> {
+        let voters = self.servers.iter().filter(|(_, server)| server.votes);
+        voters.map(|(number, _)| *number)
+    }
+
+    /// Observers need an ensemble to observe.
+    pub fn observer_alone(&self) -> Option<Fault> {
+        let observer = self.servers.values().find(|server| !server.votes)?;
+        Some(observer.entry.fault(
+            "an observer needs an ensemble, and there are fewer than two voters",
+            "name the voters, too; a single one needs standaloneEnabled=false",
+        ))
+    }
+
+    /// A server's own line must agree with `clientPort` and `clientPortAddress`.
+    pub fn other_client_address(&self, myid: i64, set: &Address) -> Option<Fault> {
+        let server = self.servers.get(&myid)?;
+        let (Address(host, port), Address(set_host, set_port)) = (server.client.as_ref()?, set);
+        let is_any = |host: Option<IpAddr>| host.is_some_and(|it| it.is_unspecified());
+        let hosts = (literal(set_host), literal(host));
+        // Whether a name leads to an address is not known here.
+        let is_other_host = match hosts {
+            (set, _) if is_any(set) => false,
+            (Some(set), Some(own)) => set != own,
+            (_, own) => is_any(own),
+        };
+        (port != set_port || is_other_host).then(|| {
+            server.entry.fault(
+                format!(
+                    "server.{myid} has its clients at {host}:{port}, and clientPort has them at {set_host}:{set_port}"
+                ),
+                "make the two equal, or remove clientPort and clientPortAddress",
+            )
+        })
+    }
+
+    fn check_groups(&self, lines: &Properties) -> Result<(), Fault> {
+        let mut grouped: BTreeMap<i64, &Entry> = BTreeMap::new();
+        let mut weighted: BTreeSet<i64> = self.voters().collect();
+        for entry in lines.all().into_iter().filter(|it| is_of_groups(&it.key)) {
+            let number = number_in_key(entry)?;
+            if entry.key.starts_with("weight") {
+                let weight = entry.raw.parse::<i64>();
+                weight.map_err(|_| entry.is_not("a whole number with no blank behind it"))?;
+                weighted.insert(number);
+                continue;
+            }
+            for part in parts(&entry.raw, ':') {
+                let wrong = |_| entry.is_not("numbers of servers, as in 1:2:3, with no blank");
+                let server = part.parse().map_err(wrong)?;
+                if grouped.insert(server, entry).is_some() {
+                    let why = format!("server {server} is in a group already");
+                    return Err(entry.fault(why, "name each server in one group only"));
+                }
+            }
+        }
+        if let Some(voter) = self.voters().find(|voter| !grouped.contains_key(voter)) {
+            return Err(self.servers[&voter].entry.fault(
+                format!("there are groups or weights, and server {voter} is in no group"),
+                "name every voter in a line such as group.1=1:2:3",
+            ));
+        }
+        match grouped.iter().find(|(it, _)| !weighted.contains(it)) {
+            Some((server, entry)) => Err(entry.fault(
+                format!("server {server} is in a group, and is no voter"),
+                "take it out of the group",
+            )),
+            None => Ok(()),
+        }
+    }
+}
+
+impl Server {
+    fn read(&mut self, multi_address: bool) -> Result<(), Fault> {
+        let entry = &self.entry;
+        let wrong = || entry.is_not(FORM);
+        let own = match parts(&entry.raw, ';')[..] {
+            [own] => own,
+            [own, client] => {
+                self.client = Some(client_address(client).ok_or_else(wrong)?);
+                own
+            }
+            _ => return Err(wrong()),
+        };
+        let addresses = parts(own, '|');
+        if addresses.len() > 1 && !multi_address {
+            return Err(entry.fault(
+                "several addresses need -Dzookeeper.multiAddress.enabled=true; the same in zoo.cfg does not count",
+                "if the server is started with that flag, add --multi-address to this command",
+            ));
+        }
+        let mut votes = None;
+        for address in addresses {
+            let (first, second, kind) = match host_and_ports(address).ok_or_else(wrong)?[..] {
+                [_, first, second] => (first, second, None),
+                [_, first, second, kind] => (first, second, Some(kind)),
+                _ => return Err(wrong()),
+            };
+            let (first, second) = port(first).zip(port(second)).ok_or_else(wrong)?;
+            if first == second {
+                let why = format!("{} has port {first} twice", entry.key);
+                return Err(entry.fault(why, "give the election a port of its own"));
+            }
+            let Some(kind) = kind else { continue };
+            let is_voter = match kind.trim().to_lowercase().as_str() {
+                "participant" => true,
+                "observer" => false,
+                _ => return Err(wrong()),
+            };
+            if *votes.get_or_insert(is_voter) != is_voter {
+                return Err(entry.is_not("of one kind at all its addresses"));
+            }
+        }
+        self.votes = votes.unwrap_or(true);
+        Ok(())
+    }
+}
+
+impl Address {
+    /// Without a host a server listens on all addresses.
+    pub fn new(host: Option<&str>, port: u16) -> Self {
+        Self(host.unwrap_or(ANY_HOST).to_owned(), port)
+    }
+}
+
+fn client_address(text: &str) -> Option<Address> {
+    match host_and_ports(text)?[..] {
+        [number] => Some(Address::new(None, port(number)?)),
+        [host, number] => Some(Address::new(Some(host), port(number)?)),
+        _ => None,
+    }
+}
+
+/// Splits at colons, but not at those of an address in brackets.
+fn host_and_ports(text: &str) -> Option<Vec<&str>> {
+    let Some(inner) = text.strip_prefix('[') else {
+        return Some(parts(text, ':'));
+    };
+    let (host, rest) = inner.split_once(']')?;
+    Some([vec![host], parts(rest.get(1..)?, ':')].concat())
+}
+
+/// As Java splits: empty parts at the end are dropped, unless the text itself is empty.
+fn parts(text: &str, between: char) -> Vec<&str> {
+    match text.trim_end_matches(between) {
+        "" if !text.is_empty() => Vec::new(),
+        rest => rest.split(between).collect(),
+    }
+}
+
+fn number_in_key(entry: &Entry) -> Result<i64, Fault> {
+    let number = entry.key.split_once('.').map(|(_, number)| number.parse());
+    number.and_then(Result::ok).ok_or_else(|| {
+        entry.fault(
+            format!("{} has no number behind its first dot", as_typed(&entry.key)),
+            "a key that begins with server., group or weight must be like server.1, group.1 or weight.1",
+        )
+    })
+}

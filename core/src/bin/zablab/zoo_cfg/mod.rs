@@ -1,0 +1,309 @@
+//! `zoo.cfg`, the configuration of a server: where its files are, who its members are, and whether a server accepts it.
+//!
+//! ```text
+//!   zoo.cfg ──► properties ──► settings ──► ZooCfg ──► a place, rules of recovery, faults
+//!                    └───────► members ◄── dynamicConfigFile
+//! ```
+//! A server ends at the first fault. Here all are collected and the rest is still read, because a backup or a look
+//! at the data needs the directories of a server whose configuration is broken, too.
+
+mod members;
+mod properties;
+mod settings;
+
+use std::fmt;
+use std::fs::File;
+use std::io::Read;
+use std::path::{self, Path, PathBuf};
+
+use zablab_core::protocol::Profile;
+use zablab_core::scenario::decode_any;
+
+pub use self::members::Members;
+use self::members::{Address, is_of_members};
+use self::properties::{Entry, MARK, Properties, as_typed, escaped};
+use super::output::Failure;
+
+/// A longer file is something else, such as a log.
+const BYTES_MAX: u64 = 1 << 20;
+/// The highest number of a server that can lead when it knows extended types.
+const EXTENDED_ID_MAX: i64 = 254;
+
+/// Something that ends a server before it reads its data.
+#[derive(Clone, Debug)]
+pub struct Fault {
+    /// A file, with the line if there is one.
+    pub at: String,
+    pub why: String,
+    /// What to do about it.
+    pub next: String,
+}
+
+/// What the configuration of a server says.
+#[derive(Clone, Debug)]
+pub struct ZooCfg {
+    pub path: PathBuf,
+    /// Snapshots: `dataDir`.
+    pub data_dir: Option<PathBuf>,
+    /// The log, when it is apart: `dataLogDir`.
+    pub log_dir: Option<PathBuf>,
+    /// None when the dynamic file was not found.
+    pub members: Option<Members>,
+    /// It starts as a member of an ensemble, be it the only one.
+    pub is_member: bool,
+    /// `snapshot.trust.empty`.
+    pub trust_empty: bool,
+    /// `db.autocreate`.
+    pub autocreate: bool,
+    /// `datadir.autocreate`.
+    pub makes_dirs: bool,
+    /// `extendedTypesEnabled`.
+    pub extended_types: bool,
+    /// The server writes a copy of this file beside it when it starts.
+    pub is_copied: bool,
+    /// What a server refuses, whatever its number is.
+    pub faults: Vec<Fault>,
+    /// The dynamic file is not where this one says. That is no fault of a copy on another machine.
+    pub dynamic_missing: Option<Fault>,
+    /// Directories that a server does not find because it reads this file as Latin-1.
+    pub misread: Vec<Fault>,
+    /// What its writer may not have meant.
+    pub notes: Vec<String>,
+    client: Option<Address>,
+}
+
+impl Fault {
+    pub fn new(at: &str, why: impl Into<String>, next: impl Into<String>) -> Self {
+        Self {
+            at: at.to_owned(),
+            why: why.into(),
+            next: next.into(),
+        }
+    }
+}
+
+impl fmt::Display for Fault {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}: {}", self.at, self.why)
+    }
+}
+
+/// Reads a configuration as this release does. `multi_address` is the flag of that name on Java's command line.
+pub fn read(path: &Path, release: Profile, multi_address: bool) -> Result<ZooCfg, Failure> {
+    let mut faults = Vec::new();
+    let settings = load(path, &mut faults)?;
+    faults.extend(settings::faults(&settings, release));
+    let has_port = settings::has_port(&settings, "clientPort", release);
+    let port = settings.get("clientPort").filter(|_| has_port);
+    let port = port.and_then(|port| settings::port(port.value()));
+    let host = settings.get("clientPortAddress").map(Entry::value);
+    let mut config = ZooCfg {
+        path: path.to_owned(),
+        data_dir: None,
+        log_dir: None,
+        members: None,
+        is_member: false,
+        trust_empty: settings.is("snapshot.trust.empty", false),
+        autocreate: settings.is("db.autocreate", true),
+        makes_dirs: settings.is("datadir.autocreate", true),
+        extended_types: settings.is("extendedTypesEnabled", false),
+        is_copied: false,
+        faults,
+        dynamic_missing: None,
+        misread: Vec::new(),
+        notes: notes(&settings),
+        client: port.map(|port| Address::new(host, port)),
+    };
+    config.find_dirs(&settings);
+    match settings.get("dynamicConfigFile") {
+        Some(named) => config.read_dynamic(&settings, named, multi_address)?,
+        None => config.members = Some(Members::read(&settings, multi_address, &mut config.faults)),
+    }
+    config.count_members(&settings);
+    Ok(config)
+}
+
+impl ZooCfg {
+    /// Why a server of this number, or without one, cannot be a member.
+    pub fn stranger(&self, myid: Option<i64>) -> Option<String> {
+        let members = self.members.as_ref().filter(|_| self.is_member)?;
+        match myid {
+            None => Some("there is no myid with its number".to_owned()),
+            Some(-1) => Some("its myid is -1, which a server takes for no number".to_owned()),
+            Some(id) if !members.servers.contains_key(&id) => {
+                Some(format!("its myid is {id}, and zoo.cfg has no server.{id}"))
+            }
+            Some(_) => None,
+        }
+    }
+
+    /// What only the server of this number refuses.
+    pub fn fault_of(&self, myid: i64) -> Option<Fault> {
+        let members = self.members.as_ref()?;
+        members.other_client_address(myid, self.client.as_ref()?)
+    }
+
+    fn find_dirs(&mut self, settings: &Properties) {
+        let hidden = settings.get(&format!("{MARK}dataDir"));
+        if settings.get("dataDir").is_none() {
+            self.faults.push(match hidden {
+                Some(entry) => entry.fault(
+                    "a byte order mark hides dataDir",
+                    "save the file as UTF-8 without a byte order mark",
+                ),
+                None => Fault::new(
+                    &settings.file,
+                    "dataDir is not set",
+                    "set it, or name the zoo.cfg of a server",
+                ),
+            });
+        }
+        self.data_dir = settings.get("dataDir").or(hidden).map(|it| self.find(it));
+        self.log_dir = settings.get("dataLogDir").map(|it| self.find(it));
+    }
+
+    /// A relative path begins at the server's working directory, which is not known. So the usual ones are tried.
+    fn find(&mut self, entry: &Entry) -> PathBuf {
+        let whole = path::absolute(&self.path).unwrap_or_default();
+        let bases = || std::iter::once(Path::new("")).chain(whole.ancestors().skip(1).take(2));
+        let first = |value: &str| bases().map(|it| it.join(value)).find(|it| it.exists());
+        let (value, typed) = (entry.value(), as_typed(entry.value()));
+        let key = entry.key.trim_start_matches(MARK);
+        let Some(found) = first(value) else {
+            if typed != value {
+                self.misread.push(entry.fault(
+                    format!("a server reads this file as Latin-1, and so does not find {typed}"),
+                    format!("write {key}={}", escaped(&typed)),
+                ));
+            }
+            return value.into();
+        };
+        if found != Path::new(value) {
+            self.notes.push(format!(
+                "{}: {key} begins at the server's working directory; it is taken to be {}",
+                entry.at,
+                found.display()
+            ));
+        }
+        found
+    }
+
+    fn read_dynamic(
+        &mut self,
+        settings: &Properties,
+        named: &Entry,
+        multi_address: bool,
+    ) -> Result<(), Failure> {
+        let misplaced = settings.all().into_iter();
+        let misplaced = misplaced.filter(|entry| is_of_members(&entry.key));
+        self.faults.extend(misplaced.map(|entry| {
+            let why = format!("{} must not stand beside dynamicConfigFile", entry.key);
+            entry.fault(why, "keep the members in one of the two files only")
+        }));
+        let mut path = self.find(named);
+        if !path.is_file() {
+            let why = format!("{} is not here", as_typed(named.value()));
+            self.dynamic_missing =
+                Some(named.fault(why, "correct the path, or bring the file back"));
+            // A server writes down the absolute path, and in a copy the file lies beside this one.
+            path = self
+                .path
+                .with_file_name(path.file_name().unwrap_or_default());
+            if !path.is_file() {
+                return Ok(());
+            }
+        }
+        let lines = load(&path, &mut self.faults)?;
+        let foreign = lines.all().into_iter();
+        let foreign = foreign.filter(|entry| !is_of_members(&entry.key));
+        self.faults.extend(foreign.map(|entry| {
+            let key = as_typed(&entry.key);
+            entry.fault(
+                format!(
+                    "a dynamic file holds only servers, groups and weights, and here is {key:?}"
+                ),
+                match key.starts_with('\u{feff}') {
+                    true => "save the file as UTF-8 without a byte order mark",
+                    false => "remove the line; settings belong in zoo.cfg",
+                },
+            )
+        }));
+        self.members = Some(Members::read(&lines, multi_address, &mut self.faults));
+        // A reconfiguration that was interrupted leaves its members in this file, and a server reads them, too.
+        let next = self.path.with_added_extension("dynamic.next");
+        if next.is_file() {
+            let lines = load(&next, &mut self.faults)?;
+            Members::read(&lines, multi_address, &mut self.faults);
+        }
+        Ok(())
+    }
+
+    fn count_members(&mut self, settings: &Properties) {
+        let Some(members) = &self.members else { return };
+        let voters = members.voters().count();
+        let may_be_alone = settings.is("standaloneEnabled", true);
+        self.is_member = voters > 1 || !may_be_alone;
+        if !self.is_member {
+            self.faults.extend(members.observer_alone());
+            return;
+        }
+        if let Some(entry) = settings.get("standaloneEnabled").filter(|_| voters == 0) {
+            self.faults.push(entry.fault(
+                "standaloneEnabled=false needs a server that votes",
+                "add a line such as server.1=HOST:2888:3888",
+            ));
+        }
+        self.faults.extend(settings::limits(settings));
+        self.is_copied =
+            settings.is("reconfigEnabled", false) && settings.get("dynamicConfigFile").is_none();
+        let mut too_high = members.voters().filter(|number| *number > EXTENDED_ID_MAX);
+        if let Some(entry) = settings.get("extendedTypesEnabled")
+            && let Some(number) = too_high.next().filter(|_| self.extended_types)
+        {
+            self.notes.push(format!(
+                "{}: with extendedTypesEnabled a server above {EXTENDED_ID_MAX} cannot lead: nobody serves while server {number} wins the election",
+                entry.at
+            ));
+        }
+    }
+}
+
+/// A file in UTF-16 is a fault, and is then read as it was meant.
+fn load(path: &Path, faults: &mut Vec<Fault>) -> Result<Properties, Failure> {
+    let name = path.display().to_string();
+    let mut bytes = Vec::new();
+    let read = File::open(path).and_then(|file| file.take(BYTES_MAX + 1).read_to_end(&mut bytes));
+    if read.map_err(|why| Failure::Input(format!("{name}: {why}")))? as u64 > BYTES_MAX {
+        let why = "it is longer than 1 MiB: is this the zoo.cfg of a server?";
+        return Err(Failure::Input(format!("{name}: {why}")));
+    }
+    if let [0xff, 0xfe, ..] | [0xfe, 0xff, ..] | [0, _, 0, ..] | [_, 0, _, 0, ..] = bytes[..] {
+        faults.push(Fault::new(
+            &format!("{name}:1"),
+            "the file is in UTF-16, in which a server finds no setting",
+            "save it as UTF-8 without a byte order mark",
+        ));
+        bytes = decode_any(&bytes).trim_start_matches('\u{feff}').into();
+    }
+    Ok(Properties::read(&name, &bytes, faults))
+}
+
+/// Lines that a server accepts, and that do not do what they seem to.
+fn notes(settings: &Properties) -> Vec<String> {
+    let note = |entry: &Entry| {
+        let (key, value) = (entry.key.as_str(), entry.value());
+        let hidden = key.strip_prefix(MARK);
+        let what = match key {
+            "jute.maxbuffer" => format!(
+                "jute.maxbuffer has no effect in zoo.cfg: servers and clients take -Djute.maxbuffer={value}"
+            ),
+            _ if hidden.is_some_and(|key| key.starts_with(char::is_alphabetic)) => format!(
+                "a server ignores this line, because the file begins with a byte order mark: {}",
+                hidden?
+            ),
+            _ => return None,
+        };
+        Some(format!("{}: {what}", entry.at))
+    };
+    settings.all().into_iter().filter_map(note).collect()
+}

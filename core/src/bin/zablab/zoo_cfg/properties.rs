@@ -1,0 +1,197 @@
+//! A file of keys and values, read as Java's `Properties.load` reads it: as Latin-1, with blanks behind a value kept.
+//!
+//! The verdict depends on such details, and the crate `java-properties` differs in them: it decodes Windows-1252
+//! and looks for escapes in comments.
+
+use std::collections::BTreeMap;
+
+use super::Fault;
+
+/// A UTF-8 byte order mark, read as Latin-1.
+pub const MARK: &str = "\u{ef}\u{bb}\u{bf}";
+const BLANKS: [char; 3] = [' ', '\t', '\u{c}'];
+
+/// One key and its value.
+#[derive(Clone, Debug)]
+pub struct Entry {
+    /// The file and the line where it begins, as in `zoo.cfg:3`.
+    pub at: String,
+    pub key: String,
+    /// With the blanks behind it.
+    pub raw: String,
+    line: usize,
+}
+
+/// The entries of one file. Of several with one key only the last counts.
+#[derive(Debug)]
+pub struct Properties {
+    pub file: String,
+    entries: BTreeMap<String, Entry>,
+}
+
+impl Entry {
+    /// The value as most settings take it. Java trims control characters, too.
+    pub fn value(&self) -> &str {
+        self.raw.trim_matches(|sign| sign <= ' ')
+    }
+
+    /// A fault of this line.
+    pub fn fault(&self, why: impl Into<String>, next: impl Into<String>) -> Fault {
+        Fault::new(&self.at, why, next)
+    }
+
+    /// The fault of a value that is not `wanted`, with the usual slips named.
+    pub fn is_not(&self, wanted: &str) -> Fault {
+        let (key, value) = (as_typed(&self.key), as_typed(&self.raw));
+        let next = if value.contains('#') {
+            "move the comment to a line of its own".to_owned()
+        } else if value.contains(['"', '\'']) {
+            "remove the quotes".to_owned()
+        } else if key.starts_with("server.") && value.ends_with(BLANKS) {
+            "remove the blanks at the end of the line".to_owned()
+        } else {
+            format!("correct the value of {key}")
+        };
+        self.fault(format!("{key} must be {wanted}, and is {value:?}"), next)
+    }
+}
+
+impl Properties {
+    /// Reads the bytes of `file`, and adds the lines that Java refuses to `faults`.
+    pub fn read(file: &str, bytes: &[u8], faults: &mut Vec<Fault>) -> Self {
+        let text: String = bytes.iter().copied().map(char::from).collect();
+        let text = text.replace("\r\n", "\n");
+        let lines = text.split(['\n', '\r']);
+        let mut lines = (1..).zip(lines.map(|line| line.trim_start_matches(BLANKS)));
+        let mut entries = BTreeMap::new();
+        while let Some((line, first)) = lines.next() {
+            if first.is_empty() || first.starts_with(['#', '!']) {
+                continue;
+            }
+            let mut whole = first.to_owned();
+            while goes_on(&whole) {
+                whole.pop();
+                whole.push_str(lines.next().map_or("", |(_, more)| more));
+            }
+            let at = format!("{file}:{line}");
+            let (key, value) = split(&whole);
+            match unescaped(key).zip(unescaped(value)) {
+                Some((key, raw)) => {
+                    entries.insert(key.clone(), Entry { at, key, raw, line });
+                }
+                None => faults.push(Fault::new(
+                    &at,
+                    "\\u is not followed by four hexadecimal digits",
+                    "write / or \\\\ for each \\ of a path",
+                )),
+            }
+        }
+        let file = file.to_owned();
+        Self { file, entries }
+    }
+
+    pub fn get(&self, key: &str) -> Option<&Entry> {
+        self.entries.get(key)
+    }
+
+    /// All entries, in the order of their lines.
+    pub fn all(&self) -> Vec<&Entry> {
+        let mut all: Vec<&Entry> = self.entries.values().collect();
+        all.sort_by_key(|entry| entry.line);
+        all
+    }
+
+    /// The value of a switch, or `usual` without one. Any word but `true` is false.
+    pub fn is(&self, key: &str, usual: bool) -> bool {
+        let entry = self.get(key);
+        entry.map_or(usual, |entry| entry.value().eq_ignore_ascii_case("true"))
+    }
+
+    /// The value of a number, if there is one and it can be read.
+    pub fn number(&self, key: &str) -> Option<i32> {
+        self.get(key)?.value().parse().ok()
+    }
+}
+
+/// What the writer saw in an editor that saves UTF-8.
+pub fn as_typed(text: &str) -> String {
+    let bytes: Option<Vec<u8>> = text.chars().map(|sign| sign.try_into().ok()).collect();
+    let typed = bytes.and_then(|bytes| String::from_utf8(bytes).ok());
+    typed.unwrap_or_else(|| text.to_owned())
+}
+
+/// How a value must be written so that Java reads these characters.
+pub fn escaped(text: &str) -> String {
+    let unit = |unit: u16| match u8::try_from(unit) {
+        Ok(byte) if byte.is_ascii() && byte != b'\\' => char::from(byte).to_string(),
+        _ => format!("\\u{unit:04x}"),
+    };
+    text.encode_utf16().map(unit).collect()
+}
+
+/// An odd number of backslashes at the end joins the next line to this one.
+fn goes_on(line: &str) -> bool {
+    let slashes = line.len() - line.trim_end_matches('\\').len();
+    slashes % 2 == 1
+}
+
+/// A key ends at `=`, `:` or a blank that no backslash protects.
+fn split(line: &str) -> (&str, &str) {
+    let mut is_protected = false;
+    let end = line.find(|sign: char| {
+        let ends = !is_protected && (sign == '=' || sign == ':' || BLANKS.contains(&sign));
+        is_protected = sign == '\\' && !is_protected;
+        ends
+    });
+    let (key, rest) = line.split_at(end.unwrap_or(line.len()));
+    let rest = rest.trim_start_matches(BLANKS);
+    let value = rest.strip_prefix(['=', ':']).unwrap_or(rest);
+    (key, value.trim_start_matches(BLANKS))
+}
+
+/// None when an escape `\u` is malformed. Two such escapes may be the halves of one character.
+fn unescaped(text: &str) -> Option<String> {
+    let mut units = Vec::with_capacity(text.len());
+    let mut signs = text.chars();
+    while let Some(sign) = signs.next() {
+        if sign != '\\' {
+            units.push(sign as u16);
+            continue;
+        }
+        units.push(match signs.next() {
+            Some('t') => 0x09,
+            Some('n') => 0x0a,
+            Some('f') => 0x0c,
+            Some('r') => 0x0d,
+            Some('u') => (0..4).try_fold(0, |unit, _| {
+                Some(unit << 4 | signs.next()?.to_digit(16)? as u16)
+            })?,
+            Some(other) => other as u16,
+            None => break,
+        });
+    }
+    Some(String::from_utf16_lossy(&units))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_file_is_read_as_java_reads_it() {
+        let text = "# C:\\users\r\n\r\n  dataDir = /data \r\ndataLogDir:/log\\\r\n  /apart\r\n\
+            snapshot.trust.empty TRUE\r\n! another\r\nsome\\ key=C:\\\\data\\u4e2d\nraw=中\nbad=C:\\users";
+        let mut faults = Vec::new();
+        let read = Properties::read("zoo.cfg", text.as_bytes(), &mut faults);
+        let entry = |key| read.get(key).expect("it is in the file");
+        assert_eq!(entry("dataDir").raw, "/data ");
+        assert_eq!(entry("dataDir").at, "zoo.cfg:3");
+        assert_eq!(entry("dataLogDir").value(), "/log/apart");
+        assert_eq!(entry("some key").value(), "C:\\data中");
+        assert_eq!(entry("raw").value(), "\u{e4}\u{b8}\u{ad}");
+        assert_eq!(escaped(&as_typed(entry("raw").value())), "\\u4e2d");
+        assert!(read.is("snapshot.trust.empty", false));
+        let places: Vec<&str> = faults.iter().map(|fault| &*fault.at).collect();
+        assert_eq!(places, ["zoo.cfg:10"]);
+    }
+}

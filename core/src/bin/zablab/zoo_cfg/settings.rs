@@ -1,0 +1,206 @@
+//! The settings of `zoo.cfg` that a server checks before it opens any file, apart from its members.
+//!
+//! In ZooKeeper: `QuorumPeerConfig.parseProperties`.
+
+use std::net::{IpAddr, Ipv6Addr};
+
+use zablab_core::protocol::Profile;
+
+use super::Fault;
+use super::properties::{Entry, Properties};
+
+/// Settings that are 32-bit numbers.
+const NUMBERS: [&str; 16] = [
+    "autopurge.purgeInterval",
+    "autopurge.snapRetainCount",
+    "clientPort",
+    "clientPortListenBacklog",
+    "connectToLearnerMasterLimit",
+    "electionAlg",
+    "initLimit",
+    "maxClientCnxns",
+    "maxSessionTimeout",
+    "minSessionTimeout",
+    "multiAddress.reachabilityCheckTimeoutMs",
+    "observerMasterPort",
+    "quorum.cnxn.threads.size",
+    "secureClientPort",
+    "syncLimit",
+    "tickTime",
+];
+/// Settings that are 64-bit numbers.
+const LONG_NUMBERS: [&str; 3] = [
+    "jvm.pause.info-threshold.ms",
+    "jvm.pause.sleep.time.ms",
+    "jvm.pause.warn-threshold.ms",
+];
+/// Settings that must be `true` or `false`. Other switches take any other word for false.
+const SWITCHES: [&str; 15] = [
+    "jvm.pause.monitor",
+    "localSessionsEnabled",
+    "localSessionsUpgradingEnabled",
+    "multiAddress.enabled",
+    "multiAddress.reachabilityCheckEnabled",
+    "portUnification",
+    "quorum.auth.enableSasl",
+    "quorum.auth.learnerRequireSasl",
+    "quorum.auth.serverRequireSasl",
+    "quorumListenOnAllIPs",
+    "reconfigEnabled",
+    "sslQuorum",
+    "sslQuorumReloadCertFiles",
+    "standaloneEnabled",
+    "syncEnabled",
+];
+/// The first switch of each pair needs the second.
+const NEEDS: [(&str, &str); 3] = [
+    ("quorum.auth.learnerRequireSasl", "quorum.auth.enableSasl"),
+    ("quorum.auth.serverRequireSasl", "quorum.auth.enableSasl"),
+    (
+        "quorum.auth.serverRequireSasl",
+        "quorum.auth.learnerRequireSasl",
+    ),
+];
+/// The providers of metrics that come with ZooKeeper, below `org.apache.zookeeper.metrics`.
+const PROVIDERS: [&str; 3] = [
+    "impl.DefaultMetricsProvider",
+    "impl.NullMetricsProvider",
+    "prometheus.PrometheusMetricsProvider",
+];
+/// The tick in milliseconds where none is set.
+const TICK: i32 = 3_000;
+
+/// What a server of this release refuses.
+pub fn faults(settings: &Properties, release: Profile) -> Vec<Fault> {
+    let entries = settings.all().into_iter();
+    let mut faults: Vec<Fault> = entries.filter_map(value_fault).collect();
+    for (key, needed) in NEEDS {
+        if let Some(entry) = settings.get(key)
+            && settings.is(key, false)
+            && !settings.is(needed, false)
+        {
+            let why = format!("{key} needs {needed}=true");
+            faults.push(entry.fault(why, format!("set {needed}=true, or remove this line")));
+        }
+    }
+    for port in ["clientPort", "secureClientPort"] {
+        if let Some(address) = settings.get(&format!("{port}Address"))
+            && !has_port(settings, port, release)
+        {
+            let why = format!("{port}Address is set, and {port} is not");
+            faults.push(address.fault(why, format!("set {port}, or remove this line")));
+        }
+    }
+    faults.extend(timeouts(settings));
+    faults.extend(ssl_provider(settings, release));
+    faults
+}
+
+/// 3.8.0 takes port 0 for none, while later releases let the system choose one.
+pub fn has_port(settings: &Properties, key: &str, release: Profile) -> bool {
+    let is_none = release == Profile::V3_8_0 && settings.number(key) == Some(0);
+    settings.get(key).is_some() && !is_none
+}
+
+/// What a member of an ensemble needs besides. In ZooKeeper: `QuorumPeerConfig.checkValidity`.
+pub fn limits(settings: &Properties) -> impl Iterator<Item = Fault> {
+    let usual = [("initLimit", 10), ("syncLimit", 5)].into_iter();
+    usual.filter_map(|(key, ticks)| {
+        let next = format!("set it, as in {key}={ticks}");
+        let why = |state: &str| format!("{key} is {state}, and a member of an ensemble needs it");
+        match settings.get(key) {
+            None => Some(Fault::new(&settings.file, why("not set"), next)),
+            Some(entry) => (settings.number(key) == Some(0)).then(|| entry.fault(why("0"), next)),
+        }
+    })
+}
+
+fn value_fault(entry: &Entry) -> Option<Fault> {
+    let (key, value) = (entry.key.as_str(), entry.value());
+    let number = value.parse::<i32>().ok();
+    let is_either = |words: [&str; 2]| words.iter().any(|it| value.eq_ignore_ascii_case(it));
+    let wanted = match key {
+        _ if NUMBERS.contains(&key) && number.is_none() => "a whole number of 32 bits",
+        _ if LONG_NUMBERS.contains(&key) && value.parse::<i64>().is_err() => "a whole number",
+        _ if SWITCHES.contains(&key) && !is_either(["true", "false"]) => "true or false",
+        "peerType" if !is_either(["observer", "participant"]) => "observer or participant",
+        "electionAlg" if number != Some(3) => "3",
+        "tickTime" if number == Some(0) => "above 0",
+        "clientPort" | "secureClientPort" if port(value).is_none() => "a port up to 65535",
+        "clientPortAddress" | "secureClientPortAddress" if !may_be_host(value) => {
+            "a host name or an address, without a port"
+        }
+        // The parser looks at the first two characters of a relative path, and fails when there are fewer.
+        "dataDir" | "dataLogDir"
+            if !value.starts_with('/') && value.trim_end_matches('/').chars().count() < 2 =>
+        {
+            "an absolute path, or a relative one of two characters or more"
+        }
+        "metricsProvider.className" if !may_be_provider(value) => "the name of a class that exists",
+        _ => return None,
+    };
+    Some(entry.is_not(wanted))
+}
+
+/// Java reads a port as a signed number and checks its range afterwards.
+pub fn port(text: &str) -> Option<u16> {
+    text.parse::<i32>().ok()?.try_into().ok()
+}
+
+/// The address that a host is, if it is written as one.
+pub fn literal(host: &str) -> Option<IpAddr> {
+    let bare = host.strip_prefix('[').and_then(|it| it.strip_suffix(']'));
+    let without_zone = bare.unwrap_or(host).split('%').next()?;
+    let six = without_zone.parse::<Ipv6Addr>().ok().map(IpAddr::from);
+    six.or_else(|| host.parse().ok())
+}
+
+/// No name is looked up, so this only refuses what no resolver knows.
+fn may_be_host(host: &str) -> bool {
+    let is_of_name = |sign: char| sign.is_ascii_alphanumeric() || ".-_".contains(sign);
+    let is_too_large = |part: &str| part.parse::<u32>().is_ok_and(|part| part > 255);
+    let is_numeric = host
+        .chars()
+        .all(|sign| sign.is_ascii_digit() || sign == '.');
+    let is_bad_address = is_numeric && host.contains('.') && host.split('.').any(is_too_large);
+    literal(host).is_some() || (host.chars().all(is_of_name) && !is_bad_address)
+}
+
+/// The class path is not known, so a class of somebody else may exist.
+fn may_be_provider(class: &str) -> bool {
+    let is_of_name = |sign: char| sign.is_ascii_alphanumeric() || "._$".contains(sign);
+    match class.strip_prefix("org.apache.zookeeper.metrics.") {
+        Some(own) => PROVIDERS.contains(&own),
+        None => !class.is_empty() && class.chars().all(is_of_name),
+    }
+}
+
+fn timeouts(settings: &Properties) -> Option<Fault> {
+    let tick = settings.number("tickTime").unwrap_or(TICK);
+    let limit = |key: &str, ticks: i32| {
+        let set = settings.number(key).filter(|ms| *ms != -1);
+        set.unwrap_or(tick.wrapping_mul(ticks))
+    };
+    let (min, max) = (
+        limit("minSessionTimeout", 2),
+        limit("maxSessionTimeout", 20),
+    );
+    let keys = ["minSessionTimeout", "maxSessionTimeout", "tickTime"];
+    let entry = keys.iter().find_map(|key| settings.get(key))?;
+    (min > max).then(|| {
+        entry.fault(
+            format!("minSessionTimeout ({min}) is above maxSessionTimeout ({max})"),
+            "correct one of them; unless set, they are 2 and 20 times tickTime",
+        )
+    })
+}
+
+fn ssl_provider(settings: &Properties, release: Profile) -> Option<Fault> {
+    let entry = settings.get("ssl.authProvider")?;
+    let key = format!("authProvider.{}", entry.value());
+    let is_known = entry.value() == "x509" || settings.get(&key).is_some();
+    (has_port(settings, "secureClientPort", release) && !is_known).then(|| {
+        let why = format!("ssl.authProvider names a scheme, and there is no {key}");
+        entry.fault(why, format!("set {key} to the class of that scheme"))
+    })
+}
