@@ -103,7 +103,7 @@ pub(super) struct ScriptRun {
     index: BranchIndex,
     script: Arc<str>,
     /// Told at the end, unless a claim has failed.
-    note: Option<Notice>,
+    note: Option<Box<Notice>>,
 }
 
 /// What came of a slice.
@@ -139,7 +139,7 @@ impl ScriptRun {
             Progress::More => Slice::More(self),
             Progress::Failed(error) => Slice::Failed(error),
             Progress::Finished => {
-                let notice = self.failed_claim().or(self.note);
+                let notice = self.failed_claim().or(self.note.map(|note| *note));
                 let timeline = self.runner.into_timeline();
                 self.index.close(&timeline);
                 let branch = BranchState {
@@ -258,7 +258,7 @@ impl Lab {
             place: None,
         };
         match &mut self.job {
-            Some(Job::Script { run, .. }) => run.note = Some(note),
+            Some(Job::Script { run, .. }) => run.note = Some(Box::new(note)),
             _ => self.notice = self.notice.take().or(Some(note)),
         }
     }
