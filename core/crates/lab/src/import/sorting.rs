@@ -11,7 +11,7 @@ use super::servers::{self, Disk};
 use super::{Goal, Unread};
 use zablab_script::scenario::ast::Action;
 use zablab_script::scenario::{decode_any, parse};
-use zablab_store::base::{Order, Text};
+use zablab_store::base::{Mix, Order, Text};
 use zablab_store::storage::recovery::INITIALIZE;
 use zablab_store::storage::{Content, MyId};
 
@@ -21,6 +21,8 @@ pub(super) const CONTENT_MAX: u64 = 64 << 20;
 const APPARENT_MAX: u64 = 1 << 30;
 /// Files that are read.
 const FILES_MAX: usize = 1_000;
+/// Characters in the name of a disk.
+const NAME_MAX: usize = 80;
 /// Servers of an ensemble.
 const DISKS_MAX: usize = 9;
 /// Bytes of a script, and one more, so that its limit is told.
@@ -342,19 +344,22 @@ fn not_loaded(disks: &[Disk], script: &str) -> Option<Text> {
     })
 }
 
-/// What scripts call the disk of that directory.
+/// What scripts call the disk of that directory. A name that is cut ends with a hash of the whole, so that two long paths
+/// do not get one name.
 pub(super) fn name_of(path: &str, inside: &str) -> String {
     let path = path.strip_prefix(inside).unwrap_or(path);
     let path = path.trim_start_matches('/');
-    let name: String = path
-        .chars()
-        .filter(|c| !c.is_control() && *c != '"')
-        .take(80)
-        .collect();
-    if name.is_empty() {
-        NAMELESS.to_owned()
-    } else {
-        name
+    let signs = || path.chars().filter(|c| !c.is_control() && *c != '"');
+    match signs().count() {
+        0 => NAMELESS.to_owned(),
+        1..=NAME_MAX => signs().collect(),
+        _ => {
+            let hash = format!("~{:08x}", Mix::new().bytes(path.as_bytes()).value() as u32);
+            signs()
+                .take(NAME_MAX - hash.len())
+                .chain(hash.chars())
+                .collect()
+        }
     }
 }
 
@@ -468,6 +473,13 @@ mod tests {
             assert!(matches!(refused, Refused::Nothing(_)), "{refused:?}");
             assert!(!refused.text().zh.is_empty());
         }
+    }
+
+    #[test]
+    fn long_paths_that_differ_at_their_ends_get_different_names() {
+        let [one, two] = [1, 2].map(|n| name_of(&format!("{}/zk{n}", "x".repeat(90)), ""));
+        assert_ne!(one, two);
+        assert_eq!((one.len(), name_of(&one, "")), (NAME_MAX, one));
     }
 
     #[test]
