@@ -7,7 +7,7 @@ use std::time::{Duration, Instant, SystemTime, UNIX_EPOCH};
 use serde::Serialize;
 use zablab_core::protocol::Profile;
 use zablab_core::storage::backup::{
-    BackupId, Heading, Kind, Manifest, Source, State, Step, Stopped, Taking,
+    BackupId, Heading, Kind, Manifest, Source, State, Step, Stopped, Taking, chain_of,
 };
 
 use super::super::data_dir::version_2;
@@ -106,6 +106,7 @@ fn begin(options: &TakeOptions, vault: &mut Vault, source: &str) -> Result<(Work
             let mut store = StoreDir::digesting(dir);
             let taking = Taking::resume(known.clone(), &mut store);
             let taking = taking.map_err(|why| refused(&why.to_string()))?;
+            let taking = on_its_base(taking, vault, known.parent.as_ref());
             return Ok((Work { taking, store }, true));
         }
         Some(known) if known.is_whole() => {
@@ -129,12 +130,25 @@ fn begin(options: &TakeOptions, vault: &mut Vault, source: &str) -> Result<(Work
     };
     let taking = match &before {
         None => Taking::full(heading),
-        Some(parent) => Taking::incremental(heading, parent),
+        Some(parent) => on_its_base(
+            Taking::incremental(heading, parent),
+            vault,
+            Some(&parent.id),
+        ),
     };
     let dir = vault.begin(&taking.manifest(now_ms()))?;
     vault.tell_busy(&id)?;
     let store = StoreDir::digesting(dir);
     Ok((Work { taking, store }, false))
+}
+
+/// A chain that is not whole has no base; `backup verify` tells of that.
+fn on_its_base(taking: Taking, vault: &Vault, parent: Option<&BackupId>) -> Taking {
+    let chain = parent.and_then(|parent| chain_of(parent, |id| vault.get(id).cloned()).ok());
+    match chain.as_deref() {
+        Some([full, ..]) => taking.on_base(full),
+        _ => taking,
+    }
 }
 
 fn parent<'a>(

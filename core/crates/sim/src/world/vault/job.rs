@@ -209,6 +209,7 @@ impl World {
             Some(parent) => Taking::incremental(heading, &parent.manifest),
             None => Taking::full(heading),
         };
+        let taking = self.on_its_base(taking, order.parent.as_deref());
         let manifest = taking.manifest(self.wall_ms(order.from));
         let kind = BackupKind::of(manifest.kind);
         let backup = Backup {
@@ -234,6 +235,15 @@ impl World {
         })
     }
 
+    /// A chain that is not whole has no base; verifying tells of that.
+    fn on_its_base(&self, taking: Taking, parent: Option<&str>) -> Taking {
+        let chain = parent.and_then(|parent| self.vault.chain(parent).ok());
+        match chain.as_deref() {
+            Some([full, ..]) => taking.on_base(full),
+            _ => taking,
+        }
+    }
+
     /// An operator lets a backup that stopped go on.
     pub(super) fn resume_taking(&mut self, name: &Arc<str>, cause: Cause) -> Result<Step, Refusal> {
         let backup = self.vault.found(name)?;
@@ -242,7 +252,7 @@ impl World {
         }
         let mut backup = Arc::unwrap_or_clone(backup);
         let taking = match Taking::resume(backup.manifest.clone(), &mut backup.files) {
-            Ok(taking) => taking,
+            Ok(taking) => self.on_its_base(taking, backup.manifest.parent.as_deref()),
             Err(why) => {
                 let name = name.to_string();
                 return Err(Refusal::CannotResume { name, why });

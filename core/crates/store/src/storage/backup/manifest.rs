@@ -129,7 +129,7 @@ pub enum Standing {
     NoFile,
     /// No record: the log was cut before it.
     NoRecord,
-    /// Another record: the log was cut and went on with another history.
+    /// Another record: the log was cut and went on with another history. Or another snapshot of the same name.
     Other(#[serde(with = "hex")] Zxid),
 }
 

@@ -82,6 +82,8 @@ pub struct Taking {
     passed_over: Vec<FileName>,
     /// Bytes that come behind what is listed, as the source looked when that was begun.
     ahead: u64,
+    /// Name and length of the snapshot that the chain of an increment begins with.
+    chain_snapshot: Option<(FileName, u64)>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -144,6 +146,19 @@ impl Taking {
         Ok(Self::of(manifest))
     }
 
+    /// Tells an increment, new or resumed, which full backup its chain begins with.
+    ///
+    /// A chain that has no record yet stands on its snapshot alone. A restore to the same transaction writes a snapshot of the
+    /// same name, with or without the sessions, and the log that follows belongs only to that one. The length tells them apart;
+    /// a checksum would not do, since a server writes the same tree again with its nodes in another order.
+    #[must_use]
+    pub fn on_base(mut self, full: &Manifest) -> Self {
+        let name = full.snapshot.as_ref().map(|base| &base.file);
+        let part = full.files.iter().find(|part| Some(&part.name) == name);
+        self.chain_snapshot = part.map(|part| (part.name.clone(), part.len));
+        self
+    }
+
     fn of(manifest: Manifest) -> Self {
         let logs_first = manifest.way == Way::Copy(CopyOrder::LogsFirst);
         let chosen = manifest.snapshot.is_some();
@@ -157,6 +172,7 @@ impl Taking {
             waiting: VecDeque::new(),
             passed_over: Vec::new(),
             ahead: 0,
+            chain_snapshot: None,
         }
     }
 
@@ -338,15 +354,23 @@ impl Taking {
         }
         if let Some(parent) = self.manifest.follows_zxid {
             // Nothing but its snapshot is known of the parent, so that must still be there.
-            let mut names = source.names()?.into_iter();
-            if names.any(|name| snapshot::zxid_of(&name) == parent) {
-                return Ok(parent);
+            let names = source.names()?;
+            let (file, found) = match &self.chain_snapshot {
+                Some((file, len)) if names.contains(file) && source.len(file)? != *len => {
+                    (file.clone(), Standing::Other(parent))
+                }
+                _ if names.iter().any(|name| snapshot::zxid_of(name) == parent) => {
+                    return Ok(parent);
+                }
+                _ => (snapshot::file_name(parent), Standing::NoFile),
+            };
+            let offset = 0;
+            return Err(Broken::ChainBroken {
+                file,
+                offset,
+                found,
             }
-            return Err(Stopped::Broken(Broken::ChainBroken {
-                file: snapshot::file_name(parent),
-                offset: 0,
-                found: Standing::NoFile,
-            }));
+            .into());
         }
         let Some(newest) = look::newest_snapshot(source, |_| true)? else {
             return Ok(Zxid::ZERO);

@@ -42,6 +42,15 @@ impl Broken {
                 "源服务器的 {file} 在第 {offset} 字节处损坏。";
                 file, offset
             ),
+            Self::ChainBroken {
+                file,
+                found: Standing::Other(_),
+                ..
+            } if file.starts_with("snapshot.") => text!(
+                "{file} is no longer the one that the previous backup copied; perhaps the source was restored. Take a full backup.",
+                "{file} 已不是上一份备份复制的那一个，源服务器可能被还原过。请重新做全量备份。";
+                file
+            ),
             Self::ChainBroken { file, found, .. } => {
                 let why = match found {
                     Standing::NoFile => text!("the file is gone", "文件已不在"),
