@@ -62,7 +62,8 @@ fn catching_panics(
 }
 
 fn play(seed: u64, class: Class, twice: bool) -> Result<Tally, Box<Failure>> {
-    let (runner, error) = generate::play(seed, class);
+    let (mut runner, error) = generate::play(seed, class);
+    runner.find_causes();
     let mut reasons: Vec<String> = error.iter().map(ToString::to_string).collect();
     reasons.extend(complaints(&runner, class));
     let script = print::program(runner.program());

@@ -111,18 +111,8 @@ pub struct Runner {
     ended_at: Option<u64>,
     end: Option<Progress>,
     images: Images,
-    purpose: Purpose,
-}
-
-/// What a runner is for. That decides when it looks for the cause of a breach, which takes replays of the whole script.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Purpose {
-    /// The script is whole: it looks at once.
-    Run,
-    /// Lines are still being added: it looks when it is closed.
-    Grow,
-    /// It is such a replay, or nobody reads its causes: it never looks.
-    Trial,
+    /// It looks for the cause of each breach at once, which takes replays of the whole script.
+    finds_causes: bool,
 }
 
 /// Data directories by the names that scripts call them.
@@ -154,29 +144,24 @@ impl Runner {
         if let Some(profile) = options.profile {
             config = Arc::new(under_profile(&config, profile));
         }
-        Self::under(config, program, options, Purpose::Run)
+        Self::under(config, program, options)
     }
 
     /// The same without the search for causes, for callers that run many scripts and only ask what breaks.
     #[must_use]
     pub fn without_causes(mut self) -> Self {
-        self.purpose = Purpose::Trial;
+        self.finds_causes = false;
         self
     }
 
-    fn under(
-        config: Arc<Config>,
-        program: Arc<Program>,
-        options: Options,
-        purpose: Purpose,
-    ) -> Self {
+    fn under(config: Arc<Config>, program: Arc<Program>, options: Options) -> Self {
         let mut timeline = Timeline::new(config, options.keep);
         timeline.set_finds_causes(false);
         Self {
             program,
             options,
             timeline,
-            purpose,
+            finds_causes: true,
             book: Book::default(),
             next: 0,
             wait: None,
@@ -234,11 +219,12 @@ impl Runner {
     }
 
     /// Adds a line at the end and runs it: how a generator plays, and how a page turns a click into
-    /// a line of script. The run must be at its end, and stays open.
+    /// a line of script. The run must be at its end, and stays open. The script is not whole yet, so from now on causes are
+    /// only looked for by [`Self::find_causes`].
     pub fn play(&mut self, action: Action, witness: &mut impl Witness) -> Result<(), ScriptError> {
         let line = self.program.lines.len() as u32 + FIRST_LINE;
         let at = Position { line, column: 1 };
-        self.purpose = Purpose::Grow;
+        self.finds_causes = false;
         Arc::make_mut(&mut self.program)
             .lines
             .push(Line { at, action });
@@ -256,10 +242,7 @@ impl Runner {
         if self.end.is_none() {
             self.judge_liveness();
             self.judge_the_end();
-            if self.purpose == Purpose::Grow {
-                self.purpose = Purpose::Run;
-            }
-            self.find_causes();
+            self.find_causes_if_asked();
             self.end = Some(Progress::Finished);
         }
     }
@@ -393,7 +376,7 @@ impl Runner {
                     let (monitor, world) = self.timeline.monitor_mut();
                     monitor.judge_answers(world);
                 }
-                self.find_causes();
+                self.find_causes_if_asked();
                 let ok = self.scene().holds(claim);
                 self.judged(line.at, claim, ok, None, witness);
             }
@@ -559,7 +542,7 @@ impl Runner {
     }
 
     fn tell(&mut self, witness: &mut impl Witness) {
-        self.find_causes();
+        self.find_causes_if_asked();
         if let Some(step) = self.timeline.last() {
             witness.step(step, &self.timeline);
         }

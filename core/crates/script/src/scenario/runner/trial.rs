@@ -5,21 +5,24 @@
 
 use std::sync::Arc;
 
-use super::{Options, Purpose, Runner};
+use super::{Options, Runner};
 use crate::scenario::ast::Action;
 use zablab_sim::check::blame::Trial;
 
 impl Runner {
-    /// Finds the causes of new breaches, if this is the time for it.
-    pub(super) fn find_causes(&mut self) {
-        if self.purpose != Purpose::Run || !self.timeline.monitor().has_untested_breach() {
-            return;
+    pub(super) fn find_causes_if_asked(&mut self) {
+        if self.finds_causes && self.timeline.monitor().has_untested_breach() {
+            self.find_causes();
         }
+    }
+
+    /// Finds the causes of the breaches that have only a suspect so far.
+    pub fn find_causes(&mut self) {
         let config = Arc::clone(self.world().config());
         let (program, images) = (&self.program, &self.images);
         self.timeline.find_causes(&|trial| {
             let (config, program) = (trial.config(&config), Arc::clone(program));
-            let again = Self::under(config, program, Options::default(), Purpose::Trial);
+            let again = Self::under(config, program, Options::default()).without_causes();
             again.with_images(images.clone()).play_trial(trial);
         });
     }
