@@ -12,6 +12,7 @@ mod imports;
 mod language;
 mod main_job;
 mod manual;
+mod moves;
 mod properties;
 mod recipes;
 mod recorder;

@@ -7,6 +7,7 @@
 //! ```text
 //!   World, Monitor ──► bench ──► Frame      what the stage shows at one instant
 //!   Step ──► caption ──► Text               one sentence per thing that happened
+//!   Timeline ──► moves ──► Move              like events together, each with one line
 //!   Violation ──► breach ──► Text         what is wrong, and which assumption did not hold
 //!   Step ──► text                       the captions, messages and bytes as lines
 //!   Target                                  a name for what a reader points at
@@ -43,6 +44,7 @@ pub mod inspect;
 pub mod lanes;
 pub mod ledger;
 pub mod log_index;
+pub mod moves;
 pub mod next_step;
 pub mod own_logs;
 pub mod past_decisions;

@@ -5,7 +5,8 @@ use zablab_core::check::Verdict;
 use zablab_core::scenario::Runner;
 use zablab_core::storage::ReadFiles;
 use zablab_core::storage::epochs::EpochFile;
-use zablab_core::view::breach;
+use zablab_core::view::moves::Move;
+use zablab_core::view::{Text, breach};
 use zablab_core::world::Host;
 
 /// `{"steps":…,"digest":…,"lamps":{…},…}`.
@@ -23,6 +24,16 @@ pub struct Report {
     not_judged: Option<String>,
     expectations: Vec<Expectation>,
     servers: Vec<Server>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    moves: Option<Vec<MoveLine>>,
+}
+
+#[derive(Debug, Serialize)]
+struct MoveLine {
+    #[serde(rename = "atUs")]
+    at_us: u64,
+    steps: Vec<u64>,
+    line: Text,
 }
 
 /// Names with true, false or null, in their own order.
@@ -77,7 +88,18 @@ impl Report {
             not_judged: monitor.unjudged().map(|why| breach::unjudged(why).en),
             expectations: expectations(runner),
             servers: world.hosts().iter().map(server).collect(),
+            moves: None,
         }
+    }
+
+    /// Adds the moves of that run, with their lines in both languages.
+    pub fn add_moves(&mut self, moves: &[Move]) {
+        let line = |it: &Move| MoveLine {
+            at_us: it.at.0,
+            steps: it.steps.iter().map(|step| step.0).collect(),
+            line: it.line.clone(),
+        };
+        self.moves = Some(moves.iter().map(line).collect());
     }
 }
 

@@ -8,6 +8,7 @@ use zablab_core::history::Keep;
 use zablab_core::scenario::runner::Options;
 use zablab_core::scenario::transcript::tell as tell_all;
 use zablab_core::scenario::{Progress, Runner};
+use zablab_core::view::moves;
 
 use super::args::RunOptions;
 use super::boot;
@@ -100,7 +101,7 @@ fn run_file(path: &Path, options: &RunOptions) -> Result<(bool, Report), Failure
         ..Options::default()
     };
     let show = options.show.clone().unwrap_or(script.show);
-    let tell = |text: &str| match options.json {
+    let tell = |text: &str| match options.json || options.moves {
         true => Ok(()),
         false => output::print(text),
     };
@@ -110,8 +111,19 @@ fn run_file(path: &Path, options: &RunOptions) -> Result<(bool, Report), Failure
     if let Progress::Failed(error) = progress {
         return Err(output::bad_script(path, &error));
     }
+    let mut report = Report::of(&runner);
+    if options.moves {
+        let moves = moves::of(runner.timeline());
+        match options.json {
+            true => report.add_moves(&moves),
+            false => output::print(&moves::as_text(
+                &moves,
+                &runner.timeline().recording().beats,
+            ))?,
+        }
+    }
     blame(path, &runner);
-    Ok((runner.passed(), Report::of(&runner)))
+    Ok((runner.passed(), report))
 }
 
 /// Says on standard error what is not as it should be.

@@ -387,8 +387,8 @@ fn died(server: ServerId, kind: CrashKind, point: Option<CrashPoint>, loss: Text
 fn power_loss(lost: u64, kept: u64, torn: bool, undone: usize) -> Text {
     match (lost, kept) {
         (0, 0) if undone > 0 => text!(
-            "Its files keep their content, but the last change to its directory was not on disk yet and is undone.",
-            "文件内容都在，但目录的最后一次变更尚未落盘，已被撤销。"
+            "A change to its directory was not on disk yet and is undone.",
+            "目录的变更尚未落盘，已被撤销。"
         ),
         (0, 0) => text!(
             "All that it had written was on disk.",
@@ -400,7 +400,7 @@ fn power_loss(lost: u64, kept: u64, torn: bool, undone: usize) -> Text {
             kept
         ),
         _ if torn => text!(
-            "{lost} bytes were not on disk yet and are lost, and the last record is torn.",
+            "{lost} bytes were not on disk yet and are lost. The last record is torn.",
             "尚未落盘的 {lost} 字节丢失，最后一条记录残缺。";
             lost
         ),

@@ -478,7 +478,7 @@ impl<'a> Teller<'a> {
     }
 }
 
-fn subject(word: &str, path: Option<&str>) -> String {
+pub(crate) fn subject(word: &str, path: Option<&str>) -> String {
     match path {
         Some(path) => format!("{word} {path}"),
         None => word.to_owned(),

@@ -22,7 +22,7 @@ use std::sync::Arc;
 pub(crate) use change::phase;
 pub use change::{change, role};
 pub(crate) use event::{halt_reason as halted, moment};
-pub(crate) use from_step::answered;
+pub(crate) use from_step::{answered, subject};
 pub use from_step::{captions, request};
 pub(crate) use vault::{policy, stopped, time};
 

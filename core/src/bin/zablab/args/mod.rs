@@ -29,6 +29,7 @@ usage: zablab VERB [options]
   run FILE.zab|DIR     run a script, or every script below DIR, and print what happens;
                        a first comment `# show: KIND, ...` chooses the kinds of lines
       --as PROFILE       under another release: zablab, 3.8.0, 3.9.4
+      --moves            like events together, each with one line that says why
       --verbose          every message, every disk write, every small choice
       --show KIND,...    these kinds of lines besides the notable ones:
                          vote message disk apply choice request link detail
@@ -168,6 +169,8 @@ pub struct RunOptions {
     pub profile: Option<Profile>,
     /// What to show, instead of what the script chooses.
     pub show: Option<Show>,
+    /// Print the moves of the run in place of its events.
+    pub moves: bool,
 }
 
 /// Options of `replay`.
@@ -252,10 +255,12 @@ fn run(mut parser: lexopt::Parser) -> Result<Verb, Failure> {
         json: false,
         profile: None,
         show: None,
+        moves: false,
     };
     while let Some(arg) = parser.next().map_err(bad)? {
         match arg {
             Long("json") => options.json = true,
+            Long("moves") => options.moves = true,
             Long("verbose") => options.show = Some(Show::new(Filter::everything())),
             Long("as") => options.profile = Some(profile(&text(&mut parser)?)?),
             Long("show") => options.show = Some(kinds(&text(&mut parser)?)?),

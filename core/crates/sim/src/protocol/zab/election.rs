@@ -23,7 +23,7 @@ use super::peer::{Cx, Peer};
 use super::state::Role;
 use crate::protocol::decision::Decision;
 use crate::protocol::machine::{Effect, Timer};
-use crate::protocol::switch::Switch;
+use crate::protocol::switch::{Switch, Switches};
 use zablab_store::base::{Duration, ServerId};
 use zablab_store::model::{Epoch, Zxid};
 
@@ -50,6 +50,42 @@ impl Vote {
         zxid: Zxid::LOWEST,
         peer_epoch: Epoch(i64::MIN),
     };
+
+    /// The first criterion in which two votes differ, which decides between them; the last one if they are equal.
+    pub fn differs_by(self, other: Self, switches: Switches) -> Criterion {
+        let differs = |it: &Criterion| self.rank(*it) != other.rank(*it);
+        let mut order = Criterion::order(switches).into_iter();
+        order.find(differs).unwrap_or(Criterion::Id)
+    }
+
+    fn rank(self, criterion: Criterion) -> i64 {
+        match criterion {
+            Criterion::Epoch => self.peer_epoch.0,
+            Criterion::Zxid => self.zxid.0,
+            Criterion::Id => i64::from(self.leader.0),
+        }
+    }
+}
+
+/// A part of a vote. The higher value wins.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Criterion {
+    /// The candidate's currentEpoch.
+    Epoch,
+    /// The end of its log.
+    Zxid,
+    /// Its id, which only breaks a tie.
+    Id,
+}
+
+impl Criterion {
+    /// The order in which votes are compared.
+    pub const fn order(switches: Switches) -> [Self; 3] {
+        match switches.on(Switch::VoteByEpoch) {
+            true => [Self::Epoch, Self::Zxid, Self::Id],
+            false => [Self::Zxid, Self::Epoch, Self::Id],
+        }
+    }
 }
 
 /// A notification as it was received.
@@ -406,11 +442,8 @@ impl Peer {
         if self.config.ensemble.weight(new.leader) == 0 {
             return false;
         }
-        if self.config.switches.on(Switch::VoteByEpoch) {
-            (new.peer_epoch, new.zxid, new.leader) > (old.peer_epoch, old.zxid, old.leader)
-        } else {
-            (new.zxid, new.peer_epoch, new.leader) > (old.zxid, old.peer_epoch, old.leader)
-        }
+        let criterion = new.differs_by(old, self.config.switches);
+        new.rank(criterion) > old.rank(criterion)
     }
 
     /// True when `set` may decide. Without the strict rule half of the voters is enough.

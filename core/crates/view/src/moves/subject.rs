@@ -1,0 +1,438 @@
+//! What a step is about. Steps of equal subjects are alike, and one line can tell of them all.
+
+use std::collections::BTreeMap;
+
+use crate::caption::{self, Caption};
+use zablab_sim::protocol::decision::LeaveReason;
+use zablab_sim::protocol::zab::election::{Criterion, Vote};
+use zablab_sim::protocol::zab::sync_plan::SyncMode;
+use zablab_sim::protocol::zab::{Packet, Phase};
+use zablab_sim::protocol::{ClientPacket, Decision, Effect, ServerPacket, Timer};
+use zablab_sim::world::{Actor, Cause, Command, End, Message, Outcome, Payload, Step, World};
+use zablab_store::base::ServerId;
+use zablab_store::model::{Epoch, Zxid};
+
+/// What a move is about. A server in it is the leader, unless its name says otherwise.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) enum Subject {
+    /// Requests of one client reach its server.
+    Request(End),
+    /// A learner passes writes on to its leader.
+    Forward(ServerId),
+    Proposal(ServerId),
+    /// The records from this one to that one become durable.
+    Fsync(Zxid, Zxid),
+    /// ACKs reach a leader that still counts them.
+    Ack(ServerId),
+    /// The leader's own fsync completes a quorum.
+    OwnAck(ServerId),
+    LateAck(ServerId),
+    Commit(ServerId),
+    Inform(ServerId),
+    /// Answers reach one client. The sentence is that of the first.
+    Answer(End),
+    /// Servers start with nothing on their disks, and may vote at once.
+    FirstStart {
+        votes: bool,
+    },
+    /// Servers vote for themselves; the reason is known if they have just left a leader.
+    Looking(Option<LeaveReason>),
+    /// Servers take over a vote for this candidate, which wins by that criterion.
+    Adopted {
+        candidate: ServerId,
+        by: Criterion,
+        is_enough: bool,
+    },
+    KeptVote,
+    QuorumOfVotes(ServerId),
+    Elected(ServerId),
+    LearnerInfo(ServerId),
+    LeaderInfo(ServerId, Epoch),
+    AckEpoch(ServerId),
+    EmptyDiff(ServerId),
+    /// Proposals and commits of a synchronisation.
+    History(ServerId),
+    NewLeader(ServerId),
+    AckNewLeader(ServerId),
+    UpToDate(ServerId),
+    Connect,
+    Revalidate(ServerId),
+    Revalidated(ServerId),
+    Sync(ServerId),
+    SyncDone(ServerId),
+    /// Without a leader: one server hands writes to others.
+    Spread(ServerId),
+    /// Anything else. It is a move of its own, with this sentence.
+    Alone(Caption),
+}
+
+/// What a step means for the moves.
+pub(super) enum Reading {
+    /// It shows nothing by itself: it only sends, connects or repeats.
+    LeadsUp,
+    Shows(Subject),
+    /// It may affect everybody, as a fault does, so nothing is gathered across it.
+    Interrupts(Subject),
+}
+
+/// Reads steps in order, and remembers what a later line needs.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Subjects {
+    /// What each server has last told others to vote for.
+    votes: BTreeMap<ServerId, Vote>,
+    /// Why each learner gets the DIFF, TRUNC or SNAP that is on its way.
+    plans: BTreeMap<ServerId, Caption>,
+    /// Whether the last snapshot of each server is written while writes go on. Any other belongs to a start or a
+    /// synchronisation, and its end is no news.
+    walks: BTreeMap<ServerId, bool>,
+}
+
+impl Subject {
+    pub(super) const fn is_gathered(&self) -> bool {
+        !matches!(self, Self::Alone(_))
+    }
+
+    /// True when its line names the writes that the messages are about.
+    pub(super) const fn is_of_writes(&self) -> bool {
+        matches!(
+            self,
+            Self::Proposal(_)
+                | Self::Ack(_)
+                | Self::LateAck(_)
+                | Self::Commit(_)
+                | Self::Inform(_)
+                | Self::History(_)
+        )
+    }
+}
+
+impl Subjects {
+    pub(super) fn read(&mut self, step: &Step, world: &World) -> Reading {
+        let said = caption::captions(step, world);
+        let reading = self.reading(step, &said, world);
+        self.remember(step, said);
+        reading
+    }
+
+    fn reading(&self, step: &Step, said: &[Caption], world: &World) -> Reading {
+        let alone = |caption: Option<&Caption>| caption.cloned().map(Subject::Alone);
+        if interrupts(step) {
+            let death = said
+                .iter()
+                .find(|it| matches!(it, Caption::Died { .. } | Caption::Halted(..)));
+            let subject = alone(death.or_else(|| caption::main(said)));
+            return subject.map_or(Reading::LeadsUp, Reading::Interrupts);
+        }
+        let subject = match &step.cause {
+            _ if let Some(subject) = self.adopted(step, world) => Some(subject),
+            _ if let Some(subject) = looking(step, world) => Some(subject),
+            _ if let Some(turn) = turn(said) => alone(Some(turn)),
+            Cause::Delivered(message) => self.arrival(step, message, said, world),
+            Cause::Synced { records, .. }
+                if let [first, .., last] | [first @ last] = &records[..] =>
+            {
+                Some(match (step.actor, commits(step)) {
+                    (Actor::Server(leader), true) => Subject::OwnAck(leader),
+                    _ => Subject::Fsync(first.zxid(), last.zxid()),
+                })
+            }
+            Cause::Timer(Timer::Finalize) => decisions(step).find_map(|it| match it {
+                Decision::Elected { leader, .. } => Some(Subject::Elected(*leader)),
+                _ => None,
+            }),
+            _ => {
+                let news = said
+                    .iter()
+                    .filter(|it| is_news(it) && !self.ends_plain_snapshot(it));
+                alone(news.rev().max_by_key(|it| it.weight()))
+            }
+        };
+        subject.map_or(Reading::LeadsUp, Reading::Shows)
+    }
+
+    fn arrival(
+        &self,
+        step: &Step,
+        message: &Message,
+        said: &[Caption],
+        world: &World,
+    ) -> Option<Subject> {
+        let alone = || caption::main(said).cloned().map(Subject::Alone);
+        match (&message.payload, message.from) {
+            (Payload::Peer(Packet::Notification { .. }), _) => vote(step, said, world),
+            (Payload::Peer(packet), End::Server(from)) => self.packet(step, packet, from, said),
+            (Payload::ToServer(ClientPacket::Request { cxid, .. }), client) => {
+                // Negative numbers are the library's own: identities and watches on a new connection.
+                (*cxid >= 0).then_some(Subject::Request(client))
+            }
+            (Payload::ToServer(ClientPacket::Connect { .. }), _) => {
+                let is_refused = step
+                    .outcomes
+                    .iter()
+                    .any(|it| matches!(it, Outcome::Effect(Effect::CloseClient { .. })));
+                (!is_refused).then_some(Subject::Connect)
+            }
+            (Payload::ToClient(ServerPacket::Reply { .. }), _) => match step.outcomes[..] {
+                [] => None,
+                [Outcome::Told { .. }] => Some(Subject::Answer(message.to)),
+                _ => alone(),
+            },
+            _ => alone(),
+        }
+    }
+
+    fn packet(
+        &self,
+        step: &Step,
+        packet: &Packet,
+        from: ServerId,
+        said: &[Caption],
+    ) -> Option<Subject> {
+        let Actor::Server(to) = step.actor else {
+            return None;
+        };
+        let is_serving = step.before.is_some_and(|it| it.phase == Phase::Broadcast);
+        let leads = step.before.is_some_and(|it| it.leader == Some(to));
+        let has = |wanted: fn(&Decision) -> bool| decisions(step).any(wanted);
+        Some(match packet {
+            Packet::Request { .. } => Subject::Forward(to),
+            Packet::Proposal(_) | Packet::Commit { .. } | Packet::Inform(_) if !is_serving => {
+                Subject::History(from)
+            }
+            Packet::Proposal(_) => Subject::Proposal(from),
+            Packet::Commit { .. } => Subject::Commit(from),
+            Packet::Inform(_) => Subject::Inform(from),
+            // A learner repeats this one after UPTODATE, and nobody counts it again.
+            Packet::Ack { zxid }
+                if zxid.is_epoch_start() && is_serving && step.outcomes.is_empty() =>
+            {
+                return None;
+            }
+            Packet::Ack { zxid } if zxid.is_epoch_start() => Subject::AckNewLeader(to),
+            Packet::Ack { .. } if has(|it| matches!(it, Decision::LateAck { .. })) => {
+                Subject::LateAck(to)
+            }
+            Packet::Ack { .. } => Subject::Ack(to),
+            Packet::FollowerInfo { .. } | Packet::ObserverInfo { .. } => Subject::LearnerInfo(to),
+            Packet::LeaderInfo { epoch }
+                if has(|it| matches!(it, Decision::AcceptedEpoch { .. })) =>
+            {
+                Subject::LeaderInfo(from, *epoch)
+            }
+            Packet::LeaderInfo { .. } => Subject::Alone(caption::main(said)?.clone()),
+            Packet::AckEpoch { .. } => Subject::AckEpoch(to),
+            Packet::Diff { .. } | Packet::Trunc { .. } | Packet::Snap { .. } => {
+                match self.plans.get(&to)? {
+                    plan if is_empty_diff(plan) => Subject::EmptyDiff(from),
+                    plan => Subject::Alone(plan.clone()),
+                }
+            }
+            Packet::NewLeader { .. } => Subject::NewLeader(from),
+            Packet::UpToDate => Subject::UpToDate(from),
+            Packet::Revalidate { .. } => Subject::Revalidate(to),
+            Packet::Revalidated { valid: true, .. } => Subject::Revalidated(from),
+            Packet::Revalidated { .. } => Subject::Alone(caption::main(said)?.clone()),
+            Packet::Sync { .. } if leads => Subject::Sync(to),
+            Packet::Sync { .. } => Subject::SyncDone(from),
+            Packet::Gossip(_) | Packet::Stamped(_) => Subject::Spread(from),
+            Packet::Notification { .. } | Packet::Ping { .. } | Packet::PingReply { .. } => {
+                return None;
+            }
+        })
+    }
+
+    /// The last change of a voter's vote in this step. Votes that came while it started are compared with its first one.
+    fn adopted(&self, step: &Step, world: &World) -> Option<Subject> {
+        let config = world.config();
+        let server = match step.actor {
+            Actor::Server(server) if config.ensemble.is_voter(server) => server,
+            _ => return None,
+        };
+        let mut own = self.votes.get(&server).copied();
+        let mut change = None;
+        for decision in decisions(step) {
+            match decision {
+                Decision::StartedRound { vote, .. } => own = Some(*vote),
+                Decision::AdoptedVote { vote, .. } => {
+                    change = own.replace(*vote).map(|old| (*vote, old))
+                }
+                _ => {}
+            }
+        }
+        let (new, old) = change?;
+        Some(Subject::Adopted {
+            candidate: new.leader,
+            by: new.differs_by(old, config.switches),
+            is_enough: decisions(step).any(|it| matches!(it, Decision::QuorumOfVotes { .. })),
+        })
+    }
+
+    fn ends_plain_snapshot(&self, caption: &Caption) -> bool {
+        matches!(caption, Caption::Decided(server, Decision::SnapshotDone { .. }) if self.walks.get(server) == Some(&false))
+    }
+
+    fn remember(&mut self, step: &Step, said: Vec<Caption>) {
+        let Actor::Server(server) = step.actor else {
+            return;
+        };
+        for decision in decisions(step) {
+            match decision {
+                Decision::StartedRound { vote, .. } | Decision::AdoptedVote { vote, .. } => {
+                    self.votes.insert(server, *vote);
+                }
+                // The decision does not say whose vote won; what the server sends next does.
+                Decision::JoinedRound { .. } => self
+                    .votes
+                    .extend(vote_sent(step).map(|vote| (server, vote))),
+                Decision::SnapshotBegun { walk, .. } => {
+                    self.walks.insert(server, *walk);
+                }
+                _ => {}
+            }
+        }
+        for caption in said {
+            if let Some(Decision::PlannedSync { learner, .. }) = decided(&caption) {
+                self.plans.insert(*learner, caption);
+            }
+        }
+    }
+}
+
+/// A vote that arrives and is not taken over. One that changes nothing and is not even compared is a repetition.
+fn vote(step: &Step, said: &[Caption], world: &World) -> Option<Subject> {
+    let is_voter = matches!(step.actor, Actor::Server(it) if world.config().ensemble.is_voter(it));
+    let mut subject = None;
+    for decision in decisions(step) {
+        subject = match decision {
+            Decision::QuorumOfVotes { vote } => Some(Subject::QuorumOfVotes(vote.leader)),
+            Decision::KeptVote { .. } if is_voter => Some(Subject::KeptVote),
+            Decision::IgnoredOldRound { .. }
+            | Decision::KeptVote { .. }
+            | Decision::AdoptedVote { .. }
+            | Decision::BetterVoteCame { .. } => subject,
+            _ => {
+                let caption = said.iter().find(|it| decided(it) == Some(decision));
+                return caption.cloned().map(Subject::Alone);
+            }
+        };
+    }
+    subject
+}
+
+fn vote_sent(step: &Step) -> Option<Vote> {
+    step.outcomes
+        .iter()
+        .rev()
+        .find_map(|outcome| match outcome {
+            Outcome::Sent(message) | Outcome::Lost(message) => match message.payload {
+                Payload::Peer(Packet::Notification { vote, .. }) => Some(vote),
+                _ => None,
+            },
+            _ => None,
+        })
+}
+
+pub(super) fn decisions(step: &Step) -> impl Iterator<Item = &Decision> {
+    step.outcomes.iter().filter_map(|outcome| match outcome {
+        Outcome::Effect(Effect::Decide(decision)) => Some(decision),
+        _ => None,
+    })
+}
+
+fn commits(step: &Step) -> bool {
+    decisions(step).any(|it| matches!(it, Decision::QuorumOfAcks { .. }))
+}
+
+const fn decided(caption: &Caption) -> Option<&Decision> {
+    match caption {
+        Caption::Decided(_, decision) | Caption::DecidedByHalf(_, decision) => Some(decision),
+        _ => None,
+    }
+}
+
+fn is_empty_diff(caption: &Caption) -> bool {
+    matches!(decided(caption), Some(Decision::PlannedSync { plan, .. }) if plan.mode == SyncMode::Diff && plan.count == 0)
+}
+
+/// Faults, operators and deaths.
+fn interrupts(step: &Step) -> bool {
+    let dies = |it: &Outcome| matches!(it, Outcome::Died { .. } | Outcome::Effect(Effect::Halt(_)));
+    match &step.cause {
+        _ if step.outcomes.iter().any(dies) => true,
+        Cause::Command(command) => {
+            !matches!(**command, Command::Client { .. } | Command::Invoke { .. })
+        }
+        Cause::Operator => true,
+        _ => false,
+    }
+}
+
+/// A new server, or a voter that begins an election and does nothing else worth a line of its own.
+fn looking(step: &Step, world: &World) -> Option<Subject> {
+    let votes = |it: &Decision| matches!(it, Decision::StartedRound { vote, .. } if world.config().ensemble.is_voter(vote.leader));
+    let votes = decisions(step).any(votes);
+    match decisions(step).next()? {
+        Decision::FreshDisk { trusted: true } => Some(Subject::FirstStart { votes }),
+        _ if !votes => None,
+        Decision::WentLooking {
+            why: why @ (LeaveReason::Silence | LeaveReason::ConnectionLost),
+        } => Some(Subject::Looking(Some(*why))),
+        Decision::StartedRound { .. } => Some(Subject::Looking(None)),
+        _ => None,
+    }
+}
+
+/// What turns the course of a run is told, whatever message or timer it came with. A leader that drops its learners and
+/// steps down in one step gets the line about stepping down.
+fn turn(said: &[Caption]) -> Option<&Caption> {
+    let is_drop = |it: &&Caption| matches!(decided(it), Some(Decision::DroppedLearner { .. }));
+    said.iter().filter(|it| is_turn(it)).min_by_key(is_drop)
+}
+
+const fn is_turn(caption: &Caption) -> bool {
+    matches!(
+        decided(caption),
+        Some(
+            Decision::WentLooking { .. }
+                | Decision::DroppedLearner { .. }
+                | Decision::FollowerAhead { .. }
+                | Decision::RefusedEpoch { .. }
+                | Decision::RefusedStaleServer { .. }
+                | Decision::ExpiredSession { .. }
+                | Decision::CounterUsedUp
+                | Decision::NeedsSnap
+        )
+    )
+}
+
+/// False for what the arrival of a message will tell, and for connections and repetitions.
+const fn is_news(caption: &Caption) -> bool {
+    match caption {
+        Caption::Decided(_, decision) | Caption::DecidedByHalf(_, decision) => !matches!(
+            decision,
+            Decision::RepeatedVote
+                | Decision::ProposedEpoch { .. }
+                | Decision::EpochAgreed { .. }
+                | Decision::PlannedSync { .. }
+                | Decision::AckedNewLeader { .. }
+        ),
+        Caption::Asked { server, .. } => server.is_none(),
+        Caption::Command(_)
+        | Caption::Booted(_)
+        | Caption::LinkUp(..)
+        | Caption::Opened(..)
+        | Caption::Closed(..)
+        | Caption::Dropped(_)
+        | Caption::TimerFired(..)
+        | Caption::TickedAlone(_)
+        | Caption::Voted(..)
+        | Caption::NamedLeader(..)
+        | Caption::ForcedFile(_)
+        | Caption::Dialled { .. }
+        | Caption::Disconnected(_)
+        | Caption::Stranded(_)
+        | Caption::Pinged(_)
+        | Caption::Woke(_) => false,
+        _ => true,
+    }
+}

@@ -1,0 +1,168 @@
+//! Moves: golden texts of lessons, and what must hold for the moves of any run.
+//!
+//! `ZABLAB_ACCEPT=1` writes the texts in `tests/moves/` anew; their difference is then read like code.
+
+use std::collections::BTreeMap;
+use std::fs;
+use std::path::Path;
+use std::sync::Arc;
+
+use zablab_core::base::StepId;
+use zablab_core::history::{Timeline, classify};
+use zablab_core::scenario::generate::{self, Class};
+use zablab_core::scenario::{Options, Runner, parse};
+use zablab_core::view::moves::{self, Move};
+use zablab_core::world::{Actor, Cause, Command, Outcome, Step};
+use zablab_tests::scripts;
+
+/// Between them: writes, a power loss, elections, DIFF, TRUNC and SNAP, a partition and an observer.
+const GOLDEN: [&str; 5] = [
+    "leader-dies",
+    "tail-truncated",
+    "minority-partition",
+    "observer-writes",
+    "old-value",
+];
+const WORDS_MAX: usize = 25;
+/// Seeds of each class, unless `ZABLAB_SEEDS` asks for more.
+const SEEDS: u64 = 150;
+
+#[test]
+fn lessons_have_their_golden_moves() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    for id in GOLDEN {
+        let script = root.join(format!("../static/scenarios/{id}/scenario.zab"));
+        let runner = scripts::run(scripts::read(&script), |_, _| {});
+        let timeline = runner.timeline();
+        let text = moves::as_text(&moves::of(timeline), &timeline.recording().beats);
+        let golden = root.join(format!("moves/{id}.txt"));
+        if std::env::var_os("ZABLAB_ACCEPT").is_some() {
+            fs::write(&golden, &text).expect("the folder is there");
+        }
+        assert_eq!(
+            text,
+            fs::read_to_string(golden).expect("it is committed"),
+            "{id}"
+        );
+    }
+}
+
+#[test]
+fn the_moves_of_every_script_keep_the_rules() {
+    for path in scripts::all() {
+        let program = Arc::new(scripts::read(&path));
+        let mut runner = Runner::new(program, Options::default()).without_causes();
+        runner.finish_with(&mut ());
+        check(runner.timeline()).unwrap_or_else(|why| panic!("{}: {why}", path.display()));
+    }
+}
+
+#[test]
+fn the_moves_of_random_runs_keep_the_rules() {
+    let seeds = std::env::var("ZABLAB_SEEDS").map_or(SEEDS, |it| it.parse().expect("a number"));
+    for (seed, class) in (1..=seeds).flat_map(|seed| [(seed, Class::A), (seed, Class::B)]) {
+        let (runner, _) = generate::play(seed, class);
+        check(runner.timeline()).unwrap_or_else(|why| panic!("seed {seed} {class:?}: {why}"));
+    }
+}
+
+#[test]
+fn a_message_that_is_late_is_not_gathered_with_those_on_time() {
+    let script =
+        "until quiet\nclient a server=3\nuntil quiet\nlate 3 1 proposal 300ms\na create /p\nrun 1s";
+    let runner = scripts::run(parse(script).expect("it is valid"), |_, _| {});
+    let moves = moves::of(runner.timeline());
+    let lines = moves.iter().map(|it| it.line.en.as_str());
+    let proposals: Vec<&str> = lines.filter(|it| it.contains("proposes e1·2")).collect();
+    assert!(
+        matches!(proposals[..], [first, second] if first.contains("S2 takes") && second.contains("S1 takes")),
+        "{proposals:?}"
+    );
+}
+
+/// The order is judged from the steps alone, by other means than those that made the moves.
+fn check(timeline: &Timeline) -> Result<(), String> {
+    let moves = moves::of(timeline);
+    let steps = timeline.steps(0..timeline.len());
+    moves
+        .iter()
+        .try_for_each(|it| has_a_short_line(it, &steps))?;
+    let mut place_of: BTreeMap<StepId, usize> = BTreeMap::new();
+    for (place, it) in moves.iter().enumerate() {
+        if let Some(twice) = it
+            .steps
+            .iter()
+            .find(|step| place_of.insert(**step, place).is_some())
+        {
+            return Err(format!("step {} is in two moves", twice.0));
+        }
+    }
+    let chapters = &timeline.recording().beats;
+    let mut last_of: BTreeMap<Actor, usize> = BTreeMap::new();
+    let (mut newest, mut floor) = (0, 0);
+    for step in steps {
+        let number = step.id.0;
+        if !last_of.is_empty() && chapters.iter().any(|it| it.at_step == number) {
+            floor = newest;
+        }
+        let place = match (place_of.get(&step.id), classify::is_background(&step)) {
+            (Some(place), false) => *place,
+            (None, true) => continue,
+            (place, _) => return Err(format!("step {number} is in the move {place:?}: {step:?}")),
+        };
+        let sender = match &step.cause {
+            Cause::Delivered(message) => place_of.get(&message.step).copied(),
+            _ => None,
+        };
+        // Commands to different clients have nothing to do with each other.
+        let own = last_of
+            .insert(step.actor, place)
+            .filter(|_| step.actor != Actor::World);
+        let fault = is_fault(&step).then_some(newest);
+        if [sender, own, fault, Some(floor)]
+            .into_iter()
+            .flatten()
+            .any(|cause| cause > place)
+        {
+            return Err(format!(
+                "step {number} is shown before its cause: {:?}",
+                moves[place].line.en
+            ));
+        }
+        newest = newest.max(place);
+        if is_fault(&step) {
+            floor = place;
+        }
+    }
+    Ok(())
+}
+
+fn is_fault(step: &Step) -> bool {
+    let dies = step
+        .outcomes
+        .iter()
+        .any(|it| matches!(it, Outcome::Died { .. }));
+    dies || matches!(&step.cause, Cause::Command(it) if matches!(**it, Command::Partition(_) | Command::Restart(_)))
+}
+
+/// Backups and restores keep the sentences of the list of events, which may be longer.
+fn has_a_short_line(it: &Move, steps: &[Step]) -> Result<(), String> {
+    let is_of_backups = it
+        .steps
+        .iter()
+        .map(|step| &steps[step.0 as usize])
+        .any(|step| {
+            let is_order =
+                matches!(&step.cause, Cause::Command(it) if matches!(**it, Command::Vault(_)));
+            is_order
+                || step
+                    .outcomes
+                    .iter()
+                    .any(|it| matches!(it, Outcome::Vault(_)))
+        });
+    let words = it.line.en.split_whitespace().count();
+    match words > 0 && (words <= WORDS_MAX || is_of_backups) && !it.line.zh.is_empty() {
+        true => Ok(()),
+        false => Err(format!("{words} words: {it:?}")),
+    }
+}
