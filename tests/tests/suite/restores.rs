@@ -152,6 +152,16 @@ fn what_an_overruled_leader_proposes_in_the_end_is_not_restored() {
     assert_eq!(broken(monitor), []);
 }
 
+#[test]
+fn an_answer_that_arrives_after_the_restore_which_ended_its_write_binds_nobody() {
+    let runner = finished(
+        "until quiet\nclient a server=3\na create /p\nuntil quiet\nbackup cold from=2 as=b1\n\
+         late 3 a reply 500ms\na set /p \"new\"\nrun 100ms\nrestore b1 to=1,2,3\nuntil reply a OK within=1s\n\
+         run 5s\na get /p\nuntil reply a OK within=5s",
+    );
+    assert_eq!(broken(runner.timeline().monitor()), []);
+}
+
 /// A backup has the sessions that it had, whatever restores ended meanwhile.
 #[test]
 fn sessions_that_two_restores_ended_come_back_with_an_older_backup() {

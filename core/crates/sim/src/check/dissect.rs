@@ -154,6 +154,13 @@ impl Monitor {
                 if let Some(told) = world.told(*client, *entry) {
                     self.clients
                         .told(&mut self.findings, *client, *entry, &told);
+                    // An answer that was on its way during a joint restore may tell of a write that the restore has ended.
+                    let ghost = &self.ghost;
+                    let is_declared =
+                        |zxid| ghost.entry(zxid).is_some_and(|it| it.declared.is_some());
+                    if told.txn.is_some_and(is_declared) {
+                        self.clients.turned(is_declared);
+                    }
                     if let Some(zxid) = client::confirm(&mut self.ghost, (step.id, step.at), &told)
                     {
                         durability::on_enough_disks(&self.ghost, &mut self.findings, zxid);

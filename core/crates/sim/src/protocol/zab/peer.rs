@@ -402,7 +402,10 @@ impl Peer {
     /// not even take what that writes, the process ends.
     fn on_disk_failed(&mut self, cx: &mut Cx<'_>) {
         cx.out.decide(Decision::DiskRefused);
-        if self.reloaded || self.jobs.ends_in_refusal() {
+        let reload = self.config.switches.on(Switch::ReloadAfterDiskError);
+        // A release that cannot write its files while it starts ends there. ZooKeeper: `QuorumPeer.loadDataBase`.
+        let is_starting = self.settling && self.round == 0 && self.leaving.is_none();
+        if self.reloaded || self.jobs.ends_in_refusal() || is_starting && !reload {
             cx.out.push(Effect::Halt(HaltReason::DiskRefuses));
             return;
         }
@@ -412,7 +415,6 @@ impl Peer {
         if let Part::Learning(learning) = &mut self.part {
             learning.busy = false;
         }
-        let reload = self.config.switches.on(Switch::ReloadAfterDiskError);
         if reload && self.load(cx) {
             let steps = settle_steps(cx.disk);
             self.reloaded = true;
@@ -423,6 +425,8 @@ impl Peer {
         } else if !reload {
             self.reset_log();
             self.leave(cx, LeaveReason::DiskError);
+            // One that had left its role before was only waiting for the jobs that are gone now.
+            self.vote_when_settled(cx);
         }
     }
 
