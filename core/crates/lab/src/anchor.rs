@@ -137,7 +137,7 @@ impl Lab {
         let len = branch.timeline.len();
         match anchor {
             Anchor::Beat(name) => branch.beat(name).ok_or_else(|| self.no_beat(name)),
-            Anchor::Commit(zxid) => branch.index.committed_in(*zxid).ok_or_else(|| {
+            Anchor::Commit(zxid) => branch.index.commits().committed_in(*zxid).ok_or_else(|| {
                 text!(
                     "{zxid} is not committed on this branch so far.",
                     "目前这个分支上 {zxid} 尚未提交。";
@@ -223,7 +223,7 @@ impl Lab {
         if let Some((server, time)) = branch.index.death_at(at) {
             return Anchor::Crash(server, time);
         }
-        let commits = branch.index.commits().iter();
+        let commits = branch.index.commits().all().iter();
         let mut commits = commits.filter(|(step, _)| *step == at);
         match (commits.next(), commits.next()) {
             (Some((_, zxid)), None) => Anchor::Commit(*zxid),

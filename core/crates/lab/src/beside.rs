@@ -270,7 +270,7 @@ impl Lab {
             let zxid = lab.frame.followed.as_ref()?.zxid?;
             let branch = lab.run.branch();
             let (zxid, now) = (zxid.into(), branch.timeline.here()?);
-            let step = branch.index.committed_in(zxid)?;
+            let step = branch.index.commits().committed_in(zxid)?;
             let by = branch.timeline.index(step.checked_sub(1)?)?;
             let is_its = has_won(&now.world, branch.timeline.monitor(), zxid) != Some(false);
             (step <= lab.run.at() && is_its).then_some(by)

@@ -103,7 +103,7 @@ impl Condition {
     fn hits(&self, branch: &BranchState, after: u64) -> Vec<u64> {
         let len = branch.timeline.len();
         let commits = |wanted: Option<Zxid>| {
-            let later = branch.index.commits().beyond(after).iter();
+            let later = branch.index.commits().all().beyond(after).iter();
             let fits = later.filter(|(_, z)| wanted.is_none_or(|wanted| *z == wanted));
             fits.map(|(at, _)| *at).collect()
         };

@@ -143,7 +143,7 @@ impl Lab {
                 to: copy.end.map_or(branch.timeline.len(), |(at, _)| at),
                 whole: zxid.is_some(),
                 zxid: zxid.map(Zx::from),
-                reaches: zxid.and_then(|zxid| branch.index.committed_in(zxid)),
+                reaches: zxid.and_then(|zxid| branch.index.commits().committed_in(zxid)),
             }
         };
         copies.map(cover).collect()
@@ -155,8 +155,10 @@ impl Lab {
         let after = Zxid::from(gap.after);
         let index = &self.run.branch().index;
         // What a joint restore has ended is missed by nobody.
-        let stands = |zxid: Zxid| index.is_committed(zxid, self.run.at()) && index.is_write(zxid);
-        let mut beyond = index.commits().iter();
+        let stands = |zxid: Zxid| {
+            index.commits().is_committed(zxid, self.run.at()) && index.commits().is_write(zxid)
+        };
+        let mut beyond = index.commits().all().iter();
         let (from, _) = beyond.find(|(_, zxid)| *zxid > after && stands(*zxid))?;
         Some(CoverGap {
             from: *from,

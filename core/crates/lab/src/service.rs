@@ -58,7 +58,8 @@ impl Lab {
     /// In what the trees of two servers differ. `None` when the memory of either is gone.
     pub fn tree_difference(&self, left: ServerId, right: ServerId) -> Option<TreeDifference> {
         let index = &self.run.branch().index;
-        let between = |after: Zxid, to: Zxid| index.committed_between(after, to, self.run.at());
+        let between =
+            |after: Zxid, to: Zxid| index.commits().committed_between(after, to, self.run.at());
         let monitor = self.run.branch().timeline.monitor();
         TreeDifference::of(self.now()?, [left, right], between, monitor)
     }
@@ -80,11 +81,12 @@ impl Lab {
         };
         let lost = LedgerView::lost(&books(branch, &moment.world), &mut self.logs);
         let (index, at) = (&branch.index, self.run.at());
-        let behind = |reached: Zxid| index.writes_after(reached, at);
-        let gap = cover::gap(&moment.world, index.committed(at), &behind);
+        let behind = |reached: Zxid| index.commits().writes_after(reached, at);
+        let gap = cover::gap(&moment.world, index.commits().newest(at), &behind);
         // What a restore has ended is committed no longer.
         let in_gap = |zxid: &&Zxid| {
-            gap.is_some_and(|gap| **zxid > gap.after.into()) && index.is_committed(**zxid, at)
+            gap.is_some_and(|gap| **zxid > gap.after.into())
+                && index.commits().is_committed(**zxid, at)
         };
         let monitor = branch.timeline.monitor();
         let toll = monitor.disaster_cost_at(at, &lost, index.recoveries.after_outage(at));
@@ -139,8 +141,8 @@ fn books<'a>(branch: &'a BranchState, world: &'a World) -> Books<'a> {
     Books {
         world,
         monitor: branch.timeline.monitor(),
-        recall: branch.index.recall(world.steps()),
-        is_committed: Box::new(|zxid| branch.index.is_committed(zxid, world.steps())),
+        recall: branch.index.notes.recall(world.steps()),
+        is_committed: Box::new(|zxid| branch.index.commits().is_committed(zxid, world.steps())),
     }
 }
 

@@ -6,6 +6,7 @@
 //!
 //! ```text
 //!   World, Monitor ──► bench ──► Frame      what the stage shows at one instant
+//!   World, Monitor, Notes ──► writes        where each write is, what became of it, what its client was told
 //!   Step ──► caption ──► Text               one sentence per thing that happened
 //!   Timeline ──► moves ──► Move              like events together, each with one line
 //!   Violation ──► breach ──► Text         what is wrong, and which assumption did not hold
@@ -62,6 +63,7 @@ pub mod tree;
 pub mod vault;
 mod verdict;
 mod wire;
+pub mod writes;
 pub mod znode;
 
 pub use bench::FrameInput;

@@ -17,9 +17,11 @@
 //! What a server makes of such a log is recovery's matter, not that of this index.
 
 use std::collections::BTreeMap;
+use std::sync::Arc;
 
 use serde::Serialize;
 
+use super::writes::Stamp;
 use zablab_store::base::{Order, ServerId, SessionId};
 use zablab_store::model::Zxid;
 use zablab_store::storage::log_writer::{HEADER_LEN, RECORD_FRAME};
@@ -77,6 +79,24 @@ pub struct Shelved {
     pub durable: bool,
 }
 
+/// All log files and snapshots of one server. It shares the records with the index, so it costs little to make.
+#[derive(Clone, Debug)]
+pub(super) struct WholeLog {
+    /// The records of each file, oldest file first, and up to where the file is durable.
+    files: Vec<(Arc<Vec<Entry>>, u64)>,
+    snapshots: Vec<Snapshot>,
+}
+
+/// A record of a [`WholeLog`].
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Logged {
+    pub(super) zxid: Zxid,
+    /// It means nothing when the record is damaged.
+    pub(super) stamp: Stamp,
+    pub(super) durable: bool,
+    pub(super) damage: Option<Damage>,
+}
+
 /// A snapshot file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Snapshot {
@@ -100,13 +120,14 @@ pub enum Damage {
 #[derive(Clone, Debug, Default)]
 struct Index {
     content: Content,
-    entries: Vec<Entry>,
+    entries: Arc<Vec<Entry>>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Entry {
     zxid: Zxid,
     request: (SessionId, i32),
+    stamp: Stamp,
     end: u64,
     damage: Option<Damage>,
 }
@@ -132,7 +153,60 @@ impl Tail {
     }
 }
 
+impl WholeLog {
+    /// Every record, in the order of the files.
+    pub(super) fn records(&self) -> impl DoubleEndedIterator<Item = Logged> {
+        let files = self.files.iter();
+        files.flat_map(|(entries, durable)| entries.iter().map(|it| it.logged(*durable)))
+    }
+
+    /// The records with a zxid, newest file first. Half a record stays in its file when the whole one comes again.
+    pub(super) fn find(&self, zxid: Zxid) -> impl Iterator<Item = Logged> {
+        self.files
+            .iter()
+            .rev()
+            .filter_map(move |(entries, durable)| {
+                let at = entries.binary_search_by_key(&zxid, |it| it.zxid).ok()?;
+                Some(entries[at].logged(*durable))
+            })
+    }
+
+    /// The newest snapshot that can be read, forced or not.
+    pub(super) fn snapshot(&self) -> Option<Zxid> {
+        let sound = self.snapshots.iter().rfind(|it| it.sound);
+        sound.map(|it| it.zxid)
+    }
+
+    /// The newest snapshot that a power loss leaves whole.
+    pub(super) fn durable_snapshot(&self) -> Option<Zxid> {
+        let safe = self.snapshots.iter().rfind(|it| it.durable && it.sound);
+        safe.map(|it| it.zxid)
+    }
+}
+
+impl Entry {
+    const fn logged(&self, durable_end: u64) -> Logged {
+        Logged {
+            zxid: self.zxid,
+            stamp: self.stamp,
+            durable: self.end <= durable_end,
+            damage: self.damage,
+        }
+    }
+}
+
 impl LogIndex {
+    /// Everything on the disk of a server.
+    pub(super) fn whole(&mut self, server: ServerId, disk: &Disk) -> WholeLog {
+        let snapshots = self.snapshots(server, disk);
+        let file = |(_, name): (Zxid, FileName)| {
+            let index = self.index(server, &name, disk.content(&name)?);
+            Some((Arc::clone(&index.entries), durable_end(disk, &name)))
+        };
+        let files = log_files(disk).into_iter().filter_map(file).collect();
+        WholeLog { files, snapshots }
+    }
+
     /// The newest `most` records of a server that are not newer than `until`.
     pub fn tail(&mut self, server: ServerId, disk: &Disk, most: usize, until: Zxid) -> Tail {
         let logs = log_files(disk);
@@ -144,11 +218,7 @@ impl LogIndex {
             let Some(file) = disk.file(name) else {
                 continue;
             };
-            let durable = if disk.name_is_durable(name) {
-                file.durable_end()
-            } else {
-                0
-            };
+            let durable = durable_end(disk, name);
             let index = self.index(server, name, file.content());
             if tail.file.is_none() {
                 tail.file = Some(name.clone());
@@ -246,9 +316,10 @@ impl Index {
         }
         let same = content.same_until(&self.content);
         let known = self.entries.partition_point(|e| e.end <= same);
-        self.entries.truncate(known);
+        let entries = Arc::make_mut(&mut self.entries);
+        entries.truncate(known);
         // What stands behind a bad record decides how it is bad.
-        while self.entries.pop_if(|e| e.damage.is_some()).is_some() {}
+        while entries.pop_if(|e| e.damage.is_some()).is_some() {}
         self.content = content.clone();
         let at = match self.entries.last() {
             Some(last) => last.end,
@@ -264,9 +335,10 @@ impl Index {
             let at = file.offset();
             let (damage, hides) = match file.next_record() {
                 Ok(Ok(found)) => {
-                    self.entries.push(Entry {
+                    Arc::make_mut(&mut self.entries).push(Entry {
                         zxid: found.record.zxid(),
                         request: found.record.txn.header.request(),
+                        stamp: Stamp::of(&found.record),
                         end: found.end,
                         damage: None,
                     });
@@ -282,9 +354,10 @@ impl Index {
             let frame_end = frame_end(&self.content, at);
             let end = frame_end.unwrap_or(self.content.data_end());
             let zxid = self.number(name, at);
-            self.entries.push(Entry {
+            Arc::make_mut(&mut self.entries).push(Entry {
                 zxid,
                 request: Default::default(),
+                stamp: Stamp::default(),
                 end,
                 damage: Some(damage),
             });
@@ -324,6 +397,12 @@ fn frame_end(content: &Content, start: u64) -> Option<u64> {
     let length = u64::try_from(length).ok().filter(|length| *length > 0)?;
     let end = start.checked_add(RECORD_FRAME)?.checked_add(length)?;
     (end <= content.data_end()).then_some(end)
+}
+
+/// Up to where a file survives a power loss.
+fn durable_end(disk: &Disk, name: &FileName) -> u64 {
+    let file = disk.file(name).filter(|_| disk.name_is_durable(name));
+    file.map_or(0, |file| file.durable_end())
 }
 
 /// All of a file, its name included, survives a power loss.

@@ -15,13 +15,13 @@ use zablab_sim::check::{LAMPS, Monitor};
 use zablab_sim::history::Timeline;
 use zablab_sim::history::classify::{self, Weight};
 use zablab_sim::protocol::{Decision, Effect};
-use zablab_sim::world::vault::{self, VaultEvent};
+use zablab_sim::world::vault::VaultEvent;
 use zablab_sim::world::{Actor, Outcome, Step};
 use zablab_store::base::{Instant, ServerId, StepLog};
 use zablab_store::model::Zxid;
 use zablab_view::inspect::concern::is_of_role;
-use zablab_view::past_decisions::Recall;
-use zablab_view::{PastDecisions, Text, caption};
+use zablab_view::writes::{Commits, Notes};
+use zablab_view::{Text, caption};
 
 /// Turning points of a server that are told.
 const TURNS: usize = 4;
@@ -46,20 +46,12 @@ pub(crate) struct BranchIndex {
     steps: u64,
     /// Deaths of servers.
     deaths: Vec<(u64, (ServerId, Text))>,
-    /// Committed transactions in order, with the number of steps after which they are.
-    commits: Vec<(u64, Zxid)>,
-    /// Those of them that open or close a session, and are no write of anybody's data.
-    sessions: Vec<(u64, Zxid)>,
-    /// Where joint restores turned history, each with the number of steps after which it had.
-    restores: Vec<(u64, vault::HistoryForks)>,
-    /// The end of the history that loaded disks brought, and since when it is committed.
-    inherited: Option<(u64, Zxid)>,
     /// Since when each lamp has had something to say.
     lamps: [Option<u64>; 6],
     /// Snapshots and backups that were finished.
     copies: Vec<(u64, Copied)>,
-    /// What the bench remembers.
-    memory: PastDecisions,
+    /// What the model of writes and the frame need of earlier steps.
+    pub(crate) notes: Notes,
 }
 
 /// A snapshot or a backup.
@@ -80,8 +72,7 @@ impl BranchIndex {
         self.steps = shown;
         let weight = classify::weight(step);
         self.traces.push(step, weight, timeline.world());
-        self.memory
-            .note(step, timeline.world(), weight == Weight::Milestone);
+        self.notes.note(step, timeline.world(), timeline.monitor());
         self.take_lamps(timeline.monitor(), shown);
         // Most steps of a long run are heartbeats.
         if weight == Weight::Background {
@@ -104,37 +95,12 @@ impl BranchIndex {
         }
         let copies = step.outcomes.iter().filter_map(|o| copied(step, o));
         self.copies.extend(copies.map(|copy| (shown, copy)));
-        self.take_restores(step);
         self.take_decisions(step);
-        let origin = timeline.monitor().origin();
-        if self.inherited.is_none() && origin > Zxid::ZERO {
-            self.inherited = Some((shown, origin));
-        }
-        self.take_commits(timeline.monitor());
     }
 
     /// The run is at the end of its script: some checks are made only there.
     pub(crate) fn close(&mut self, timeline: &Timeline) {
         self.take_lamps(timeline.monitor(), timeline.len());
-    }
-
-    /// A joint restore ends what was committed behind its point, or brings it back.
-    fn take_restores(&mut self, step: &Step) {
-        for outcome in &step.outcomes {
-            if let Outcome::Vault(VaultEvent::Restored { declared, epoch }) = outcome {
-                let known = self.restores.last();
-                let mut turns =
-                    known.map_or_else(vault::HistoryForks::default, |(_, turns)| turns.clone());
-                turns.add_fork(*epoch, declared.zxid);
-                self.restores.push((step.id.0 + 1, turns));
-            }
-        }
-    }
-
-    /// Had a joint restore ended that transaction by then?
-    fn has_ended(&self, zxid: Zxid, steps: u64) -> bool {
-        let by_then = self.restores.up_to(steps).last();
-        by_then.is_some_and(|(_, turns)| !turns.stand(zxid))
     }
 
     fn take_decisions(&mut self, step: &Step) {
@@ -174,27 +140,6 @@ impl BranchIndex {
         self.lamps.map(|since| since.is_some_and(|at| at <= steps))
     }
 
-    fn take_commits(&mut self, monitor: &Monitor) {
-        let last = self.commits.last().map(|(_, zxid)| *zxid);
-        if monitor.committed() == last.unwrap_or(Zxid::ZERO) {
-            return;
-        }
-        let newest = monitor.ledger().rev();
-        let (known, sessions) = (self.commits.len(), self.sessions.len());
-        for (record, step, _) in newest {
-            let zxid = record.zxid();
-            if last.is_some_and(|last| zxid <= last) {
-                break;
-            }
-            self.commits.push((step.0 + 1, zxid));
-            if record.txn.body.is_of_session() {
-                self.sessions.push((step.0 + 1, zxid));
-            }
-        }
-        self.commits[known..].reverse();
-        self.sessions[sessions..].reverse();
-    }
-
     /// The part that a fork behind `steps` steps keeps.
     #[must_use]
     pub(crate) fn before(&self, steps: u64) -> Self {
@@ -208,65 +153,9 @@ impl BranchIndex {
             steps: self.steps,
             deaths: self.deaths.up_to(steps).to_vec(),
             copies: self.copies.up_to(steps).to_vec(),
-            memory: self.memory.before(steps),
-            commits: self.commits.up_to(steps).to_vec(),
-            sessions: self.sessions.up_to(steps).to_vec(),
-            restores: self.restores.up_to(steps).to_vec(),
-            inherited: self.inherited.filter(|(at, _)| *at <= steps),
+            notes: self.notes.before(steps),
             lamps: self.lamps.map(|since| since.filter(|at| *at <= steps)),
         }
-    }
-
-    /// The last transaction that was committed when `steps` steps were shown.
-    pub(crate) fn committed(&self, steps: u64) -> Zxid {
-        let newest = self.commits.up_to(steps).iter().rev();
-        let mut standing = newest.map(|(_, zxid)| *zxid);
-        let last = standing.find(|zxid| !self.has_ended(*zxid, steps));
-        last.unwrap_or_else(|| self.inherited_by(steps))
-    }
-
-    /// The end of the history that was there before, when it was known to be committed by then.
-    fn inherited_by(&self, steps: u64) -> Zxid {
-        let known = self.inherited.filter(|(at, _)| *at <= steps);
-        known.map_or(Zxid::ZERO, |(_, origin)| origin)
-    }
-
-    /// Was that transaction committed by then?
-    pub(crate) fn is_committed(&self, zxid: Zxid, steps: u64) -> bool {
-        if zxid <= self.inherited_by(steps) {
-            return true;
-        }
-        self.committed_in(zxid).is_some_and(|at| at <= steps) && !self.has_ended(zxid, steps)
-    }
-
-    /// After how many steps that transaction was committed.
-    pub(crate) fn committed_in(&self, zxid: Zxid) -> Option<u64> {
-        let found = self.commits.binary_search_by_key(&zxid, |(_, z)| *z);
-        found.ok().map(|at| self.commits[at].0)
-    }
-
-    /// Number of transactions after `from`, up to and including `to`, that were committed by then.
-    pub(crate) fn committed_between(&self, from: Zxid, to: Zxid, steps: u64) -> u64 {
-        let known = self.commits.up_to(steps);
-        let start = known.partition_point(|(_, zxid)| *zxid <= from);
-        let between = known[start..].iter().take_while(|(_, zxid)| *zxid <= to);
-        let standing = between.filter(|(_, zxid)| !self.has_ended(*zxid, steps));
-        standing.count() as u64
-    }
-
-    /// Does that transaction change data? Opening and closing a session does not.
-    pub(crate) fn is_write(&self, zxid: Zxid) -> bool {
-        let found = self.sessions.binary_search_by_key(&zxid, |(_, z)| *z);
-        found.is_err()
-    }
-
-    /// Committed writes after `from`: what would be missed if all ended there.
-    pub(crate) fn writes_after(&self, from: Zxid, steps: u64) -> u64 {
-        let all = self.committed_between(from, Zxid(i64::MAX), steps);
-        let start = self.sessions.partition_point(|(_, zxid)| *zxid <= from);
-        let sessions = self.sessions[start..].iter();
-        let counted = sessions.filter(|(_, zxid)| self.is_committed(*zxid, steps));
-        all - counted.count() as u64
     }
 
     /// The lines of its script, see [`super::BranchState::script_with_places`].
@@ -274,9 +163,9 @@ impl BranchIndex {
         &self.lines
     }
 
-    /// What the bench remembers when `steps` steps are shown.
-    pub(crate) fn recall(&self, steps: u64) -> Recall<'_> {
-        self.memory.at(steps)
+    /// The committed transactions by their zxids.
+    pub(crate) const fn commits(&self) -> &Commits {
+        self.notes.commits()
     }
 
     /// Deaths with the number of steps shown then.
@@ -300,11 +189,6 @@ impl BranchIndex {
         let (_, (server, _)) = self.deaths.iter().find(|(at, _)| *at == steps)?;
         let before = self.deaths_of(*server).take_while(|at| *at <= steps);
         Some((*server, u32::try_from(before.count()).ok()?))
-    }
-
-    /// Committed transactions, each with the number of steps after which it is.
-    pub(crate) fn commits(&self) -> &[(u64, Zxid)] {
-        &self.commits
     }
 }
 

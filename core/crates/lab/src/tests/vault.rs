@@ -240,6 +240,7 @@ fn a_later_restore_brings_back_what_an_earlier_one_ended() {
         lab.run
             .branch()
             .index
+            .commits()
             .committed_between(Zxid::ZERO, first, lab.run.at())
     };
     let before = standing(CHAIN);

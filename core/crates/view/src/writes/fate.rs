@@ -1,0 +1,434 @@
+//! What became of a write in the whole ensemble, and what its client was told.
+//!
+//! A committed write is kept as long as a majority of disks would bring it back. It is lost when no server has it, or when
+//! the newest established leader began without it: then no server that follows this leader will ever have it.
+
+use std::sync::Arc;
+
+use serde::Serialize;
+
+use super::Writes;
+use super::holder::has_in_data;
+use super::id::{Stamp, WriteId};
+use super::notes::{Leader, key};
+use super::place::Place;
+use crate::log_index::LogIndex;
+use crate::quorum;
+use zablab_sim::protocol::ClientPacket;
+use zablab_sim::protocol::zab::Peer;
+use zablab_sim::protocol::zab::packet::{Caller, Packet};
+use zablab_sim::protocol::zab::peer::Part;
+use zablab_sim::protocol::zab::state::{Phase, Role};
+use zablab_sim::world::{End, Host, Invocation, Payload, RequestOutcome};
+use zablab_store::base::{ClientId, ServerId};
+use zablab_store::model::{Epoch, ErrorCode, Record, TxnBody, Zxid};
+
+/// One write at one moment.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct WriteState {
+    /// Its name at every moment.
+    pub id: WriteId,
+    /// Its zxid, once it is proposed. Without a leader it is that of the first server.
+    pub zxid: Option<Zxid>,
+    /// The transaction with that zxid, if anybody could read it.
+    pub record: Option<Arc<Record>>,
+    /// What became of it.
+    pub fate: Fate,
+    /// What its client knows.
+    pub told: Told,
+    /// One for each server, in id order.
+    pub places: Vec<Place>,
+    /// The voters whose disks have it after a power loss.
+    pub durable_on: Vec<ServerId>,
+    /// The number of steps after which it was proposed, or found on a disk.
+    pub proposed_in: Option<u64>,
+    /// The number of steps after which it was committed in this run.
+    pub committed_in: Option<u64>,
+    /// The number of steps after which its client had the answer.
+    pub answered_in: Option<u64>,
+}
+
+/// What became of a write.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+pub enum Fate {
+    /// It has not left its client, which may have given up by now.
+    NotSent,
+    /// It is on its way to the server that can give it a zxid.
+    OnItsWay,
+    /// It was sent, and no leader has proposed it or is about to.
+    NeverProposed,
+    /// It is not committed, and a leader may still commit it.
+    Open,
+    /// It is committed, and too few disks hold it for good: a power loss may take it.
+    AtRisk,
+    /// It is committed, and a majority of disks holds it for good.
+    Kept,
+    /// It was committed and is gone.
+    Lost(Gone),
+    /// It was never committed and is gone. Nobody was told that it happened.
+    Dropped(Gone),
+}
+
+/// Why a write is gone. Only with [`Gone::NoDisk`] is it sure that no server has a copy.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+pub enum Gone {
+    /// No server has it.
+    NoDisk,
+    /// A joint restore ended it, and said so before.
+    Declared,
+    /// The servers have another write under its zxid.
+    Replaced,
+    /// Without a leader: a write that knew nothing of it stands in its place.
+    Displaced,
+    /// The newest leader began without it.
+    Overruled {
+        /// That leader.
+        leader: ServerId,
+        /// The epoch that it began.
+        epoch: i64,
+    },
+}
+
+/// What the client of a write knows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Told {
+    /// No client of this run waits for it.
+    Nobody,
+    /// It waits for the answer.
+    Waiting,
+    /// This server answered OK.
+    Ok(ServerId),
+    /// It has the session that this transaction opened.
+    Session,
+    /// It was answered with an error.
+    Refused(ErrorCode),
+    /// Its connection broke, or none could be made. ZooKeeper: `CONNECTIONLOSS`.
+    Unknown,
+    /// Its session was over before the request was sent. ZooKeeper: `SESSIONEXPIRED`.
+    Expired,
+}
+
+impl Fate {
+    /// Whether it is or was committed.
+    pub const fn was_committed(self) -> bool {
+        matches!(self, Self::AtRisk | Self::Kept | Self::Lost(_))
+    }
+
+    /// Why a write that had a zxid will not take effect.
+    pub const fn gone(self) -> Option<Gone> {
+        match self {
+            Self::Lost(gone) | Self::Dropped(gone) => Some(gone),
+            Self::NotSent
+            | Self::OnItsWay
+            | Self::NeverProposed
+            | Self::Open
+            | Self::AtRisk
+            | Self::Kept => None,
+        }
+    }
+}
+
+impl WriteState {
+    /// Whether it is lost although its client got an OK.
+    pub const fn is_broken_promise(&self) -> bool {
+        matches!((self.fate, self.told), (Fate::Lost(_), Told::Ok(_)))
+    }
+
+    /// What a server has of it.
+    pub fn on(&self, server: ServerId) -> Place {
+        self.places[usize::from(server.0) - 1]
+    }
+}
+
+/// A write under one zxid, with what the ensemble has decided about it.
+pub(super) struct Txn<'a> {
+    pub(super) id: WriteId,
+    pub(super) zxid: Zxid,
+    pub(super) stamp: Option<Stamp>,
+    pub(super) record: Option<&'a Arc<Record>>,
+    /// The number of steps after which a server had proposed it.
+    proposed_in: Option<u64>,
+    was_committed: bool,
+    is_given_up: bool,
+    /// It was committed, and no joint restore has ended it.
+    pub(super) is_committed: bool,
+    /// The leader of this epoch began without it.
+    pub(super) overruled: Option<(Epoch, ServerId)>,
+}
+
+impl<'a> Writes<'a> {
+    /// Where a write is, what became of it, and what its client was told.
+    pub fn state(&self, id: WriteId, logs: &mut LogIndex) -> WriteState {
+        let txn = match (self.record(id), id) {
+            (Some(record), _) => Some(self.txn(record)),
+            (None, WriteId::Unread(zxid)) => Some(self.unread(id, zxid)),
+            (None, WriteId::Request { .. } | WriteId::Other(_)) => None,
+        };
+        let place = |host: &Host| match &txn {
+            None => Place::missing(host.id),
+            Some(txn) if self.has_leader() => self.place_of(self.holder(host.id, logs), txn),
+            Some(_) => self.place_without_leader(self.holder(host.id, logs), id),
+        };
+        let places: Vec<Place> = self.world.hosts().iter().map(place).collect();
+        let ensemble = &self.world.config().ensemble;
+        let durable = places.iter().filter(|it| it.durable && !it.displaced);
+        let durable = durable.map(|it| it.server);
+        let durable_on: Vec<ServerId> = durable.filter(|it| ensemble.is_voter(*it)).collect();
+        let records = self.notes.records(id, self.steps());
+        let commits = records.iter().map(|(_, it)| key(&it.record));
+        let commits = commits.filter_map(|key| self.notes.committed_in(key, self.steps()));
+        let committed_in = commits.min();
+        let fate = match &txn {
+            None => self.before_proposal(id),
+            Some(txn) => {
+                let committed = txn.was_committed || committed_in.is_some();
+                match self.gone(txn, &places) {
+                    Some(gone) if committed => Fate::Lost(gone),
+                    Some(gone) => Fate::Dropped(gone),
+                    None if !committed => Fate::Open,
+                    None if ensemble.is_quorum(durable_on.iter().copied()) => Fate::Kept,
+                    None => Fate::AtRisk,
+                }
+            }
+        };
+        WriteState {
+            id,
+            zxid: txn.as_ref().map(|txn| txn.zxid),
+            record: self.record(id).cloned(),
+            fate,
+            told: self.told(id),
+            places,
+            durable_on,
+            proposed_in: records.first().map(|(at, _)| *at),
+            committed_in,
+            answered_in: self.notes.answered_in(id, self.steps()),
+        }
+    }
+
+    /// What the client of a write knows. No disk is read for it.
+    pub fn told(&self, id: WriteId) -> Told {
+        let Some(asked) = self.invocation(id) else {
+            let has_session = self.record(id).is_some_and(|record| {
+                let mut clients = self.world.clients().iter();
+                matches!(record.txn.body, TxnBody::CreateSession { .. })
+                    && clients.any(|client| client.session == record.txn.header.session)
+            });
+            return if has_session {
+                Told::Session
+            } else {
+                Told::Nobody
+            };
+        };
+        match &asked.outcome {
+            RequestOutcome::Pending => Told::Waiting,
+            RequestOutcome::Told { reply, server, .. } => match reply.outcome() {
+                ErrorCode::Ok => Told::Ok(*server),
+                error => Told::Refused(error),
+            },
+            RequestOutcome::Unknown { .. } => Told::Unknown,
+            RequestOutcome::Expired { .. } => Told::Expired,
+        }
+    }
+
+    /// The write that is meant when only a zxid is named: the first that got it, until every server has another.
+    pub fn named_by(&self, zxid: Zxid) -> WriteId {
+        let mut all: Vec<&Arc<Record>> = self.with_zxid(zxid).collect();
+        let first = all.pop();
+        let is_everywhere = |record: &&Arc<Record>| {
+            let mut peers = self.world.hosts().iter().map(|it| it.process.as_ref());
+            peers.all(|peer| peer.is_some_and(|peer| has_in_data(peer, record) == Some(true)))
+        };
+        let later = all
+            .into_iter()
+            .filter(|_| self.has_leader())
+            .find(is_everywhere);
+        let record = later.or(first);
+        record.map_or(WriteId::Unread(zxid), |record| self.id_of(record))
+    }
+
+    /// Whether a write is part of the history that ends at `end`, as that of a snapshot or a backup does. A lower zxid
+    /// alone proves nothing, because the leader of a later epoch may have begun without it.
+    pub fn is_in_history(&self, id: WriteId, end: Zxid) -> bool {
+        let record = self.record(id);
+        record.is_some_and(|record| self.leads_to(&self.txn(record), end))
+    }
+
+    pub(super) fn leads_to(&self, txn: &Txn<'_>, end: Zxid) -> bool {
+        let mut leaders = self.notes.leaders(self.steps()).iter();
+        let began = leaders.rfind(|(_, leader)| leader.epoch == end.epoch());
+        txn.zxid <= end
+            && (txn.zxid.epoch() == end.epoch() || began.is_none_or(|it| began_with(it, txn)))
+    }
+
+    pub(super) fn txn(&self, record: &'a Arc<Record>) -> Txn<'a> {
+        let (zxid, stamp) = key(record);
+        let (id, steps) = (self.notes.id_of(stamp), self.steps());
+        let first = self.notes.records(id, steps).first();
+        let proposed_in = first.filter(|(_, it)| it.by.is_some()).map(|(at, _)| *at);
+        let is_inherited =
+            proposed_in.is_none() && zxid <= self.notes.commits().inherited_by(steps);
+        let was_committed = is_inherited || self.notes.committed_in((zxid, stamp), steps).is_some();
+        let is_given_up = self.notes.is_given_up((zxid, stamp), steps);
+        self.with_leader(Txn {
+            id,
+            zxid,
+            stamp: Some(stamp),
+            record: Some(record),
+            proposed_in,
+            was_committed,
+            is_given_up,
+            is_committed: was_committed && !is_given_up,
+            overruled: None,
+        })
+    }
+
+    /// A write without a known transaction can only be judged by its zxid.
+    pub(super) fn unread(&self, id: WriteId, zxid: Zxid) -> Txn<'a> {
+        let was_committed = zxid <= self.notes.commits().inherited_by(self.steps());
+        self.with_leader(Txn {
+            id,
+            zxid,
+            stamp: match id {
+                WriteId::Other(stamp) => Some(stamp),
+                WriteId::Request { .. } => Some(Stamp::default()),
+                WriteId::Unread(_) => None,
+            },
+            record: None,
+            proposed_in: None,
+            was_committed,
+            is_given_up: false,
+            is_committed: was_committed,
+            overruled: None,
+        })
+    }
+
+    fn with_leader(&self, mut txn: Txn<'a>) -> Txn<'a> {
+        let leaders = self.notes.leaders(self.steps()).iter();
+        let newest = leaders.max_by_key(|(_, leader)| leader.epoch);
+        let lacks = newest.filter(|it| txn.zxid.epoch() < it.1.epoch && !began_with(it, &txn));
+        let lacks = lacks.filter(|_| !self.is_kept_by_older_leader(txn.zxid));
+        txn.overruled = lacks.map(|(_, leader)| (leader.epoch, leader.id));
+        txn
+    }
+
+    /// Where two leaders commit at a time, each keeps its own writes.
+    fn is_kept_by_older_leader(&self, zxid: Zxid) -> bool {
+        self.world.hosts().iter().any(|host| {
+            let status = host.process.as_ref().map(Peer::status);
+            status.is_some_and(|it| {
+                (it.role, it.phase, it.current) == (Role::Leading, Phase::Broadcast, zxid.epoch())
+                    && it.applied >= zxid
+                    && quorum::is_followed(self.world, host.id)
+            })
+        })
+    }
+
+    fn gone(&self, txn: &Txn<'a>, places: &[Place]) -> Option<Gone> {
+        let is_anywhere = places.iter().any(Place::stands);
+        if !self.has_leader() {
+            return match places.iter().any(|it| it.displaced) {
+                _ if is_anywhere => None,
+                true => Some(Gone::Displaced),
+                false => Some(Gone::NoDisk),
+            };
+        }
+        let rivals = || {
+            let all = self.with_zxid(txn.zxid);
+            all.filter(|it| Some(Stamp::of(it)) != txn.stamp)
+        };
+        // A backup that every server has loaded decides between two writes with one zxid, whatever the logs say.
+        let is_in_all_data = |record: &Arc<Record>| {
+            let mut up = self
+                .world
+                .hosts()
+                .iter()
+                .filter_map(|it| it.process.as_ref());
+            let has = |peer| has_in_data(peer, record) == Some(true);
+            up.next().is_some_and(has) && up.all(has)
+        };
+        let mut older = self
+            .with_zxid(txn.zxid)
+            .skip_while(|it| Some(Stamp::of(it)) != txn.stamp);
+        let has_rival = rivals().next().is_some();
+        if older.next().is_some_and(is_in_all_data) && has_rival {
+            return None;
+        }
+        if txn.was_committed && older.any(is_in_all_data) {
+            return Some(Gone::Replaced);
+        }
+        match txn.overruled {
+            None if is_anywhere || self.is_being_proposed(txn) => None,
+            _ if txn.is_given_up => Some(Gone::Declared),
+            _ if has_rival && !is_anywhere && !self.is_newest(txn) => Some(Gone::Replaced),
+            Some((epoch, leader)) => Some(Gone::Overruled {
+                leader,
+                epoch: epoch.0,
+            }),
+            None => Some(Gone::NoDisk),
+        }
+    }
+
+    fn is_newest(&self, txn: &Txn<'a>) -> bool {
+        self.with_zxid(txn.zxid).next().map(|it| Stamp::of(it)) == txn.stamp
+    }
+
+    /// A proposal still arrives when its leader has died, and a follower that waits for its disk reads it later.
+    fn is_being_proposed(&self, txn: &Txn<'a>) -> bool {
+        let carries = |packet: &Packet| match packet {
+            Packet::Proposal(record) | Packet::Inform(record) => Some(record) == txn.record,
+            _ => false,
+        };
+        let is_unread = |host: &Host| match host.process.as_ref().map(Peer::part) {
+            Some(Part::Learning(learning)) => learning.stalled.iter().any(carries),
+            _ => false,
+        };
+        let mut flying = self.world.in_flight();
+        flying.any(|it| matches!(&it.payload, Payload::Peer(packet) if carries(packet)))
+            || self.world.hosts().iter().any(is_unread)
+    }
+
+    fn before_proposal(&self, id: WriteId) -> Fate {
+        let (WriteId::Request { client, .. }, Some(asked)) = (id, self.invocation(id)) else {
+            return Fate::NotSent;
+        };
+        let Some(server) = asked.server else {
+            return Fate::NotSent;
+        };
+        let host = self.world.host(server);
+        let is_connected = !self.world.clients()[usize::from(client.0)].holds_dead_connection();
+        let may_be_queued = match asked.outcome {
+            RequestOutcome::Told { .. } => return Fate::NeverProposed,
+            RequestOutcome::Pending => is_connected && host.is_up(),
+            RequestOutcome::Unknown { .. } | RequestOutcome::Expired { .. } => false,
+        };
+        // A paused process reads what has reached it when it goes on.
+        let leader = host.process.as_ref().and_then(|peer| peer.status().leader);
+        let is_paused = host.paused || leader.is_some_and(|it| self.world.host(it).paused);
+        match may_be_queued || is_paused || self.is_on_a_wire(client, asked) {
+            true => Fate::OnItsWay,
+            false => Fate::NeverProposed,
+        }
+    }
+
+    /// A link that is cut only delays a message.
+    fn is_on_a_wire(&self, client: ClientId, asked: &Invocation) -> bool {
+        let is_it = |caller: &Caller| (caller.session, caller.cxid) == (asked.session, asked.cxid);
+        let mut all = self.world.in_flight().chain(self.world.held_back());
+        all.any(|message| match &message.payload {
+            Payload::ToServer(ClientPacket::Request { cxid, .. }) => {
+                message.from == End::Client(client) && *cxid == asked.cxid
+            }
+            Payload::Peer(Packet::Request { caller, .. }) => is_it(caller),
+            Payload::Peer(Packet::Stamped(write)) => is_it(&write.caller),
+            _ => false,
+        })
+    }
+}
+
+/// A leader of an earlier epoch that was paused may propose more afterwards, and that is in no later history.
+fn began_with((since, leader): &(u64, Leader), txn: &Txn<'_>) -> bool {
+    let is_left_out = |stamp| leader.without.contains(&(txn.zxid, stamp));
+    txn.zxid <= leader.history
+        && txn.proposed_in.is_none_or(|at| at <= *since)
+        && !txn.stamp.is_some_and(is_left_out)
+}

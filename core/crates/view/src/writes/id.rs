@@ -1,0 +1,64 @@
+//! Names of writes that do not depend on their zxids.
+
+use std::fmt;
+
+use zablab_store::base::{ClientId, Mix};
+use zablab_store::model::{Record, Zxid};
+
+/// A write, from before it is sent until after it is lost. It is not [`zablab_store::base::WriteId`], which numbers fsyncs.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum WriteId {
+    /// A request of a client. Session and cxid would not do: it has neither before it is sent, and a session id can be
+    /// given again after a restore.
+    Request {
+        /// The client that asked.
+        client: ClientId,
+        /// The index in that client's history.
+        entry: u32,
+    },
+    /// A transaction that is in no client's history: a server made it, or it came with a loaded disk.
+    Other(Stamp),
+    /// A transaction that nobody in this run could read. It is damaged, or only in a snapshot from elsewhere.
+    Unread(Zxid),
+}
+
+/// A hash of those parts of a transaction that every server keeps, also where each gives it a zxid of its own.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub struct Stamp(u64);
+
+impl WriteId {
+    /// The request at `entry` of a client's history.
+    pub const fn request(client: ClientId, entry: u32) -> Self {
+        Self::Request { client, entry }
+    }
+}
+
+/// A short key without spaces, the same at every moment of a run.
+impl fmt::Display for WriteId {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Request { client, entry } => write!(f, "c{}-{entry}", client.0),
+            Self::Other(Stamp(hash)) => write!(f, "t{hash:x}"),
+            Self::Unread(zxid) => write!(f, "z{:x}", zxid.0),
+        }
+    }
+}
+
+impl Stamp {
+    /// Two transactions have the same stamp when they carry out the same write.
+    pub fn of(record: &Record) -> Self {
+        let (header, body) = (&record.txn.header, &record.txn.body);
+        let mix = Mix::new()
+            .add(header.session.0 as u64)
+            .add(header.cxid as u64)
+            .add(header.time_ms as u64);
+        // All that a server asks for by itself has the cxid 0, and it may delete several containers in one millisecond.
+        let mix = match header.cxid {
+            0 => mix
+                .add(body.type_code() as u64)
+                .bytes(body.path().unwrap_or_default().as_bytes()),
+            _ => mix,
+        };
+        Self(mix.value())
+    }
+}

@@ -1,0 +1,73 @@
+//! The place of a write where no leader numbers the writes, so that each server has a transaction of its own for it.
+//!
+//! ```text
+//!   S1   … 4 your write                 stands
+//!   S2   … 4 your write │ 5 another      the other knew nothing of it: displaced
+//!   S3   … 4 another                     not here
+//! ```
+//! A later write that was taken where this one was known replaces it as in any system. One that was taken elsewhere
+//! displaces it, and nobody is told.
+
+use std::sync::Arc;
+
+use super::Writes;
+use super::fate::Txn;
+use super::holder::Holder;
+use super::id::WriteId;
+use super::place::Place;
+use crate::server_row::CellState;
+use zablab_store::base::ServerId;
+use zablab_store::model::Record;
+
+impl<'a> Writes<'a> {
+    pub(super) fn place_without_leader(&self, holder: &Holder<'a>, id: WriteId) -> Place {
+        let server = holder.host.id;
+        let record = self.record_on(server, id);
+        let place = record.map(|record| self.place_of(holder, &self.txn(record)));
+        place
+            .filter(Place::is_held)
+            .unwrap_or(Place::missing(server))
+    }
+
+    /// Nothing is committed for all servers here, so a server that is down only has it on its disk.
+    pub(super) fn adjust_without_leader(
+        &self,
+        holder: &Holder<'a>,
+        txn: &Txn<'a>,
+        place: &mut Place,
+    ) {
+        if holder.status.is_none() {
+            place.state = place.state.min(CellState::Durable);
+        }
+        place.displaced = place.state == CellState::Applied && self.is_displaced(holder, txn);
+        place.in_data &= !place.displaced;
+    }
+
+    /// The last transaction that a server made of a write.
+    fn record_on(&self, server: ServerId, id: WriteId) -> Option<&'a Arc<Record>> {
+        let mut all = self.notes.records(id, self.steps()).iter();
+        let own = all.rfind(|(_, it)| it.by.is_none_or(|by| by == server));
+        own.map(|(_, it)| &it.record)
+    }
+
+    fn is_displaced(&self, holder: &Holder<'a>, txn: &Txn<'a>) -> bool {
+        let last_writer = || {
+            let node = holder
+                .peer()?
+                .db()
+                .tree
+                .node(txn.record?.txn.body.path()?)?;
+            let newest = holder.applied(node.stat.mzxid)?;
+            (newest.zxid() > txn.zxid).then(|| self.id_of(newest))
+        };
+        let Some(winner) = last_writer().filter(|winner| *winner != txn.id) else {
+            return false;
+        };
+        let origin = self.invocation(winner).and_then(|asked| asked.server);
+        let knew = origin.is_some_and(|origin| {
+            let zxid = |id| self.record_on(origin, id).map(|it| it.zxid());
+            zxid(txn.id).is_some_and(|own| Some(own) < zxid(winner))
+        });
+        !knew
+    }
+}

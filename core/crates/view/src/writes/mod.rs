@@ -1,0 +1,118 @@
+//! The state of each write at one moment: where it is, what became of it, and what its client was told.
+//!
+//! ```text
+//!   Step ──► Notes ───┐              log_of(server)     ──► ServerLog    what one server has, as entries
+//!   World ────────────┼──► Writes ── place(server, id)  ──► Place        what one server has of one write
+//!   Monitor ──────────┘              state(id)          ──► WriteState   Fate, Told, and a Place for each server
+//! ```
+//!
+//! This is the only module of the views that decides whether a write is held, committed or lost. The others format what
+//! it returns.
+//!
+//! A write is named by a [`WriteId`], because a zxid does not name it: a request has none before it is proposed, an
+//! emptied disk or a second leader gives one twice, and without a leader each server has its own. The id of a client's
+//! request is [`WriteId::request`], and that of a transaction is [`Writes::id_of`].
+//!
+//! [`Writes::at`] does no work. The disk of a server is read when it is first asked about, through a [`LogIndex`], and
+//! always as a whole. The monitor and the [`Notes`] may be those of a later moment of the same run, and the answers are
+//! the same as with those of this moment.
+
+mod commits;
+mod fate;
+mod holder;
+mod id;
+mod leaderless;
+mod notes;
+mod place;
+
+use std::cell::OnceCell;
+use std::sync::Arc;
+
+use super::log_index::LogIndex;
+use super::past_decisions::Recall;
+use holder::Holder;
+use zablab_sim::check::Monitor;
+use zablab_sim::world::{Invocation, World};
+use zablab_store::base::{ClientId, ServerId};
+use zablab_store::model::{Record, Zxid};
+
+pub use commits::Commits;
+pub use fate::{Fate, Gone, Told, WriteState};
+pub use id::{Stamp, WriteId};
+pub use notes::Notes;
+pub use place::{Entry, Place, ServerLog};
+
+/// All writes of a run at one moment.
+pub struct Writes<'a> {
+    world: &'a World,
+    monitor: &'a Monitor,
+    notes: &'a Notes,
+    /// One for each server, in id order.
+    holders: Vec<OnceCell<Holder<'a>>>,
+}
+
+impl<'a> Writes<'a> {
+    /// The writes at the moment of `world`.
+    pub fn at(world: &'a World, monitor: &'a Monitor, notes: &'a Notes) -> Self {
+        Self {
+            world,
+            monitor,
+            notes,
+            holders: world.hosts().iter().map(|_| OnceCell::new()).collect(),
+        }
+    }
+
+    /// The world that it describes.
+    pub const fn world(&self) -> &'a World {
+        self.world
+    }
+
+    /// What servers had decided by this moment.
+    pub fn recall(&self) -> Recall<'a> {
+        self.notes.recall(self.steps())
+    }
+
+    /// The write that a transaction carries out.
+    pub fn id_of(&self, record: &Record) -> WriteId {
+        self.notes.id_of(Stamp::of(record))
+    }
+
+    /// The transaction that a write became, once it is proposed. Without a leader it is that of the first server.
+    pub fn record(&self, id: WriteId) -> Option<&'a Arc<Record>> {
+        self.notes.record(id, self.steps())
+    }
+
+    /// The transactions that have had a zxid so far, newest first.
+    pub fn with_zxid(&self, zxid: Zxid) -> impl Iterator<Item = &'a Arc<Record>> + use<'a> {
+        let steps = self.steps();
+        let is_seen = self.monitor.first_seen(zxid).is_some_and(|it| it.0 < steps);
+        self.monitor.claimants(zxid, steps).filter(move |_| is_seen)
+    }
+
+    /// The state of the request at `entry` of a client's history.
+    pub fn of_request(&self, client: ClientId, entry: u32, logs: &mut LogIndex) -> WriteState {
+        self.state(WriteId::request(client, entry), logs)
+    }
+
+    /// The request behind a write, if a client has asked for it by now.
+    pub fn invocation(&self, id: WriteId) -> Option<&'a Invocation> {
+        let WriteId::Request { client, entry } = id else {
+            return None;
+        };
+        let client = self.world.clients().get(usize::from(client.0))?;
+        client.history.get(entry as usize).map(|asked| &**asked)
+    }
+
+    fn steps(&self) -> u64 {
+        self.world.steps()
+    }
+
+    fn has_leader(&self) -> bool {
+        self.world.config().protocol.has_leader()
+    }
+
+    fn holder(&self, server: ServerId, logs: &mut LogIndex) -> &Holder<'a> {
+        let read = || Holder::of(self.world.host(server), self.recall(), logs);
+        self.holders[usize::from(server.0) - 1].get_or_init(read)
+    }
+}

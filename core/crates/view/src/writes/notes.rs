@@ -1,0 +1,283 @@
+//! What the model of writes needs of earlier steps.
+//!
+//! The monitor at the head of a run cannot say all of it for an earlier moment: it forgets a leader whose epoch is used
+//! again, and a loss that a later restore takes back. So each fact is noted here with the number of steps after which it
+//! is true.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use super::commits::Commits;
+use super::holder::has_in_data;
+use super::id::{Stamp, WriteId};
+use crate::past_decisions::{PastDecisions, Recall};
+use zablab_sim::check::Monitor;
+use zablab_sim::history::Timeline;
+use zablab_sim::history::classify::{self, Weight};
+use zablab_sim::protocol::zab::Peer;
+use zablab_sim::protocol::{Decision, Effect};
+use zablab_sim::world::vault::VaultEvent;
+use zablab_sim::world::{Actor, Cause, Client, Outcome, Step, World};
+use zablab_store::base::{Gather, ServerId, StepLog};
+use zablab_store::model::{Epoch, Record, TxnHeader, Zxid};
+
+/// One transaction: a write under one zxid.
+pub(super) type Key = (Zxid, Stamp);
+
+/// The notes of a run, written step by step.
+#[derive(Clone, Debug, Default)]
+pub struct Notes {
+    decisions: PastDecisions,
+    commits: Commits,
+    /// The requests behind transactions.
+    requests: BTreeMap<Stamp, (u64, WriteId)>,
+    /// The transactions of each write. There are several only without a leader.
+    records: BTreeMap<WriteId, Vec<(u64, Numbered)>>,
+    committed: BTreeMap<Key, u64>,
+    answered: BTreeMap<WriteId, u64>,
+    leaders: Vec<(u64, Leader)>,
+    /// All that is given up after each joint restore. A later one can bring some of it back.
+    given_up: Vec<(u64, Arc<BTreeSet<Key>>)>,
+}
+
+/// A transaction and the server that gave it its zxid; none when it was found on a loaded disk.
+#[derive(Clone, Debug)]
+pub(super) struct Numbered {
+    pub(super) by: Option<ServerId>,
+    pub(super) record: Arc<Record>,
+}
+
+/// An established leader and the history that it began with.
+#[derive(Clone, Debug)]
+pub(super) struct Leader {
+    pub(super) id: ServerId,
+    pub(super) epoch: Epoch,
+    /// The last transaction of that history.
+    pub(super) history: Zxid,
+    /// The transactions of earlier epochs that were known then and are not in it.
+    pub(super) without: Arc<BTreeSet<Key>>,
+}
+
+impl Notes {
+    /// The notes of a whole run, by replay.
+    pub fn of(timeline: &Timeline) -> Self {
+        let mut notes = Self::default();
+        let mut monitor = Monitor::new(timeline.world().config());
+        let mut walk = timeline.walk(0);
+        while let Some(step) = walk.next(timeline) {
+            monitor.observe(&step, walk.world());
+            notes.note(&step, walk.world(), &monitor);
+        }
+        notes
+    }
+
+    /// Takes a step in. `world` and `monitor` are those right after it.
+    pub fn note(&mut self, step: &Step, world: &World, monitor: &Monitor) {
+        let weight = classify::weight(step);
+        self.decisions
+            .note(step, world, weight == Weight::Milestone);
+        // Most steps of a long run are heartbeats.
+        if weight == Weight::Background {
+            return;
+        }
+        let at = step.id.0 + 1;
+        self.commits.note(step, monitor);
+        let mut committing = None;
+        for outcome in &step.outcomes {
+            match (outcome, step.actor) {
+                (Outcome::Effect(Effect::Propose(record)), Actor::Server(server)) => {
+                    self.note_request(at, record, world);
+                    self.note_record(at, Some(server), record);
+                }
+                (Outcome::Effect(Effect::Commit(zxid)), _) => committing = Some(*zxid),
+                // The checker has one transaction for each zxid, so it misses the commit of a second one.
+                (Outcome::Effect(Effect::Apply(record)), _)
+                    if committing == Some(record.zxid()) =>
+                {
+                    self.committed.entry(key(record)).or_insert(at);
+                }
+                (
+                    Outcome::Effect(Effect::Decide(Decision::Established { epoch, .. })),
+                    Actor::Server(server),
+                ) => self.note_leader(at, (server, *epoch), world, monitor),
+                (Outcome::Told { client, entry, txn }, _) if txn.is_some() => {
+                    self.answered.insert(WriteId::request(*client, *entry), at);
+                }
+                (Outcome::Vault(VaultEvent::Restored { .. }), _) => self.note_restore(at, monitor),
+                _ => {}
+            }
+        }
+        let newest = monitor.ledger().rev();
+        for (record, ..) in newest.take_while(|(_, committed, _)| *committed == step.id) {
+            self.committed.entry(key(record)).or_insert(at);
+        }
+        let reads_disk = match &step.cause {
+            Cause::Command(command) => command.server().is_some(),
+            cause => matches!(cause, Cause::Boot),
+        };
+        if reads_disk {
+            self.note_found(step, monitor);
+        }
+    }
+
+    /// Of two clients with one session id, the request of the one that asked last is meant.
+    fn note_request(&mut self, at: u64, record: &Record, world: &World) {
+        let stamp = Stamp::of(record);
+        if self.requests.contains_key(&stamp) {
+            return;
+        }
+        let asked = world.clients().iter().filter_map(|client| {
+            let entry = entry_of(client, &record.txn.header)?;
+            let id = WriteId::request(client.id, u32::try_from(entry).ok()?);
+            let is_new = !self.records.contains_key(&id);
+            Some((is_new, client.history[entry].invoked, id))
+        });
+        if let Some((.., id)) = asked.max() {
+            self.requests.insert(stamp, (at, id));
+        }
+    }
+
+    fn note_record(&mut self, at: u64, by: Option<ServerId>, record: &Arc<Record>) {
+        let record = Arc::clone(record);
+        let known = self.records.entry(self.id_of(Stamp::of(&record)));
+        known.or_default().push((at, Numbered { by, record }));
+    }
+
+    /// Transactions of a loaded disk were never proposed in this run.
+    fn note_found(&mut self, step: &Step, monitor: &Monitor) {
+        for (record, _) in monitor.seen().filter(|(_, seen)| *seen == step.id) {
+            if !self.records.contains_key(&self.id_of(Stamp::of(record))) {
+                self.note_record(step.id.0 + 1, None, record);
+            }
+        }
+    }
+
+    fn note_leader(
+        &mut self,
+        at: u64,
+        (id, epoch): (ServerId, Epoch),
+        world: &World,
+        monitor: &Monitor,
+    ) {
+        let start = Zxid::new(epoch, 0);
+        let peer = world.host(id).process.as_ref();
+        let (mut history, mut without) = (monitor.origin(), BTreeSet::new());
+        for (record, _) in monitor.seen().take_while(|(it, _)| it.zxid() < start) {
+            let zxid = record.zxid();
+            let own = peer.and_then(|peer| own_among_several(peer, zxid, monitor, at));
+            let has_it = match own {
+                Some(own) => own == Stamp::of(record),
+                None => monitor.leads_to(zxid, start) && !monitor.is_declared(zxid, at),
+            };
+            if !has_it {
+                without.insert(key(record));
+                continue;
+            }
+            history = history.max(zxid);
+            if own.is_some() {
+                self.committed.entry(key(record)).or_insert(at);
+            }
+        }
+        let without = Arc::new(without);
+        let leader = Leader {
+            id,
+            epoch,
+            history,
+            without,
+        };
+        self.leaders.push((at, leader));
+    }
+
+    fn note_restore(&mut self, at: u64, monitor: &Monitor) {
+        let all = monitor.seen().map(|(record, _)| key(record));
+        let ended = all.filter(|(zxid, _)| monitor.is_declared(*zxid, at));
+        self.given_up.push((at, Arc::new(ended.gather())));
+        // What nobody had committed is committed when the restored history has it.
+        for (record, ..) in monitor.ledger() {
+            self.committed.entry(key(record)).or_insert(at);
+        }
+    }
+
+    /// The part that a fork behind `steps` steps keeps.
+    #[must_use]
+    pub fn before(&self, steps: u64) -> Self {
+        let mut kept = Self {
+            decisions: self.decisions.before(steps),
+            commits: self.commits.before(steps),
+            requests: self.requests.clone(),
+            records: self.records.clone(),
+            committed: self.committed.clone(),
+            answered: self.answered.clone(),
+            leaders: self.leaders.up_to(steps).to_vec(),
+            given_up: self.given_up.up_to(steps).to_vec(),
+        };
+        kept.requests.retain(|_, (at, _)| *at <= steps);
+        kept.records.retain(|_, records| {
+            records.retain(|(at, _)| *at <= steps);
+            !records.is_empty()
+        });
+        kept.committed.retain(|_, at| *at <= steps);
+        kept.answered.retain(|_, at| *at <= steps);
+        kept
+    }
+
+    /// The committed sequence by zxid.
+    pub const fn commits(&self) -> &Commits {
+        &self.commits
+    }
+
+    /// What servers had decided after `steps` steps.
+    pub const fn recall(&self, steps: u64) -> Recall<'_> {
+        self.decisions.at(steps)
+    }
+
+    pub(super) fn id_of(&self, stamp: Stamp) -> WriteId {
+        let request = self.requests.get(&stamp);
+        request.map_or(WriteId::Other(stamp), |(_, id)| *id)
+    }
+
+    pub(super) fn records(&self, id: WriteId, steps: u64) -> &[(u64, Numbered)] {
+        self.records.get(&id).map_or(&[], |all| all.up_to(steps))
+    }
+
+    pub(super) fn record(&self, id: WriteId, steps: u64) -> Option<&Arc<Record>> {
+        self.records(id, steps).first().map(|(_, it)| &it.record)
+    }
+
+    pub(super) fn committed_in(&self, key: Key, steps: u64) -> Option<u64> {
+        self.committed.get(&key).copied().filter(|at| *at <= steps)
+    }
+
+    pub(super) fn answered_in(&self, id: WriteId, steps: u64) -> Option<u64> {
+        self.answered.get(&id).copied().filter(|at| *at <= steps)
+    }
+
+    pub(super) fn leaders(&self, steps: u64) -> &[(u64, Leader)] {
+        self.leaders.up_to(steps)
+    }
+
+    pub(super) fn is_given_up(&self, key: Key, steps: u64) -> bool {
+        let last = self.given_up.up_to(steps).last();
+        last.is_some_and(|(_, ended)| ended.contains(&key))
+    }
+}
+
+pub(super) fn key(record: &Record) -> Key {
+    (record.zxid(), Stamp::of(record))
+}
+
+/// A client numbers its requests from 1 as it sends them, so the entry is never before that number.
+fn entry_of(client: &Client, header: &TxnHeader) -> Option<usize> {
+    let first = usize::try_from(header.cxid).ok()?.checked_sub(1)?;
+    let history = (client.session == header.session).then_some(&client.history)?;
+    (first..history.len()).find(|entry| history[*entry].cxid == header.cxid)
+}
+
+/// Which write a running server has under a zxid that was given more than once.
+fn own_among_several(peer: &Peer, zxid: Zxid, monitor: &Monitor, steps: u64) -> Option<Stamp> {
+    monitor.claimants(zxid, steps).nth(1)?;
+    let mut all = monitor.claimants(zxid, steps);
+    let own = all.find(|record| has_in_data(peer, record) == Some(true));
+    let own = own.or_else(|| peer.committed_log().rfind(|it| it.zxid() == zxid));
+    own.map(|record| Stamp::of(record))
+}

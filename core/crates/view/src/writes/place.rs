@@ -1,0 +1,332 @@
+//! Where a write is on one server, and how far it has come there.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use serde::Serialize;
+
+use super::Writes;
+use super::fate::Txn;
+use super::holder::Holder;
+use super::id::{Stamp, WriteId};
+use crate::log_index::{Damage, LogIndex};
+use crate::server_row::{CellState, InLog};
+use zablab_sim::protocol::zab::state::Phase;
+use zablab_store::base::{Gather, ServerId};
+use zablab_store::model::{Record, Zx, Zxid};
+
+/// What one server has of one write. Another write with the same zxid does not count.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+pub struct Place {
+    /// The server that was asked about.
+    pub server: ServerId,
+    /// The zxid of the write. Without a leader it is the one that this server gave it, if any.
+    pub zxid: Option<Zx>,
+    /// How far it has come, as far as this server knows.
+    pub state: CellState,
+    /// A power loss leaves it here, in the log or in a snapshot.
+    pub durable: bool,
+    /// Whether its record is whole, damaged, or replaced by a snapshot.
+    pub record: InLog,
+    /// The data in memory has it. After a start that is so before the server hears of the commit.
+    pub in_data: bool,
+    /// The server has applied its zxid, and yet the data shows something else.
+    pub contradicted: bool,
+    /// Without a leader: other data stands there now, by a write that knew nothing of this one.
+    pub displaced: bool,
+}
+
+/// The newest writes of one server.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct ServerLog {
+    /// They are ascending by zxid.
+    pub entries: Vec<Entry>,
+    /// The first and the last zxid of the records in its log files before these.
+    pub older: Option<(Zxid, Zxid)>,
+    /// The zxid of its newest snapshot that can be read.
+    pub snapshot: Option<Zxid>,
+}
+
+/// A write that a server has, or has a damaged record of.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Entry {
+    /// Where a zxid was given twice, this is the server's own write.
+    pub id: WriteId,
+    /// Its zxid on this server.
+    pub zxid: Zxid,
+    /// It is missing for a record of a loaded disk that no server has read yet.
+    pub record: Option<Arc<Record>>,
+    /// How far it has come on this server.
+    pub place: Place,
+}
+
+impl Place {
+    /// A server that has nothing of a write.
+    pub const fn missing(server: ServerId) -> Self {
+        Self {
+            server,
+            zxid: None,
+            state: CellState::Missing,
+            durable: false,
+            record: InLog::No,
+            in_data: false,
+            contradicted: false,
+            displaced: false,
+        }
+    }
+
+    /// Whether the server has it anywhere: in memory, in its log or in a snapshot.
+    pub fn is_held(&self) -> bool {
+        self.state.is_held()
+    }
+
+    /// Whether it is held and not displaced.
+    pub fn stands(&self) -> bool {
+        self.is_held() && !self.displaced
+    }
+}
+
+impl<'a> Writes<'a> {
+    /// The newest `most` writes that a server has in its log or its memory.
+    pub fn log_of(&self, server: ServerId, most: usize, logs: &mut LogIndex) -> ServerLog {
+        let holder = self.holder(server, logs);
+        let logged = holder.log.records().rev().take(most).map(|it| it.zxid);
+        // What was cut from the log may still be in the data.
+        let others = holder.queued.keys().copied().chain(self.recall().all_cut());
+        let zxids: BTreeSet<Zxid> = logged.chain(others).gather();
+        let entry = |zxid: &Zxid| {
+            let txn = self.own_txn(holder, *zxid)?;
+            let place = self.place_of(holder, &txn);
+            let is_here = match place.record {
+                InLog::Damaged(_) => true,
+                InLog::Purged => holder.queued.contains_key(zxid),
+                InLog::No | InLog::Whole => place.is_held(),
+            };
+            is_here.then(|| Entry {
+                id: txn.id,
+                zxid: *zxid,
+                record: txn.record.cloned(),
+                place,
+            })
+        };
+        let mut entries: Vec<Entry> = zxids.iter().rev().filter_map(entry).take(most).collect();
+        entries.reverse();
+        let first = entries.first().map_or(Zxid(i64::MAX), |it| it.zxid);
+        let before = || holder.log.records().map(|it| it.zxid);
+        let oldest = before().next().filter(|zxid| *zxid < first);
+        ServerLog {
+            entries,
+            older: oldest.and_then(|it| Some((it, before().rfind(|zxid| *zxid < first)?))),
+            snapshot: holder.log.snapshot(),
+        }
+    }
+
+    /// What a server has of a write. `zxid` is only needed for an [`Entry`] without a record.
+    pub fn place(&self, server: ServerId, id: WriteId, zxid: Zxid, logs: &mut LogIndex) -> Place {
+        let holder = self.holder(server, logs);
+        match self.record(id) {
+            Some(_) if !self.has_leader() => self.place_without_leader(holder, id),
+            Some(record) => self.place_of(holder, &self.txn(record)),
+            None => self.place_of(holder, &self.unread(id, zxid)),
+        }
+    }
+
+    /// The write that a server has under a zxid, and its place there.
+    pub fn own(&self, server: ServerId, zxid: Zxid, logs: &mut LogIndex) -> Option<Entry> {
+        let holder = self.holder(server, logs);
+        let txn = self.own_txn(holder, zxid)?;
+        Some(Entry {
+            id: txn.id,
+            zxid,
+            record: txn.record.cloned(),
+            place: self.place_of(holder, &txn),
+        })
+    }
+
+    /// The zxids of the transactions that a server has only in memory, or has cut from its log lately.
+    pub fn outside_log(&self, server: ServerId, logs: &mut LogIndex) -> Vec<Zxid> {
+        let holder = self.holder(server, logs);
+        holder.queued.keys().chain(&holder.cut).copied().collect()
+    }
+
+    /// Whether a server that runs has a transaction with this zxid in its data.
+    pub fn is_in_any_data(&self, zxid: Zxid, logs: &mut LogIndex) -> bool {
+        self.world.hosts().iter().any(|host| {
+            let holder = self.holder(host.id, logs);
+            self.with_zxid(zxid)
+                .any(|it| holder.shows(it) == Some(true))
+        })
+    }
+
+    /// The data comes first, because a backup that was loaded into memory leaves another write in the log.
+    fn own_txn(&self, holder: &Holder<'a>, zxid: Zxid) -> Option<Txn<'a>> {
+        let all = || self.with_zxid(zxid);
+        let in_data = || all().find(|it| holder.shows(it) == Some(true));
+        let in_memory = || holder.queued.get(&zxid).copied();
+        if let Some(record) = in_data().or_else(in_memory) {
+            return Some(self.txn(record));
+        }
+        if let Some(logged) = holder.logged(zxid) {
+            return Some(match all().find(|it| Stamp::of(it) == logged.stamp) {
+                Some(record) => self.txn(record),
+                None => self.unread(self.notes.id_of(logged.stamp), zxid),
+            });
+        }
+        // Nothing tells which of two writes is in a snapshot or in a damaged record, so the likelier one is taken.
+        let committed = || all().find(|it| self.txn(it).is_committed);
+        let is_damaged = holder.damage(zxid).is_some();
+        let record = holder.applied(zxid);
+        let record = record.or_else(|| committed().filter(|_| !is_damaged));
+        match record.or_else(|| all().next()) {
+            Some(record) => Some(self.txn(record)),
+            None => is_damaged.then(|| self.unread(WriteId::Unread(zxid), zxid)),
+        }
+    }
+
+    pub(super) fn place_of(&self, holder: &Holder<'a>, txn: &Txn<'a>) -> Place {
+        let evidence = self.evidence(holder, txn);
+        let is_left_behind = txn
+            .overruled
+            .is_some_and(|(epoch, _)| holder.current_epoch() >= epoch);
+        let mut place = match is_left_behind {
+            true => evidence.left_behind(holder, txn),
+            false => evidence.place(holder, txn),
+        };
+        place.zxid = Some(txn.zxid.into());
+        place.in_data = evidence.shown == Some(true)
+            || place.state == CellState::Applied && !place.contradicted;
+        if !self.has_leader() {
+            self.adjust_without_leader(holder, txn, &mut place);
+        }
+        place
+    }
+
+    fn evidence(&self, holder: &Holder<'a>, txn: &Txn<'a>) -> Evidence {
+        let zxid = txn.zxid;
+        let is_it = |stamp: Stamp| txn.stamp.is_none_or(|own| own == stamp);
+        let is_record = |record: &Arc<Record>| is_it(Stamp::of(record));
+        let is_shared = self.with_zxid(zxid).nth(1).is_some();
+        let is_own = !is_shared || self.own_txn(holder, zxid).is_some_and(|it| it.id == txn.id);
+        let covers = |end: Option<Zxid>| is_own && end.is_some_and(|end| self.leads_to(txn, end));
+        let logged = holder.logged(zxid).filter(|it| is_it(it.stamp));
+        let in_snapshot = covers(holder.log.snapshot());
+        let is_last_applied = holder.status.is_some_and(|it| it.applied == zxid);
+        Evidence {
+            logged: logged.map(|it| it.durable),
+            damage: holder.damage(zxid).filter(|_| is_own),
+            in_snapshot,
+            in_durable_snapshot: covers(holder.log.durable_snapshot()),
+            queued: holder.queued.get(&zxid).is_some_and(|it| is_record(it)),
+            // A tree that came in whole has no list of transactions, only its end.
+            applied: logged.is_none()
+                && !in_snapshot
+                && (holder.applied(zxid).is_some_and(is_record) || is_own && is_last_applied),
+            shown: txn.record.and_then(|record| holder.shows(record)),
+            cut: is_own && holder.cut.contains(&zxid),
+        }
+    }
+}
+
+/// Each trace of one write on one server.
+struct Evidence {
+    /// It has a whole record, and whether that is durable.
+    logged: Option<bool>,
+    damage: Option<Damage>,
+    in_snapshot: bool,
+    in_durable_snapshot: bool,
+    queued: bool,
+    /// The process has applied it, and the disk does not have it.
+    applied: bool,
+    shown: Option<bool>,
+    cut: bool,
+}
+
+impl Evidence {
+    fn place(&self, holder: &Holder<'_>, txn: &Txn<'_>) -> Place {
+        let has_passed = holder.status.is_some_and(|it| it.applied >= txn.zxid);
+        // A server that went on without a write has not applied it, whatever zxids came later.
+        let committed = txn.is_committed && (txn.overruled.is_none() || self.shown == Some(true));
+        let state = match (self.state(holder, txn.zxid, committed), self.shown) {
+            (CellState::Applied, Some(false)) => CellState::Committed,
+            (CellState::Missing | CellState::Truncated, Some(true)) => match has_passed {
+                true => CellState::Applied,
+                false => CellState::Stray,
+            },
+            (state, _) => state,
+        };
+        Place {
+            state,
+            durable: self.is_durable(),
+            record: self.record(),
+            contradicted: has_passed && committed && self.shown == Some(false),
+            ..Place::missing(holder.host.id)
+        }
+    }
+
+    /// What is left of a write on a server that has joined a leader without it.
+    fn left_behind(&self, holder: &Holder<'_>, txn: &Txn<'_>) -> Place {
+        let missing = Place::missing(holder.host.id);
+        // No recovery reads a record that is older than the snapshot.
+        if self.record() == InLog::Whole && holder.log.snapshot() < Some(txn.zxid) {
+            return Place {
+                state: match txn.is_committed && self.shown == Some(true) {
+                    true => CellState::Applied,
+                    false => self.stored(),
+                },
+                durable: self.is_durable(),
+                record: InLog::Whole,
+                ..missing
+            };
+        }
+        // Half a record is nothing that could be cut away.
+        let had = self.damage.is_none() && (self.logged.is_some() || self.queued || self.cut);
+        let state = match self.shown {
+            Some(true) => CellState::Stray,
+            _ if had => CellState::Truncated,
+            _ => CellState::Missing,
+        };
+        Place { state, ..missing }
+    }
+
+    fn is_durable(&self) -> bool {
+        self.logged == Some(true) || self.in_durable_snapshot
+    }
+
+    const fn record(&self) -> InLog {
+        match (self.damage, self.logged) {
+            (None | Some(Damage::Torn), Some(_)) => InLog::Whole,
+            (Some(damage), _) => InLog::Damaged(damage),
+            (None, None) if self.in_snapshot => InLog::Purged,
+            (None, None) => InLog::No,
+        }
+    }
+
+    /// How far it is stored, whether or not it is committed.
+    fn stored(&self) -> CellState {
+        if self.is_durable() {
+            CellState::Durable
+        } else if self.logged.is_some() || self.queued || self.in_snapshot || self.applied {
+            CellState::Proposed
+        } else if self.cut {
+            CellState::Truncated
+        } else {
+            CellState::Missing
+        }
+    }
+
+    fn state(&self, holder: &Holder<'_>, zxid: Zxid, committed: bool) -> CellState {
+        let stored = self.stored();
+        if !committed || !stored.is_held() {
+            return stored;
+        }
+        // What a server has only read from its log may not be committed, for all it knows.
+        let knew = self.in_snapshot || holder.host.knew(zxid);
+        match holder.status {
+            Some(status) if !knew && status.phase != Phase::Broadcast => stored,
+            Some(status) if zxid <= status.applied => CellState::Applied,
+            Some(status) if zxid <= status.committed || self.in_snapshot => CellState::Committed,
+            None if self.in_snapshot || knew && self.is_durable() => CellState::Committed,
+            Some(_) | None => stored,
+        }
+    }
+}
