@@ -2,9 +2,10 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use super::Move;
-use super::line::{self, Facts};
-use super::subject::{Reading, Subject, Subjects};
+use super::facts::Facts;
+use super::folding::{self, Focus};
+use super::subject::{self, Reading, Subject, Subjects};
+use super::{Kind, Move, Position, line};
 use zablab_sim::history::classify;
 use zablab_sim::protocol::Effect;
 use zablab_sim::world::{Actor, Cause, Command, Outcome, Step, World};
@@ -12,9 +13,14 @@ use zablab_store::base::{ClientId, Duration, Instant, Order, StepId};
 use zablab_store::model::Zxid;
 
 /// The moves of a run, made step by step.
-#[derive(Clone, Debug, Default)]
-pub struct Grouping {
+#[derive(Clone, Debug)]
+pub(super) struct Grouping<'a> {
+    focus: &'a Focus,
     subjects: Subjects,
+    /// The last stop, and the time of the step before it.
+    stop: (u64, Option<Instant>),
+    /// The time of the last step.
+    now: Instant,
     drafts: Vec<Draft>,
     /// No later step may join a move before this one, because a fault or a chapter lies between them.
     floor: usize,
@@ -28,23 +34,47 @@ pub struct Grouping {
     closed_by: BTreeMap<ClientId, Origin>,
 }
 
+/// A move whose steps are still being collected.
 #[derive(Clone, Debug)]
-struct Draft {
+pub(super) struct Draft {
     at: Instant,
     steps: Vec<StepId>,
-    subject: Subject,
+    told: Vec<StepId>,
+    kind: Kind,
+    pub(super) subject: Subject,
     /// The write that its messages are about. A line names servers and writes, so each of them must have had each of those.
     write: Option<Zxid>,
     /// It is the first move after a fault or a chapter.
     is_first: bool,
-    facts: Facts,
+    /// The stop at which it ends.
+    stop: Option<u64>,
+    pub(super) facts: Facts,
 }
 
 impl Draft {
+    /// Takes in the move that follows it.
+    pub(super) fn absorb(&mut self, later: Self) {
+        self.steps.extend(later.steps);
+        self.told.extend(later.told);
+        self.facts.append(&later.facts);
+        self.stop = later.stop;
+    }
+
+    /// The move before it that shows how its servers' timeouts run down.
+    fn silence(&self) -> Option<Self> {
+        self.facts.timed_out.then(|| Self {
+            steps: Vec::new(),
+            kind: Kind::Silence,
+            subject: Subject::Silence,
+            stop: None,
+            ..self.clone()
+        })
+    }
+
     /// True when the next move tells the same of the same servers for a further write.
     fn continues_with(&self, next: &Self) -> bool {
         let are_writes = self.write.is_some() && next.write.is_some();
-        are_writes
+        (are_writes || matches!(self.subject, Subject::CatchUp(..)))
             && !next.is_first
             && self.subject == next.subject
             && self.facts.is_like(&next.facts)
@@ -73,9 +103,34 @@ enum Origin {
     Signalled(Actor, StepId),
 }
 
-impl Grouping {
+impl<'a> Grouping<'a> {
+    /// Begins after so many steps.
+    pub(super) fn new(steps: u64, focus: &'a Focus) -> Self {
+        Self {
+            focus,
+            subjects: Subjects::default(),
+            stop: (steps, None),
+            now: Instant::ZERO,
+            drafts: Vec::new(),
+            floor: 0,
+            last_move: BTreeMap::new(),
+            waiting: BTreeMap::new(),
+            places: BTreeMap::new(),
+            closed_by: BTreeMap::new(),
+        }
+    }
+
+    /// Reads a step before the beginning, which is in no move.
+    pub(super) fn skip(&mut self, step: &Step, world: &World) {
+        self.stop.1 = Some(step.at);
+        if !classify::is_background(step) {
+            self.subjects.read(step, world, self.focus);
+        }
+    }
+
     /// Takes the next step of the run. `world` is a world of the same run at or after it.
-    pub fn add(&mut self, step: &Step, world: &World) {
+    pub(super) fn add(&mut self, step: &Step, world: &World) {
+        self.now = step.at;
         if classify::is_background(step) {
             return;
         }
@@ -89,35 +144,36 @@ impl Grouping {
             step: step.id,
             origin: self.origin(step),
         };
+        let reading = self.subjects.read(step, world, self.focus);
+        if let (Reading::Interrupts(_), Some(subject)) = (&reading, subject::opening(step, world)) {
+            let place = self.open(subject, Kind::BeforeFault, step.at);
+            let earlier = self.take_all();
+            self.put(earlier, place);
+            self.tell(step, place);
+        }
         let actor = acts(step, world);
         self.waiting.entry(actor).or_default().push_back(own);
-        let (subject, is_fault) = match self.subjects.read(step, world) {
+        let (taken, place) = match reading {
             Reading::LeadsUp => return,
-            Reading::Shows(subject) => (subject, false),
-            Reading::Interrupts(subject) => (subject, true),
+            Reading::Interrupts(subject) => {
+                let place = self.open(subject, Kind::Fault, step.at);
+                self.floor = place + 1;
+                (self.take_all(), place)
+            }
+            Reading::Shows(subject) => {
+                let (taken, earliest) = self.take_causes(actor, step.id);
+                let write = match &step.cause {
+                    Cause::Delivered(message) if subject.is_of_writes() => message.payload.zxid(),
+                    _ => None,
+                };
+                let place = self.like((&subject, write), step.at, earliest, world);
+                let place = place.unwrap_or_else(|| self.open(subject, Kind::Plain, step.at));
+                self.drafts[place].write = write;
+                (taken, place)
+            }
         };
-        let (taken, earliest) = match is_fault {
-            true => (self.take_all(), self.drafts.len()),
-            false => self.take_causes(actor, step.id),
-        };
-        let write = match &step.cause {
-            Cause::Delivered(message) if subject.is_of_writes() => message.payload.zxid(),
-            _ => None,
-        };
-        let place = self.like((&subject, write), step.at, earliest, world);
-        let place = place.unwrap_or_else(|| {
-            self.drafts.push(Draft {
-                at: step.at,
-                steps: Vec::new(),
-                subject,
-                write,
-                is_first: self.drafts.len() == self.floor,
-                facts: Facts::default(),
-            });
-            self.drafts.len() - 1
-        });
-        self.drafts[place].facts.add(step);
         self.put(taken, place);
+        self.tell(step, place);
         self.places.insert(
             step.id,
             Place {
@@ -125,40 +181,78 @@ impl Grouping {
                 is_told: true,
             },
         );
-        if is_fault {
-            self.floor = place + 1;
-        }
     }
 
-    /// Ends a chapter: the moves so far are the run so far, and no later step joins one of them.
-    pub fn end_chapter(&mut self) {
-        if let Some(last) = self.drafts.len().checked_sub(1) {
-            let rest = self.take_all();
-            self.put(rest, last);
-            self.floor = last + 1;
+    /// The moves so far are the run so far, and no later step joins one of them. Where nothing was worth a line since the
+    /// last stop, that is a move too, so that every stop has one that leads to it.
+    pub(super) fn stop_at(&mut self, steps: u64) {
+        let (last_stop, since) = self.stop;
+        if steps <= last_stop {
+            return;
         }
+        if self.drafts.last().is_none_or(|it| it.stop.is_some()) {
+            let since = since.unwrap_or(Instant::ZERO);
+            self.open(Subject::Quiet(self.now.since(since)), Kind::Plain, self.now);
+        }
+        let (last, rest) = (self.drafts.len() - 1, self.take_all());
+        self.put(rest, last);
+        self.drafts[last].stop = Some(steps);
+        self.floor = last + 1;
+        self.stop = (steps, Some(self.now));
     }
 
-    /// The moves. Those that follow each other and differ only in their write become one.
-    pub fn finish(mut self, world: &World) -> Vec<Move> {
-        self.end_chapter();
-        self.drafts.dedup_by(|next, draft| {
-            let continues = draft.continues_with(next);
-            if continues {
-                draft.steps.append(&mut next.steps);
-                draft.facts.append(&next.facts);
+    /// The moves up to the last stop. Those that follow each other and differ only in their write become one.
+    pub(super) fn finish(self, world: &World) -> Vec<Move> {
+        let (mut drafts, mut way) = (Vec::new(), Vec::<Draft>::new());
+        for draft in self.drafts {
+            let ends_way = draft.stop.is_some();
+            match way.last_mut() {
+                Some(last) if last.continues_with(&draft) => last.absorb(draft),
+                _ => way.push(draft),
             }
-            continues
-        });
-        let done = |mut draft: Draft| {
+            if ends_way {
+                for draft in folding::fold(std::mem::take(&mut way), self.focus) {
+                    let is_folded = matches!(draft.subject, Subject::Folded(_));
+                    let kind = if is_folded { Kind::Folded } else { draft.kind };
+                    drafts.extend(draft.silence().filter(|_| kind == Kind::Plain));
+                    drafts.push(Draft { kind, ..draft });
+                }
+            }
+        }
+        let positions = positions(&drafts);
+        let done = |(mut draft, position): (Draft, Position)| {
             draft.steps.order();
+            draft.told.order();
             Move {
                 at: draft.at,
+                position,
                 line: line::of(&draft.subject, &draft.facts, world),
                 steps: draft.steps,
+                told: draft.told,
+                kind: draft.kind,
             }
         };
-        self.drafts.into_iter().map(done).collect()
+        drafts.into_iter().zip(positions).map(done).collect()
+    }
+
+    fn open(&mut self, subject: Subject, kind: Kind, at: Instant) -> usize {
+        self.drafts.push(Draft {
+            at,
+            steps: Vec::new(),
+            told: Vec::new(),
+            kind,
+            subject,
+            write: None,
+            is_first: self.drafts.len() == self.floor,
+            stop: None,
+            facts: Facts::default(),
+        });
+        self.drafts.len() - 1
+    }
+
+    fn tell(&mut self, step: &Step, place: usize) {
+        self.drafts[place].told.push(step.id);
+        self.drafts[place].facts.add(step);
     }
 
     /// The newest move of that subject from `earliest` on. One that is long past is left alone, or a late message would
@@ -248,8 +342,36 @@ impl Grouping {
     }
 }
 
+/// A move stands after the newest step that it or an earlier move shows. Where several have the same newest step, the last
+/// of them does, and the others are parts of the way to it.
+fn positions(drafts: &[Draft]) -> Vec<Position> {
+    let mut newest = 0;
+    let end = |draft: &Draft| {
+        let first_told = draft.told.iter().min();
+        let own = draft.steps.iter().chain(first_told).map(|it| it.0 + 1);
+        newest = own.chain(draft.stop).fold(newest, u64::max);
+        newest
+    };
+    let ends: Vec<u64> = drafts.iter().map(end).collect();
+    let mut last = Position::default();
+    let position = |(at, draft): (usize, &Draft)| {
+        let is_part = matches!(draft.kind, Kind::Silence | Kind::BeforeFault);
+        let steps = ends[at] - 1;
+        last = match is_part || ends.get(at + 1) == Some(&ends[at]) {
+            true if last.steps == steps => Position {
+                steps,
+                part: last.part + 1,
+            },
+            true => Position { steps, part: 1 },
+            false => Position::after(ends[at]),
+        };
+        last
+    };
+    drafts.iter().enumerate().map(position).collect()
+}
+
 /// What a script makes a client do stands in the order of that client's steps.
-fn acts(step: &Step, world: &World) -> Actor {
+pub(crate) fn acts(step: &Step, world: &World) -> Actor {
     let Cause::Command(command) = &step.cause else {
         return step.actor;
     };

@@ -1,103 +1,17 @@
 //! The line of a move: what happens and why.
 
-use std::sync::Arc;
-
-use super::subject::{Subject, decisions};
+use super::facts::Facts;
+use super::subject::{Subject, Topic};
 use crate::caption::{self, z};
 use crate::{Text, wire};
 use zablab_sim::protocol::decision::LeaveReason;
-use zablab_sim::protocol::zab::Packet;
 use zablab_sim::protocol::zab::election::Criterion;
-use zablab_sim::protocol::{ClientPacket, Decision};
-use zablab_sim::world::{Cause, End, Payload, Step, World};
-use zablab_store::base::Order;
-use zablab_store::model::{Epoch, Request, Zxid};
+use zablab_sim::protocol::zab::state::Role;
+use zablab_sim::world::{End, World};
+use zablab_store::model::{Request, Zxid};
 
 /// So many servers are named; more are counted.
 const NAMED_MAX: usize = 3;
-
-/// What the like steps of a move come to.
-#[derive(Clone, Debug, Default)]
-pub(super) struct Facts {
-    steps: usize,
-    /// The first step, for a line that is about one event after all.
-    first: Option<Step>,
-    actors: Vec<End>,
-    senders: Vec<End>,
-    /// The lowest and the highest zxid that the messages are about.
-    zxids: Option<(Zxid, Zxid)>,
-    /// The last request that arrived, from a client or forwarded.
-    request: Option<Arc<Request>>,
-    /// What the last proposal does, such as `create /p`.
-    proposed: String,
-    /// The writes that a leader commits, and the ACKs that it had for the last.
-    committed: Option<(Zxid, Zxid, usize)>,
-    established: Option<Epoch>,
-}
-
-impl Facts {
-    pub(super) fn add(&mut self, step: &Step) {
-        self.steps += 1;
-        self.first.get_or_insert_with(|| step.clone());
-        note(&mut self.actors, step.actor.end());
-        if let Cause::Delivered(message) = &step.cause {
-            note(&mut self.senders, Some(message.from));
-            if let Some(zxid) = message.payload.zxid() {
-                let (low, high) = self.zxids.unwrap_or((zxid, zxid));
-                self.zxids = Some((low.min(zxid), high.max(zxid)));
-            }
-            match &message.payload {
-                Payload::ToServer(ClientPacket::Request { request, .. })
-                | Payload::Peer(Packet::Request { request, .. }) => {
-                    self.request = Some(Arc::clone(request));
-                }
-                Payload::Peer(Packet::Proposal(record)) => {
-                    self.proposed =
-                        caption::subject(record.txn.body.word(), record.txn.body.path());
-                }
-                _ => {}
-            }
-        }
-        for decision in decisions(step) {
-            match decision {
-                Decision::QuorumOfAcks { zxid, acks } => {
-                    let first = self.committed.map_or(*zxid, |(first, ..)| first);
-                    self.committed = Some((first, *zxid, acks.len()));
-                }
-                Decision::Established { epoch, .. } => self.established = Some(*epoch),
-                _ => {}
-            }
-        }
-    }
-
-    /// True when the same servers do the same in both.
-    pub(super) fn is_like(&self, other: &Self) -> bool {
-        let commits = |it: &Self| it.committed.map(|(.., acks)| acks);
-        self.actors == other.actors
-            && self.senders == other.senders
-            && commits(self) == commits(other)
-    }
-
-    /// Adds like facts about later writes.
-    pub(super) fn append(&mut self, later: &Self) {
-        self.steps += later.steps;
-        self.zxids = self
-            .zxids
-            .zip(later.zxids)
-            .map(|((first, _), (_, last))| (first, last));
-        self.committed = self
-            .committed
-            .zip(later.committed)
-            .map(|((first, ..), (_, last, acks))| (first, last, acks));
-    }
-}
-
-fn note(ends: &mut Vec<End>, end: Option<End>) {
-    if let Some(end) = end.filter(|it| !ends.contains(it)) {
-        ends.push(end);
-        ends.order();
-    }
-}
 
 /// Servers or clients as the subject of a sentence.
 struct Names {
@@ -148,6 +62,8 @@ pub(super) fn of(subject: &Subject, facts: &Facts, world: &World) -> Text {
     let text = text.or_else(|| line.of_writes(subject));
     let text = text.or_else(|| line.of_elections(subject));
     let text = text.or_else(|| line.of_epochs(subject));
+    let text = text.or_else(|| line.of_waiting(subject));
+    let text = text.or_else(|| line.of_folded(subject));
     let text = text.unwrap_or_else(|| line.of_one_event(subject));
     // A count of servers ends in a Chinese word, which needs no blank behind it.
     Text::new(text.en, text.zh.replace("台服务器 ", "台服务器"))
@@ -162,7 +78,7 @@ struct Line<'a> {
 
 impl Line<'_> {
     fn of_one_event(&self, subject: &Subject) -> Text {
-        if let Subject::Alone(caption) = subject {
+        if let Subject::Alone(caption) | Subject::CatchUp(_, caption) = subject {
             return caption.text();
         }
         let said = self
@@ -287,6 +203,11 @@ impl Line<'_> {
                 "ACK from {senders} for {writes}: {leader} has committed already, so it changes nothing.",
                 "{senders} 对 {writes} 的 ACK 到达时，{leader} 已经提交，所以它不影响结果。";
                 senders, writes, leader
+            ),
+            (Subject::LastAck(leader), _) => text!(
+                "With an ACK, {senders} tells {leader} that it has stored {writes}.",
+                "{senders} 用 ACK 告诉 {leader}，它已经保存了 {writes}。";
+                senders, leader, writes
             ),
             (Subject::Commit(leader), _) => text!(
                 "COMMIT from {leader} makes {writes} final, so {who} {it} to the tree.",
@@ -416,6 +337,155 @@ impl Line<'_> {
             ),
             _ => return None,
         })
+    }
+
+    fn of_waiting(&self, subject: &Subject) -> Option<Text> {
+        let role = self.facts.first.as_ref().and_then(|step| step.before);
+        Some(match subject {
+            Subject::Silence if role.is_some_and(|it| it.role == Role::Leading) => text!(
+                "{leader} waits for answers that do not come, and its timeout runs down.",
+                "{leader} 等不到回应，超时在一点点耗尽。";
+                leader = self.actors.text
+            ),
+            Subject::Silence => text!(
+                "Nobody tells {actors} what has become of the leader. There is only silence, and the timeout runs down.",
+                "没有人告诉 {actors} 领导者出了什么事。只是收不到消息，超时在一点点耗尽。";
+                actors = self.actors.text
+            ),
+            Subject::Quiet(time) => match time.as_ms() {
+                0..50 => text!("The run goes on for a moment.", "运行又继续了片刻。"),
+                ms @ 50..2_000 => text!(
+                    "{ms} ms pass, in which nothing is decided.", "过去了 {ms} 毫秒，其间没有做出任何决定。"; ms
+                ),
+                ms => text!(
+                    "{s} seconds pass, in which nothing is decided.", "过去了 {s} 秒，其间没有做出任何决定。";
+                    s = (ms + 500) / 1_000
+                ),
+            },
+            _ => return None,
+        })
+    }
+
+    fn of_folded(&self, subject: &Subject) -> Option<Text> {
+        let Subject::Folded(topic) = subject else {
+            return None;
+        };
+        let writes = self.facts.writes();
+        Some(match topic {
+            Topic::Write if writes.is_some_and(|it| !it.are_of_sessions) => self.folded_writes()?,
+            Topic::Write | Topic::Session => self.folded_sessions(),
+            Topic::Election => self.folded_election(),
+            Topic::CatchUp => self.folded_catch_up(),
+        })
+    }
+
+    fn folded_writes(&self) -> Option<Text> {
+        let facts = self.facts;
+        let committed = facts.committed.map(|(first, last, _)| (first, last));
+        let Some((leader, first, last)) = facts.numbered else {
+            return Some(match committed {
+                Some(all) => text!(
+                    "Enough servers have stored {writes}, so the leader commits {it}.",
+                    "保存了 {writes} 的服务器已经足够，所以领导者提交{it}。";
+                    writes = span(all), it = them(committed)
+                ),
+                None => text!(
+                    "What was still under way for {writes} arrives.", "与 {writes} 有关、还在路上的消息陆续到达。";
+                    writes = span(facts.writes().map(|it| (it.first, it.last))?)
+                ),
+            });
+        };
+        let it = them(Some((first, last)));
+        let writes = match first == last {
+            true => {
+                text!("{zxid} ({what})", "{zxid}（{what}）"; zxid = z(first), what = facts.proposed)
+            }
+            false => span((first, last)),
+        };
+        Some(match committed {
+            Some((_, done)) if done >= last => text!(
+                "{leader} proposes {writes}. Enough servers store {it}, so {leader} commits {it}.",
+                "{leader} 发出提案 {writes}。足够多的服务器保存了{it}，于是 {leader} 提交。";
+                leader, writes, it
+            ),
+            Some((_, done)) => text!(
+                "{leader} proposes {writes}. So far it has enough ACKs to commit up to {done}.",
+                "{leader} 发出提案 {writes}。目前收到的 ACK 只够提交到 {done}。";
+                leader, writes, done = z(done)
+            ),
+            None => text!(
+                "{leader} proposes {writes}, but so far it has too few ACKs to commit {it}.",
+                "{leader} 发出提案 {writes}，但收到的 ACK 还不够，不能提交{it}。";
+                leader, writes, it
+            ),
+        })
+    }
+
+    fn folded_sessions(&self) -> Text {
+        let clients = Names::of(&self.facts.connected, self.world);
+        match self.facts.connected.len() {
+            0 if self.facts.writes().is_some() => text!(
+                "The beginning or end of a session is a write too, so it goes through the leader.",
+                "会话的建立和结束也是写入，所以要经过领导者。"
+            ),
+            0 => text!(
+                "A client asks for its session, because every request needs one.",
+                "每个请求都需要会话，所以客户端先申请会话。"
+            ),
+            1 => text!(
+                "Client {client} connects to a server and gets its session there.",
+                "客户端 {client} 连上一台服务器，并在那里得到会话。";
+                client = clients.text
+            ),
+            n => text!(
+                "{n} clients connect to servers and get their sessions there.",
+                "{n} 个客户端连上服务器，并得到各自的会话。";
+                n
+            ),
+        }
+    }
+
+    fn folded_election(&self) -> Text {
+        let mut servers = self.facts.actors.clone();
+        servers.retain(|it| matches!(it, End::Server(_)));
+        let servers = Names::of(&servers, self.world);
+        match self.facts.elected {
+            Some(leader) => text!(
+                "{who} votes, and the best vote wins: {leader} is to lead.",
+                "{who} 比较选票，最优的选票胜出，由 {leader} 担任领导者。";
+                who = servers.with("compares", "compare"), leader
+            ),
+            None => text!(
+                "{who} votes, but the election is not over yet.", "{who} 在比较选票，但选举还没有结束。";
+                who = servers.with("compares", "compare")
+            ),
+        }
+    }
+
+    fn folded_catch_up(&self) -> Text {
+        let facts = self.facts;
+        let learners = Names::of(&facts.learners, self.world);
+        match (facts.established, facts.leader) {
+            (Some(epoch), Some(leader)) => text!(
+                "Enough servers take over the log of {leader}. Now {leader} leads epoch e{epoch}, and its whole log is committed.",
+                "足够多的服务器同步了 {leader} 的日志。{leader} 开始领导纪元 e{epoch}，它的整个日志都已提交。";
+                leader, epoch
+            ),
+            (None, Some(leader)) if !facts.serving.is_empty() => text!(
+                "{who} up with the log of {leader}, which a server must do before it serves clients.",
+                "{who} 追上了 {leader} 的日志。服务器必须先追上，才能服务客户端。";
+                who = Names::of(&facts.serving, self.world).with("catches", "catch"), leader
+            ),
+            (None, Some(leader)) if !facts.learners.is_empty() => text!(
+                "{who} to catch up with {leader}: first the epoch, then the log.",
+                "{who} 开始追赶 {leader}：先确认纪元，再同步日志。";
+                who = learners.with("begins", "begin"), leader
+            ),
+            _ => text!(
+                "The servers begin to agree on an epoch and on one log.",
+                "服务器开始就纪元和日志达成一致。"
+            ),
+        }
     }
 }
 

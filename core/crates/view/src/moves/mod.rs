@@ -6,46 +6,109 @@
 //! ```text
 //!   Step ──► subject     what it is about; like steps have equal subjects
 //!        ──► grouping    which move it joins, without coming before its causes
+//!        ──► folding     moves that are away from the focus become one
 //!   Move ──► line        the sentence
 //! ```
 //! Like steps are gathered even when others happened between them, unless one of those led to the later step. So the moves
 //! are another order of the same run: each server and client keeps the order of its own steps, and no message arrives before
 //! it was sent. A step that only sends something opens the first move that shows an effect of it. Heartbeats and the like
 //! ([`is_background`](zablab_sim::history::classify::is_background)) are in no move.
+//!
+//! One step can be several moves: a timeout runs down before the server gives up, and a message arrives before the power
+//! fails. So a place in a run is a [`Position`], which is a number of steps and a part of the next one.
 
+mod facts;
+mod folding;
 mod grouping;
 mod line;
 mod subject;
 
-pub use grouping::Grouping;
+use std::ops::Range;
+
+pub use folding::Focus;
+pub(crate) use grouping::acts;
+pub(crate) use subject::decisions;
 
 use crate::text::{TextLine, in_script};
+use grouping::Grouping;
 use zablab_sim::history::{Beat, Timeline};
 use zablab_store::base::{Instant, StepId, Text};
+
+/// Steps before a span that are read too, because a line may give a reason that was decided in them.
+const LEAD_IN: u64 = 512;
 
 /// One cause with its like effects.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Move {
     /// When the first of the events that the line tells of happened.
     pub at: Instant,
+    /// Where the run stands after it. Positions rise from move to move.
+    pub position: Position,
     /// Its steps, in the order of the run.
     pub steps: Vec<StepId>,
+    /// The steps that the line tells of. The others only lead up to them.
+    pub told: Vec<StepId>,
+    /// How it relates to those steps.
+    pub kind: Kind,
     /// What happens, and why, in at most 25 words; only sentences about backups may have more.
     pub line: Text,
 }
 
-/// The moves of a whole run. It is played again for that. No move reaches across a chapter.
+/// How a move relates to the steps that it tells of.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    /// It shows them whole.
+    Plain,
+    /// It is a fault, or something else that may affect everybody. All earlier steps are in it or in earlier moves.
+    Fault,
+    /// It shows their timeouts running down. The steps themselves are in the next move.
+    Silence,
+    /// It shows the message or fsync with which a step begins. The step itself is the fault of the next move.
+    BeforeFault,
+    /// It stands for several moves that are away from the focus.
+    Folded,
+}
+
+/// A place in a run.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Position {
+    /// Steps that have happened.
+    pub steps: u64,
+    /// Moves that have been shown of the way to the next step.
+    pub part: u32,
+}
+
+impl Position {
+    /// The place right after so many steps.
+    pub const fn after(steps: u64) -> Self {
+        Self { steps, part: 0 }
+    }
+}
+
+/// The moves of a whole run, none of them folded. It is played again for that. No move reaches across a chapter.
 pub fn of(timeline: &Timeline) -> Vec<Move> {
+    let chapters = timeline.recording().beats.iter().map(|it| it.at_step);
+    let stops: Vec<u64> = chapters.collect();
+    within(timeline, 0..timeline.len(), &stops, &Focus::EVERYTHING)
+}
+
+/// The moves of some steps of a run. `stops` are ascending numbers of steps at which a move must end.
+pub fn within(timeline: &Timeline, span: Range<u64>, stops: &[u64], focus: &Focus) -> Vec<Move> {
     let world = timeline.world();
-    let mut grouping = Grouping::default();
-    let mut chapters = timeline.recording().beats.iter().peekable();
-    timeline.replay_from(0, &mut |step| {
-        while chapters.next_if(|it| it.at_step <= step.id.0).is_some() {
-            grouping.end_chapter();
+    let mut grouping = Grouping::new(span.start, focus);
+    let mut stops = stops.iter().filter(|it| **it > span.start).peekable();
+    timeline.replay_from(span.start.saturating_sub(LEAD_IN), &mut |step| {
+        if step.id.0 < span.start {
+            grouping.skip(step, world);
+        } else if step.id.0 < span.end {
+            while let Some(stop) = stops.next_if(|it| **it <= step.id.0) {
+                grouping.stop_at(*stop);
+            }
+            grouping.add(step, world);
         }
-        grouping.add(step, world);
-        true
+        step.id.0 + 1 < span.end
     });
+    grouping.stop_at(span.end);
     grouping.finish(world)
 }
 
@@ -54,11 +117,7 @@ pub fn as_text(moves: &[Move], chapters: &[Beat]) -> String {
     let mut chapters = chapters.iter().peekable();
     let mut text = String::new();
     for it in moves {
-        let is_before = |chapter: &&Beat| {
-            it.steps
-                .last()
-                .is_some_and(|last| chapter.at_step <= last.0)
-        };
+        let is_before = |chapter: &&Beat| Position::after(chapter.at_step) < it.position;
         while let Some(chapter) = chapters.next_if(is_before) {
             text.push_str(&format!("           > beat {}\n", chapter.name));
         }

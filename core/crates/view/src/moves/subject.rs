@@ -2,6 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use super::Focus;
+use super::facts::Facts;
 use crate::caption::{self, Caption};
 use zablab_sim::protocol::decision::LeaveReason;
 use zablab_sim::protocol::zab::election::{Criterion, Vote};
@@ -9,7 +11,7 @@ use zablab_sim::protocol::zab::sync_plan::SyncMode;
 use zablab_sim::protocol::zab::{Packet, Phase};
 use zablab_sim::protocol::{ClientPacket, Decision, Effect, ServerPacket, Timer};
 use zablab_sim::world::{Actor, Cause, Command, End, Message, Outcome, Payload, Step, World};
-use zablab_store::base::ServerId;
+use zablab_store::base::{Duration, ServerId};
 use zablab_store::model::{Epoch, Zxid};
 
 /// What a move is about. A server in it is the leader, unless its name says otherwise.
@@ -27,6 +29,8 @@ pub(super) enum Subject {
     /// The leader's own fsync completes a quorum.
     OwnAck(ServerId),
     LateAck(ServerId),
+    /// An ACK reaches a leader that fails before it has acted on it.
+    LastAck(ServerId),
     Commit(ServerId),
     Inform(ServerId),
     /// Answers reach one client. The sentence is that of the first.
@@ -50,7 +54,9 @@ pub(super) enum Subject {
     LeaderInfo(ServerId, Epoch),
     AckEpoch(ServerId),
     EmptyDiff(ServerId),
-    /// Proposals and commits of a synchronisation.
+    /// The DIFF, TRUNC or SNAP for this learner, with the writes that follow it. The sentence is the leader's plan.
+    CatchUp(ServerId, Caption),
+    /// Proposals that follow an empty DIFF, because they are not committed yet.
     History(ServerId),
     NewLeader(ServerId),
     AckNewLeader(ServerId),
@@ -64,6 +70,21 @@ pub(super) enum Subject {
     Spread(ServerId),
     /// Anything else. It is a move of its own, with this sentence.
     Alone(Caption),
+    /// Timeouts run down.
+    Silence,
+    /// Nothing worth a line happens for so long.
+    Quiet(Duration),
+    /// Several moves of one topic.
+    Folded(Topic),
+}
+
+/// What moves can be folded under.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Topic {
+    Write,
+    Election,
+    CatchUp,
+    Session,
 }
 
 /// What a step means for the moves.
@@ -85,11 +106,69 @@ pub(super) struct Subjects {
     /// Whether the last snapshot of each server is written while writes go on. Any other belongs to a start or a
     /// synchronisation, and its end is no news.
     walks: BTreeMap<ServerId, bool>,
+    /// The count of too few votes that each server had last in this round. The same count again is no news.
+    too_few: BTreeMap<ServerId, (ServerId, usize)>,
 }
 
 impl Subject {
     pub(super) const fn is_gathered(&self) -> bool {
         !matches!(self, Self::Alone(_))
+    }
+
+    /// Its topic; none for what is never folded, such as faults and reads.
+    pub(super) fn topic(&self, facts: &Facts) -> Option<Topic> {
+        Some(match self {
+            Self::Request(_) | Self::Answer(_) if facts.has_reads => return None,
+            Self::Fsync(..) if facts.catches_up => Topic::CatchUp,
+            Self::Request(_)
+            | Self::Answer(_)
+            | Self::Forward(_)
+            | Self::Proposal(_)
+            | Self::Fsync(..)
+            | Self::Ack(_)
+            | Self::OwnAck(_)
+            | Self::LateAck(_)
+            | Self::Commit(_)
+            | Self::Inform(_) => Topic::Write,
+            Self::FirstStart { .. }
+            | Self::Looking(None)
+            | Self::Adopted { .. }
+            | Self::KeptVote
+            | Self::QuorumOfVotes(_)
+            | Self::Elected(_) => Topic::Election,
+            Self::LearnerInfo(_)
+            | Self::LeaderInfo(..)
+            | Self::AckEpoch(_)
+            | Self::EmptyDiff(_)
+            | Self::CatchUp(..)
+            | Self::History(_)
+            | Self::NewLeader(_)
+            | Self::AckNewLeader(_)
+            | Self::UpToDate(_) => Topic::CatchUp,
+            Self::Connect | Self::Revalidate(_) | Self::Revalidated(_) => Topic::Session,
+            Self::Alone(Caption::Connected { .. } | Caption::WatchesAgain { .. }) => Topic::Session,
+            Self::Alone(caption) => match decided(caption)? {
+                Decision::TooFewVotes { .. }
+                | Decision::JoinedRound { .. }
+                | Decision::NamedOldLeader { .. } => Topic::Election,
+                Decision::Elected { .. }
+                | Decision::JoinedEstablished { .. }
+                | Decision::AcceptedEpochAgain { .. }
+                | Decision::Truncated { .. }
+                | Decision::LoadedSnap { .. }
+                | Decision::Established { .. }
+                | Decision::Serving => Topic::CatchUp,
+                _ => return None,
+            },
+            Self::Looking(Some(_))
+            | Self::LastAck(_)
+            | Self::Sync(_)
+            | Self::SyncDone(_)
+            | Self::Spread(_)
+            | Self::Silence
+            | Self::Quiet(_)
+            | Self::Folded(_) => return None,
+        })
     }
 
     /// True when its line names the writes that the messages are about.
@@ -107,11 +186,27 @@ impl Subject {
 }
 
 impl Subjects {
-    pub(super) fn read(&mut self, step: &Step, world: &World) -> Reading {
+    pub(super) fn read(&mut self, step: &Step, world: &World, focus: &Focus) -> Reading {
         let said = caption::captions(step, world);
-        let reading = self.reading(step, &said, world);
+        let reading = match self.reading(step, &said, world) {
+            Reading::Shows(subject) if self.is_minor(&subject, focus) => Reading::LeadsUp,
+            reading => reading,
+        };
         self.remember(step, said);
         reading
+    }
+
+    /// True for what changes nothing, and is worth a move only where it is the point, or not at all.
+    fn is_minor(&self, subject: &Subject, focus: &Focus) -> bool {
+        match subject {
+            Subject::KeptVote => !focus.elections,
+            Subject::Alone(Caption::TurnedAway { .. } | Caption::Lost(_)) => !focus.sessions,
+            Subject::Alone(Caption::Decided(
+                server,
+                Decision::TooFewVotes { leader, votes, .. },
+            )) => self.too_few.get(server) == Some(&(*leader, *votes)),
+            _ => false,
+        }
     }
 
     fn reading(&self, step: &Step, said: &[Caption], world: &World) -> Reading {
@@ -197,7 +292,10 @@ impl Subjects {
         Some(match packet {
             Packet::Request { .. } => Subject::Forward(to),
             Packet::Proposal(_) | Packet::Commit { .. } | Packet::Inform(_) if !is_serving => {
-                Subject::History(from)
+                match self.plans.get(&to).filter(|plan| !is_empty_diff(plan)) {
+                    Some(plan) => Subject::CatchUp(to, plan.clone()),
+                    None => Subject::History(from),
+                }
             }
             Packet::Proposal(_) => Subject::Proposal(from),
             Packet::Commit { .. } => Subject::Commit(from),
@@ -224,7 +322,7 @@ impl Subjects {
             Packet::Diff { .. } | Packet::Trunc { .. } | Packet::Snap { .. } => {
                 match self.plans.get(&to)? {
                     plan if is_empty_diff(plan) => Subject::EmptyDiff(from),
-                    plan => Subject::Alone(plan.clone()),
+                    plan => Subject::CatchUp(to, plan.clone()),
                 }
             }
             Packet::NewLeader { .. } => Subject::NewLeader(from),
@@ -279,6 +377,10 @@ impl Subjects {
             match decision {
                 Decision::StartedRound { vote, .. } | Decision::AdoptedVote { vote, .. } => {
                     self.votes.insert(server, *vote);
+                    self.too_few.remove(&server);
+                }
+                Decision::TooFewVotes { leader, votes, .. } => {
+                    self.too_few.insert(server, (*leader, *votes));
                 }
                 // The decision does not say whose vote won; what the server sends next does.
                 Decision::JoinedRound { .. } => self
@@ -332,7 +434,7 @@ fn vote_sent(step: &Step) -> Option<Vote> {
         })
 }
 
-pub(super) fn decisions(step: &Step) -> impl Iterator<Item = &Decision> {
+pub(crate) fn decisions(step: &Step) -> impl Iterator<Item = &Decision> {
     step.outcomes.iter().filter_map(|outcome| match outcome {
         Outcome::Effect(Effect::Decide(decision)) => Some(decision),
         _ => None,
@@ -343,7 +445,7 @@ fn commits(step: &Step) -> bool {
     decisions(step).any(|it| matches!(it, Decision::QuorumOfAcks { .. }))
 }
 
-const fn decided(caption: &Caption) -> Option<&Decision> {
+pub(super) const fn decided(caption: &Caption) -> Option<&Decision> {
     match caption {
         Caption::Decided(_, decision) | Caption::DecidedByHalf(_, decision) => Some(decision),
         _ => None,
@@ -354,14 +456,53 @@ fn is_empty_diff(caption: &Caption) -> bool {
     matches!(decided(caption), Some(Decision::PlannedSync { plan, .. }) if plan.mode == SyncMode::Diff && plan.count == 0)
 }
 
+/// What a step in which a server fails has done before that.
+pub(super) fn opening(step: &Step, world: &World) -> Option<Subject> {
+    let Actor::Server(server) = step.actor else {
+        return None;
+    };
+    let appends = |it: &Outcome| matches!(it, Outcome::Effect(Effect::Append { .. }));
+    match &step.cause {
+        Cause::Synced { records, .. } => Some(Subject::Fsync(
+            records.first()?.zxid(),
+            records.last()?.zxid(),
+        )),
+        Cause::Delivered(message) => match (&message.payload, message.from) {
+            (Payload::Peer(Packet::Ack { zxid }), _) if !zxid.is_epoch_start() => {
+                Some(Subject::LastAck(server))
+            }
+            (Payload::Peer(Packet::Request { .. }), _) => Some(Subject::Forward(server)),
+            (Payload::Peer(Packet::Proposal(_)), End::Server(leader))
+                if step.outcomes.iter().any(appends) =>
+            {
+                Some(Subject::Proposal(leader))
+            }
+            (Payload::ToServer(ClientPacket::Request { cxid, .. }), client) if *cxid >= 0 => {
+                Some(Subject::Request(client))
+            }
+            _ => caption::captions(step, world)
+                .into_iter()
+                .find(|it| matches!(it, Caption::Received(_)))
+                .map(Subject::Alone),
+        },
+        _ => None,
+    }
+}
+
 /// Faults, operators and deaths.
 fn interrupts(step: &Step) -> bool {
     let dies = |it: &Outcome| matches!(it, Outcome::Died { .. } | Outcome::Effect(Effect::Halt(_)));
     match &step.cause {
         _ if step.outcomes.iter().any(dies) => true,
-        Cause::Command(command) => {
-            !matches!(**command, Command::Client { .. } | Command::Invoke { .. })
-        }
+        // A fault that is only prepared would give the plot away. It is told when it strikes.
+        Cause::Command(command) => !matches!(
+            **command,
+            Command::Client { .. }
+                | Command::Invoke { .. }
+                | Command::CrashAt { .. }
+                | Command::Lose(_)
+                | Command::Late { .. }
+        ),
         Cause::Operator => true,
         _ => false,
     }

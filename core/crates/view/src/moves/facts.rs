@@ -1,0 +1,217 @@
+//! What the like steps of a move come to: who acts, about which writes, and what is decided.
+
+use std::sync::Arc;
+
+use super::subject::decisions;
+use crate::caption;
+use zablab_sim::protocol::decision::LeaveReason;
+use zablab_sim::protocol::zab::state::Role;
+use zablab_sim::protocol::zab::{Packet, Phase};
+use zablab_sim::protocol::{ClientPacket, Decision, Effect, ServerPacket};
+use zablab_sim::world::{Actor, Cause, End, Message, Outcome, Payload, Step};
+use zablab_store::base::{Order, ServerId};
+use zablab_store::model::{Epoch, Record, Request, Zxid};
+
+/// The facts from which a line is made.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Facts {
+    pub(super) steps: usize,
+    /// The first step, for a line that is about one event after all.
+    pub(super) first: Option<Step>,
+    pub(super) actors: Vec<End>,
+    pub(super) senders: Vec<End>,
+    /// The lowest and the highest zxid that the messages are about.
+    pub(super) zxids: Option<(Zxid, Zxid)>,
+    /// The last request that arrived, from a client or forwarded.
+    pub(super) request: Option<Arc<Request>>,
+    /// A request or an answer is not that of a write.
+    pub(super) has_reads: bool,
+    /// What the last proposal does, such as `create /p`.
+    pub(super) proposed: String,
+    /// The leader that gives writes their zxids, the first of them and the last.
+    pub(super) numbered: Option<(ServerId, Zxid, Zxid)>,
+    /// The writes that a leader commits, and the ACKs that it had for the last.
+    pub(super) committed: Option<(Zxid, Zxid, usize)>,
+    pub(super) elected: Option<ServerId>,
+    pub(super) established: Option<Epoch>,
+    /// The leader that the last server follows, or is.
+    pub(super) leader: Option<ServerId>,
+    /// Servers that follow it and do not serve yet, and those that begin to.
+    pub(super) learners: Vec<End>,
+    pub(super) serving: Vec<End>,
+    /// Clients that get a session.
+    pub(super) connected: Vec<End>,
+    /// A server that does not serve yet acts.
+    pub(super) catches_up: bool,
+    /// A server gives up on another because its timeout is over.
+    pub(super) timed_out: bool,
+    /// The first and the last record that is written or forced.
+    records: Option<(Zxid, Zxid)>,
+    /// Whether there are records of sessions among them, and whether there are others.
+    has_sessions: bool,
+    has_data: bool,
+}
+
+/// The writes that a move is about.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Writes {
+    pub(super) first: Zxid,
+    pub(super) last: Zxid,
+    /// All of them only open or close sessions.
+    pub(super) are_of_sessions: bool,
+}
+
+impl Writes {
+    pub(super) fn contains(self, zxid: Zxid) -> bool {
+        (self.first..=self.last).contains(&zxid)
+    }
+}
+
+impl Facts {
+    pub(super) fn add(&mut self, step: &Step) {
+        self.steps += 1;
+        self.first.get_or_insert_with(|| step.clone());
+        note(&mut self.actors, step.actor.end());
+        match &step.cause {
+            Cause::Delivered(message) => self.add_message(message),
+            Cause::Synced { records, .. } => records.iter().for_each(|it| self.add_record(it)),
+            _ => {}
+        }
+        if let Some(before) = step.before.filter(|it| it.phase != Phase::Broadcast) {
+            self.catches_up = true;
+            if matches!(before.role, Role::Following | Role::Observing) {
+                note(&mut self.learners, step.actor.end());
+                if step.after.is_some_and(|it| it.phase == Phase::Broadcast) {
+                    note(&mut self.serving, step.actor.end());
+                }
+            }
+        }
+        self.leader = step.after.and_then(|it| it.leader).or(self.leader);
+        for outcome in &step.outcomes {
+            match (outcome, step.actor) {
+                (Outcome::Effect(Effect::Propose(record)), Actor::Server(leader)) => {
+                    let first = self.numbered.map_or(record.zxid(), |(_, first, _)| first);
+                    self.numbered = Some((leader, first, record.zxid()));
+                    self.add_proposal(record);
+                }
+                (Outcome::Effect(Effect::Apply(record)), _) => self.add_record(record),
+                _ => {}
+            }
+        }
+        for decision in decisions(step) {
+            self.add_decision(decision, step);
+        }
+    }
+
+    fn add_message(&mut self, message: &Message) {
+        note(&mut self.senders, Some(message.from));
+        self.zxids = widened(self.zxids, message.payload.zxid().map(|it| (it, it)));
+        match &message.payload {
+            Payload::ToServer(ClientPacket::Request { request, .. })
+            | Payload::Peer(Packet::Request { request, .. }) => {
+                self.has_reads |= !request.is_write();
+                self.request = Some(Arc::clone(request));
+            }
+            Payload::ToClient(ServerPacket::Reply { txn, .. }) => self.has_reads |= txn.is_none(),
+            Payload::ToClient(ServerPacket::Connected { timeout_ms, .. }) if *timeout_ms > 0 => {
+                note(&mut self.connected, Some(message.to));
+            }
+            Payload::Peer(Packet::Proposal(record)) => self.add_proposal(record),
+            _ => {}
+        }
+    }
+
+    fn add_proposal(&mut self, record: &Record) {
+        self.proposed = caption::subject(record.txn.body.word(), record.txn.body.path());
+        self.add_record(record);
+    }
+
+    fn add_record(&mut self, record: &Record) {
+        self.records = widened(self.records, Some((record.zxid(), record.zxid())));
+        match record.txn.body.is_of_session() {
+            true => self.has_sessions = true,
+            false => self.has_data = true,
+        }
+    }
+
+    fn add_decision(&mut self, decision: &Decision, step: &Step) {
+        match decision {
+            Decision::QuorumOfAcks { zxid, acks } => {
+                let first = self.committed.map_or(*zxid, |(first, ..)| first);
+                self.committed = Some((first, *zxid, acks.len()));
+            }
+            Decision::Elected { leader, .. } => self.elected = Some(*leader),
+            Decision::Established { epoch, .. } => self.established = Some(*epoch),
+            Decision::WentLooking { why } | Decision::DroppedLearner { why, .. } => {
+                let has_waited = matches!(
+                    why,
+                    LeaveReason::Silence | LeaveReason::NoQuorum | LeaveReason::SlowAck
+                );
+                self.timed_out |= has_waited && matches!(step.cause, Cause::Timer(_));
+            }
+            _ => {}
+        }
+    }
+
+    /// The writes that its messages, records and fsyncs are about.
+    pub(super) fn writes(&self) -> Option<Writes> {
+        let (first, last) = widened(self.zxids, self.records)?;
+        Some(Writes {
+            first,
+            last,
+            are_of_sessions: self.has_sessions && !self.has_data,
+        })
+    }
+
+    /// True when the same servers do the same in both.
+    pub(super) fn is_like(&self, other: &Self) -> bool {
+        let commits = |it: &Self| it.committed.map(|(.., acks)| acks);
+        self.actors == other.actors
+            && self.senders == other.senders
+            && commits(self) == commits(other)
+    }
+
+    /// Adds the facts of a later move.
+    pub(super) fn append(&mut self, later: &Self) {
+        self.steps += later.steps;
+        for (ends, more) in [
+            (&mut self.actors, &later.actors),
+            (&mut self.senders, &later.senders),
+            (&mut self.learners, &later.learners),
+            (&mut self.serving, &later.serving),
+            (&mut self.connected, &later.connected),
+        ] {
+            more.iter().for_each(|end| note(ends, Some(*end)));
+        }
+        self.zxids = widened(self.zxids, later.zxids);
+        self.records = widened(self.records, later.records);
+        if let Some((first, last, acks)) = later.committed {
+            self.committed = Some((self.committed.map_or(first, |it| it.0), last, acks));
+        }
+        if let Some((leader, first, last)) = later.numbered {
+            self.numbered = Some((leader, self.numbered.map_or(first, |it| it.1), last));
+            self.proposed.clone_from(&later.proposed);
+        }
+        self.elected = later.elected.or(self.elected);
+        if self.established.is_none() {
+            self.established = later.established;
+            self.leader = later.leader.or(self.leader);
+        }
+        self.has_sessions |= later.has_sessions;
+        self.has_data |= later.has_data;
+    }
+}
+
+fn widened(one: Option<(Zxid, Zxid)>, other: Option<(Zxid, Zxid)>) -> Option<(Zxid, Zxid)> {
+    match (one, other) {
+        (Some(one), Some(other)) => Some((one.0.min(other.0), one.1.max(other.1))),
+        _ => one.or(other),
+    }
+}
+
+fn note(ends: &mut Vec<End>, end: Option<End>) {
+    if let Some(end) = end.filter(|it| !ends.contains(it)) {
+        ends.push(end);
+        ends.order();
+    }
+}
