@@ -55,6 +55,7 @@ mod rows;
 mod said;
 mod server_row;
 pub mod space_time;
+pub mod stage;
 pub mod status;
 pub mod strip;
 pub mod target;

@@ -1,0 +1,280 @@
+//! The columns: how the width is shared out in one scene. Nothing leaves the picture or changes its order.
+//!
+//! A server that compares votes gets the width of two ballots, a leader that of its count, and a partition opens a gap.
+
+use super::geometry::{Area, Point, Route, point, within};
+use super::outline::Outline;
+use super::plan::Plan;
+use super::scene::Scene;
+use super::state::Role;
+use zablab_sim::world::End;
+use zablab_store::base::{ClientId, Order, ServerId};
+
+/// A column that shows a comparison is so wide at least.
+const BALLOTS: f32 = 132.0;
+/// No column is made narrower for the sake of another.
+const SQUEEZED: f32 = 19.0;
+
+/// Where servers and clients stand.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Columns {
+    /// From left to right.
+    pub(super) servers: Vec<Column>,
+    pub(super) clients: Vec<Seat>,
+    /// The middles of the gaps between the sides of a partition.
+    pub(super) gaps: Vec<f32>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) struct Column {
+    pub(super) id: ServerId,
+    pub(super) x: f32,
+    pub(super) width: f32,
+    /// The size of its token.
+    pub(super) token: f32,
+    /// The token wears a crown or a ring, above which wires end.
+    is_tall: bool,
+}
+
+/// The place of a client.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) struct Seat {
+    pub(super) id: ClientId,
+    pub(super) area: Area,
+    /// The width for the words beside or below it.
+    pub(super) room: f32,
+    /// Those words stand to its left.
+    pub(super) is_mirrored: bool,
+}
+
+/// The servers that want more than an even share. It does not depend on the box, so the time of a move does not either.
+pub(super) fn wide(scene: &Scene, outline: &Outline) -> Vec<(ServerId, bool)> {
+    let wants = scene.servers().filter_map(|(server, it)| {
+        let leads = outline.has_counts && matches!(server.role, Role::Leader | Role::Elected);
+        let compares = it.comparison.is_some() && !outline.story.is_bare;
+        (leads || compares).then_some((server.id, compares))
+    });
+    wants.collect()
+}
+
+/// The places in the order of servers before which a partition runs. One that would need more than two gets none.
+pub(super) fn partings(scene: &Scene, outline: &Outline) -> Vec<usize> {
+    let side = |id: &ServerId| scene.state.sides.iter().position(|it| it.contains(id));
+    let pairs = outline.order.windows(2).zip(1..);
+    let mut turns: Vec<usize> = pairs
+        .filter(|(it, _)| side(&it[0]) != side(&it[1]))
+        .map(|(_, at)| at)
+        .collect();
+    if turns.len() >= scene.state.sides.len() || turns.len() > 2 {
+        turns.clear();
+    }
+    turns
+}
+
+impl Columns {
+    pub(super) fn of(plan: &Plan, scene: &Scene, outline: &Outline) -> Self {
+        let (m, count) = (&plan.metrics, outline.order.len());
+        let partings = partings(scene, outline);
+        let opening = m.gap.min(20.0) + m.either(26.0, 10.0);
+        let room = plan.width
+            - plan.left
+            - plan.right
+            - m.gap * (count - 1) as f32
+            - opening * partings.len() as f32;
+        let even = (room / count as f32).min(304.0);
+        let for_count = outline.voters as f32 * m.either(20.0, 12.0) + 2.0 * m.pad + 22.0;
+        let (mut granted, mut left_over): (Vec<(ServerId, f32)>, f32) = (Vec::new(), room);
+        for (id, compares) in wide(scene, outline) {
+            let wanted = if compares {
+                BALLOTS * m.either(1.25, 1.0)
+            } else {
+                for_count
+            };
+            let others = (count - granted.len() - 1) as f32;
+            let least = if granted.is_empty() {
+                SQUEEZED
+            } else {
+                2.0 * SQUEEZED
+            };
+            if wanted > even && left_over - wanted >= least * others {
+                granted.push((id, wanted));
+                left_over -= wanted;
+            }
+        }
+        let usual = even.min(left_over / (count - granted.len()).max(1) as f32);
+        let mut x = plan.left + (left_over - usual * (count - granted.len()) as f32) / 2.0;
+        let mut columns = Self {
+            servers: Vec::new(),
+            clients: seats(plan, scene, outline),
+            gaps: Vec::new(),
+        };
+        for (at, id) in outline.order.iter().enumerate() {
+            if partings.contains(&at) {
+                columns.gaps.push(x + (opening - m.gap) / 2.0);
+                x += opening;
+            }
+            let width = granted
+                .iter()
+                .find(|(it, _)| it == id)
+                .map_or(usual, |(_, width)| *width);
+            let is_tall = scene.servers().any(|(server, it)| {
+                server.id == *id
+                    && (it.times_out
+                        || matches!(server.role, Role::Leader | Role::Elected | Role::Looking))
+            });
+            let token = m.token.min(width - 2.0).min((even * 0.6).max(26.0));
+            columns.servers.push(Column {
+                id: *id,
+                x,
+                width,
+                token,
+                is_tall,
+            });
+            x += width + m.gap;
+        }
+        columns
+    }
+
+    /// The same columns with the places and widths of others. Clients, crowns and partitions stay as they are.
+    pub(super) fn widened_like(&self, other: &Self) -> Self {
+        let widened = |(own, other): (&Column, &Column)| Column {
+            is_tall: own.is_tall,
+            ..*other
+        };
+        Self {
+            servers: self
+                .servers
+                .iter()
+                .zip(&other.servers)
+                .map(widened)
+                .collect(),
+            clients: self.clients.clone(),
+            gaps: if self.gaps.len() == other.gaps.len() {
+                other.gaps.clone()
+            } else {
+                Vec::new()
+            },
+        }
+    }
+
+    pub(super) fn server(&self, id: ServerId) -> Option<&Column> {
+        self.servers.iter().find(|it| it.id == id)
+    }
+
+    pub(super) fn client(&self, id: ClientId) -> Option<&Seat> {
+        self.clients.iter().find(|it| it.id == id)
+    }
+
+    /// The left edge of the first server and the right edge of the last.
+    pub(super) fn extent(&self) -> (f32, f32) {
+        let (first, last) = (self.servers.first(), self.servers.last());
+        (
+            first.map_or(0.0, |it| it.x),
+            last.map_or(0.0, |it| it.x + it.width),
+        )
+    }
+
+    /// The wire between two ends. A client's connection keeps its lane, so its messages ride the line that is there.
+    pub(super) fn route(&self, plan: &Plan, (from, to): (End, End), lane: usize) -> Option<Route> {
+        let middle = |end: End| match end {
+            End::Server(id) => self.server(id).map(Column::middle),
+            End::Client(id) => self.client(id).map(|it| it.area.center().x),
+        };
+        let is_clients = matches!(from, End::Client(_)) || matches!(to, End::Client(_));
+        let port = |end: End, other: f32| match end {
+            End::Server(id) => self
+                .server(id)
+                .map(|it| it.port(plan, other, is_clients, lane)),
+            End::Client(id) => self.client(id).map(|seat| match plan.clients_above {
+                Some(_) => point(
+                    seat.area.center().x,
+                    seat.area.bottom() + seat.area.height * 0.3,
+                ),
+                None => point(seat.area.center().x, seat.area.y - 3.0),
+            }),
+        };
+        Some(Route {
+            from: port(from, middle(to)?)?,
+            to: port(to, middle(from)?)?,
+            lane: plan.lane_y(if is_clients { plan.client_lane } else { lane }),
+            radius: plan.metrics.lane * 0.9,
+        })
+    }
+}
+
+impl Column {
+    pub(super) fn middle(&self) -> f32 {
+        self.x + self.width / 2.0
+    }
+
+    /// Wires of different lanes end side by side, so that their arrows do not hide each other.
+    fn port(&self, plan: &Plan, other: f32, is_clients: bool, lane: usize) -> Point {
+        let toward = within(other - self.middle(), -1.0, 1.0);
+        let shift = if is_clients {
+            0.4 * toward
+        } else {
+            -0.3 * toward * lane as f32
+        };
+        let above = if self.is_tall { 0.76 } else { 0.5 };
+        point(
+            self.middle() + shift * self.token,
+            plan.memory_top - above * self.token - 3.0,
+        )
+    }
+}
+
+fn seats(plan: &Plan, scene: &Scene, outline: &Outline) -> Vec<Seat> {
+    let m = &plan.metrics;
+    let place = |id: ClientId| outline.clients.iter().position(|(it, _)| *it == id);
+    let mut shown: Vec<usize> = scene.people.iter().filter_map(|it| place(it.id)).collect();
+    let most = plan.clients_above.unwrap_or(2);
+    shown.truncate(most);
+    shown.order();
+    let height = m.either(42.0, 26.0);
+    let seat = |(nth, place): (usize, &usize)| {
+        let (id, is_right) = outline.clients[*place];
+        let name = scene
+            .people
+            .iter()
+            .find(|it| it.id == id)
+            .map_or("", |it| it.name.get(plan.lang));
+        let named = super::width::bold(m.font + 1.0).width(name) + m.either(24.0, 12.0);
+        let Some(seats) = plan.clients_above else {
+            let room = m.wing - m.gap.min(16.0) * 0.5;
+            let x = if is_right {
+                plan.width - room / 2.0
+            } else {
+                room / 2.0
+            };
+            let width = within(named, m.either(72.0, 44.0), room - 6.0);
+            return Seat {
+                id,
+                area: Area::around(point(x, plan.memory_top), width, height),
+                room,
+                is_mirrored: false,
+            };
+        };
+        // While everybody has a seat, each keeps his own.
+        let slot = match outline.clients.len() {
+            ..=2 => usize::from(is_right),
+            all if all <= seats => *place,
+            _ => nth,
+        };
+        let share = (plan.width - 4.0) / seats as f32;
+        let width = within(named, m.either(52.0, 30.0), share * 0.45);
+        let is_mirrored = seats == 2 && slot == 1;
+        let x = if is_mirrored {
+            plan.width - 2.0 - width / 2.0
+        } else {
+            2.0 + share * slot as f32 + width / 2.0
+        };
+        let y = plan.lane_y(plan.client_lane) - m.tag / 2.0 - m.either(38.0, 22.0);
+        Seat {
+            id,
+            area: Area::around(point(x, y), width, height),
+            room: share - width - 12.0,
+            is_mirrored,
+        }
+    };
+    shown.iter().enumerate().map(seat).collect()
+}

@@ -1,0 +1,47 @@
+//! Small signs, each 24 units wide around the origin. They take the hue of the group that holds them.
+
+/// A sign. The shapes of messages are those of the time diagram.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::stage) enum Icon {
+    Square,
+    Triangle,
+    Diamond,
+    Hexagon,
+    Request,
+    Tick,
+    Cross,
+    Plus,
+    Scissors,
+    Tree,
+    Bell,
+    Bolt,
+    Stop,
+    Pause,
+}
+
+impl Icon {
+    pub(in crate::stage) const fn markup(self) -> &'static str {
+        match self {
+            Self::Square => r#"<path d="M-8-8H8V8H-8Z" class="fill-hue"/>"#,
+            Self::Triangle => r#"<path d="M0-10 10 8H-10Z" class="fill-hue"/>"#,
+            Self::Diamond => r#"<path d="M0-11 11 0 0 11-11 0Z" class="fill-hue"/>"#,
+            Self::Hexagon => r#"<path d="M0-10.5 9-5.2V5.2L0 10.5-9 5.2V-5.2Z" class="fill-hue"/>"#,
+            Self::Request => r#"<path d="M-10-7H4L10 0 4 7H-10L-5 0Z" class="pen"/>"#,
+            Self::Tick => r#"<path d="M-7 0-2 6 8-6" class="pen pen-thick"/>"#,
+            Self::Cross => r#"<path d="M-6-6 6 6M6-6-6 6" class="pen pen-thick"/>"#,
+            Self::Plus => r#"<path d="M-7 0H7M0-7V7" class="pen pen-thick"/>"#,
+            Self::Scissors => {
+                r#"<path d="M-4-3.5 11 6M-4 3.5 11-6M-7-9a3.5 3.5 0 1 0 .1 0M-7 2a3.5 3.5 0 1 0 .1 0" class="pen"/>"#
+            }
+            Self::Tree => {
+                r#"<path d="M0-6V6M0-6-8 6M0-6 8 6" class="pen"/><path d="M0-10a3 3 0 1 0 .1 0M-8 3a3 3 0 1 0 .1 0M0 3a3 3 0 1 0 .1 0M8 3a3 3 0 1 0 .1 0" class="fill-hue"/>"#
+            }
+            Self::Bell => {
+                r#"<path d="M-8 5H8L5.5 1V-3A5.5 5.5 0 0 0-5.5-3V1ZM-2 9H2" class="pen"/>"#
+            }
+            Self::Bolt => r#"<path d="M2-9-6 2H-1L-2 9 6-2H1Z" class="fill-hue"/>"#,
+            Self::Stop => r#"<path d="M-5-5H5V5H-5Z" class="fill-hue"/>"#,
+            Self::Pause => r#"<path d="M-6-6h4V6h-4ZM2-6h4V6H2Z" class="fill-hue"/>"#,
+        }
+    }
+}

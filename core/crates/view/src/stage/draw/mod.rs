@@ -1,0 +1,328 @@
+//! How each shape is drawn into its box. Nothing here knows a scene or a time.
+
+mod icon;
+mod machine;
+mod record;
+
+pub(super) use icon::Icon;
+pub(super) use machine::Token;
+pub(super) use record::Entry;
+
+use super::geometry::{Area, Coarse, Fine, Point, Route, area, point};
+use super::plan::Metrics;
+use super::svg::{Anchor, Canvas};
+use super::width::{Font, bold, regular};
+
+/// What a mark looks like. Texts in it have been chosen to fit, and a `&'static str` beside one is a class.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) enum Shape {
+    Words(Words),
+    Upright(&'static str),
+    Icon(Icon, &'static str),
+    Pill(String, &'static str),
+    Memory(&'static str),
+    Disk,
+    /// The sides of a disk, which stay visible above a highlight.
+    Walls,
+    Token(Token),
+    Timeout(&'static str),
+    Bubble(String, &'static str),
+    /// Its box reaches from one end to the other.
+    Link {
+        lane: f32,
+        is_broken: bool,
+    },
+    Partition,
+    /// The line between memory and disk.
+    Boundary,
+    Highlight,
+    Bracket,
+    Entry(Entry),
+    Snapshot(&'static str),
+    /// The line at which a log is truncated.
+    Cut,
+    Node(Node),
+    /// A place for a voter or a record, with what fills it.
+    Slot(Option<(String, &'static str)>),
+    /// The mark in a count at which it is enough.
+    Post,
+    Ballot(Ballot),
+    Candidate(String),
+    /// Between two fields: nothing if they are equal, else whether the lower one wins.
+    Compared(Option<bool>),
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Words {
+    pub(super) text: String,
+    pub(super) font: Font,
+    pub(super) anchor: Anchor,
+    pub(super) class: &'static str,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Node {
+    pub(super) text: String,
+    /// Where its branch begins, seen from the middle of its upper edge.
+    pub(super) root: Point,
+    pub(super) is_ephemeral: bool,
+    pub(super) is_fresh: bool,
+    pub(super) is_gone: bool,
+}
+
+/// The fields of a vote in the order in which they are compared. The last one names the candidate.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Ballot {
+    pub(super) fields: [String; 3],
+    pub(super) is_beaten: bool,
+}
+
+/// The `<defs>` that the classes of the stage refer to. A page needs them once.
+pub fn definitions() -> String {
+    let pattern = |name: &str, step: u32| {
+        format!(
+            r#"<pattern id="stage-{name}" width="{step}" height="{step}" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><rect width="{step}" height="{step}" class="pattern-{name}"/><path d="M1 0V{step}" class="thread thread-{name}"/></pattern>"#
+        )
+    };
+    format!(
+        "<defs>{}{}</defs>",
+        pattern("durable", 5),
+        pattern("off", 7)
+    )
+}
+
+impl Shape {
+    pub(super) fn draw(&self, place: Area, level: f32, m: &Metrics) -> Canvas {
+        let mut canvas = Canvas::default();
+        let (c, center) = (&mut canvas, place.center());
+        let (top_left, top_right) = (point(place.x, place.y), point(place.right(), place.y));
+        match self {
+            Self::Words(it) => c.text(center, it.anchor, &it.text, it.font, it.class),
+            Self::Upright(word) => c.upright(center, word, regular(m.small), "text-quiet"),
+            Self::Icon(icon, hue) => c.icon(icon.markup(), center, place.width, hue),
+            Self::Pill(text, class) => {
+                c.rect(place, place.height / 2.0, &format!("pill {class}"));
+                c.centered(center, text, bold(m.small), &format!("text-hue {class}"));
+            }
+            Self::Memory(class) => machine::memory(c, place, class, m),
+            Self::Disk => machine::disk(c, place, m),
+            Self::Walls => {
+                c.line(&[top_left, point(place.x, place.bottom())], "disk-wall");
+                c.line(
+                    &[top_right, point(place.right(), place.bottom())],
+                    "disk-wall",
+                );
+            }
+            Self::Token(token) => token.draw(c, place),
+            Self::Timeout(hue) => {
+                c.circle(center, place.width * 0.76, "timeout-track");
+                let [x, y, radius] = [center.x, center.y, place.width * 0.76].map(Coarse);
+                c.write(format_args!(
+                    r#"<circle cx="{x}" cy="{y}" r="{radius}" class="timeout-left {hue}" pathLength="1" stroke-dasharray="{} 1" transform="rotate(-90 {center})"/>"#,
+                    Fine(level)
+                ));
+            }
+            Self::Bubble(name, class) => machine::bubble(c, place, (name, class), m),
+            Self::Link { lane, is_broken } => {
+                let route = Route {
+                    from: top_left,
+                    to: point(place.right(), place.bottom()),
+                    lane: *lane,
+                    radius: m.lane * 0.9,
+                };
+                c.path(
+                    &route,
+                    if *is_broken {
+                        "connection connection-broken"
+                    } else {
+                        "connection"
+                    },
+                );
+            }
+            Self::Partition => {
+                let (step, reach) = (m.either(16.0, 11.0), m.either(6.0, 3.0));
+                let corner = |at: u32| {
+                    point(
+                        place.x + [0.0, 1.0, -1.0, 0.5, -1.0, 1.0, -0.5][at as usize % 7] * reach,
+                        place.y + step * at as f32,
+                    )
+                };
+                let corners: Vec<Point> = (0..=(place.height * level / step) as u32)
+                    .map(corner)
+                    .collect();
+                c.line(&corners, "partition");
+            }
+            Self::Boundary => c.line(&[top_left, top_right], "boundary"),
+            Self::Highlight => c.rect(place, 3.0, "highlight"),
+            Self::Bracket => {
+                let up = place.y - m.either(9.0, 5.0);
+                c.line(
+                    &[
+                        point(place.x, up),
+                        top_left,
+                        top_right,
+                        point(place.right(), up),
+                    ],
+                    "bracket",
+                );
+            }
+            Self::Entry(entry) => entry.draw(c, place, m),
+            Self::Snapshot(word) => record::snapshot(c, place, word, m),
+            Self::Cut => {
+                c.line(
+                    &[top_left, point(place.x + place.width * level, place.y)],
+                    "truncation",
+                );
+                c.circle(top_left, m.tag * 0.4, "fill-paper");
+                c.icon(Icon::Scissors.markup(), top_left, m.tag * 0.62, "hue-loss");
+            }
+            Self::Node(node) => node.draw(c, place, m),
+            Self::Slot(None) => c.rect(place, 3.0, "vacancy"),
+            Self::Slot(Some((text, hue))) => {
+                c.rect(place, 3.0, &format!("fill-hue {hue}"));
+                c.centered(center, text, bold(m.small), "text-reverse");
+            }
+            Self::Post => c.line(
+                &[
+                    point(place.x, place.y - 2.0),
+                    point(place.x, place.bottom() + 2.0),
+                ],
+                "post",
+            ),
+            Self::Ballot(ballot) => ballot.draw(c, place, m),
+            Self::Candidate(text) => {
+                c.rect(place, 4.0, "fill-hue hue-lead");
+                c.centered(center, text, bold(m.font), "text-reverse");
+            }
+            Self::Compared(None) => c.path(
+                &format_args!("M{}h10m0 4h-10", point(center.x - 5.0, center.y - 2.0)),
+                "equals",
+            ),
+            Self::Compared(Some(is_lower)) => {
+                let (base, tip) = if *is_lower {
+                    (place.y, place.bottom())
+                } else {
+                    (place.bottom(), place.y)
+                };
+                c.line(
+                    &[
+                        point(place.x, base),
+                        point(place.right(), base),
+                        point(center.x, tip),
+                    ],
+                    "fill-ink",
+                );
+            }
+        }
+        canvas
+    }
+}
+
+impl Node {
+    fn draw(&self, c: &mut Canvas, place: Area, m: &Metrics) {
+        let center = place.center();
+        if self.root.y < 0.0 {
+            let (root, bend) = (
+                point(center.x + self.root.x, place.y + self.root.y),
+                place.y + self.root.y / 2.0,
+            );
+            c.path(
+                &format_args!(
+                    "M{root}C{} {} {}",
+                    point(root.x, bend),
+                    point(center.x, bend),
+                    point(center.x, place.y)
+                ),
+                "twig",
+            );
+        }
+        let (class, text) = match () {
+            () if self.is_gone => ("znode-gone", "hue-loss text-hue"),
+            () if self.is_fresh => ("znode-fresh", ""),
+            () => ("", ""),
+        };
+        let ephemeral = if self.is_ephemeral {
+            "znode-ephemeral"
+        } else {
+            ""
+        };
+        c.rect(
+            place,
+            place.height / 2.0,
+            &format!("znode {class} {ephemeral}"),
+        );
+        c.centered(
+            center,
+            &self.text,
+            Font {
+                size: m.small,
+                is_bold: self.is_fresh,
+            },
+            text,
+        );
+        if self.is_gone {
+            strike(c, place.inset(4.0, 0.0));
+        }
+    }
+}
+
+impl Ballot {
+    fn draw(&self, c: &mut Canvas, place: Area, m: &Metrics) {
+        let field = |at: usize| {
+            area(
+                place.x + place.width / 3.0 * at as f32,
+                place.y,
+                place.width / 3.0,
+                place.height,
+            )
+        };
+        c.rect(
+            place,
+            4.0,
+            if self.is_beaten {
+                "ballot ballot-beaten"
+            } else {
+                "ballot"
+            },
+        );
+        if !self.is_beaten {
+            c.rect(field(2), 3.0, "fill-hue hue-lead");
+        }
+        for (at, text) in self.fields.iter().enumerate() {
+            if at > 0 {
+                c.line(
+                    &[
+                        point(field(at).x, place.y),
+                        point(field(at).x, place.bottom()),
+                    ],
+                    "divider",
+                );
+            }
+            let class = if at == 2 && !self.is_beaten {
+                "text-reverse"
+            } else {
+                ""
+            };
+            c.centered(
+                field(at).center(),
+                text,
+                Font {
+                    size: m.font,
+                    is_bold: at == 2,
+                },
+                class,
+            );
+        }
+    }
+}
+
+fn strike(c: &mut Canvas, place: Area) {
+    let (middle, rise) = (place.center().y, place.height * 0.25);
+    c.line(
+        &[
+            point(place.x, middle + rise),
+            point(place.right(), middle - rise),
+        ],
+        "struck-out",
+    );
+}

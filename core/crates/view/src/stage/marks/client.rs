@@ -1,0 +1,136 @@
+//! Clients: a speech bubble with a name, two lines about the request, and the connection.
+
+use super::super::draw::{Shape, Words};
+use super::super::geometry::{Route, area, point};
+use super::super::people::{Person, Tone};
+use super::super::story::Overlay;
+use super::super::svg::Anchor;
+use super::super::width::{bold, regular};
+use super::{Layer, Sheet, fitting};
+use crate::Text;
+use zablab_sim::world::End;
+
+/// What a client has been told. That its write is lost is not said while a question is open.
+pub(in crate::stage) fn client_status(person: &Person, overlay: &Overlay) -> (Vec<Text>, Tone) {
+    match person.has_lost && !overlay.asks {
+        true => (
+            vec![text!("OK, but lost", "成功，却丢了"), text!("lost", "丢了")],
+            Tone::Bad,
+        ),
+        false => (person.status.clone(), person.tone),
+    }
+}
+
+impl Sheet<'_> {
+    pub(super) fn clients(&mut self) {
+        let (plan, m, state) = (self.plan, self.plan.metrics, &self.scene.state);
+        for seat in &self.columns.clients {
+            let Some(person) = self.scene.people.iter().find(|it| it.id == seat.id) else {
+                continue;
+            };
+            let (end, bubble) = (End::Client(person.id), seat.area);
+            let name = bold(m.font + 1.0).shortened(bubble.width - 4.0, person.name.get(plan.lang));
+            let (class, word) = match person.server {
+                _ if person.is_frozen => ("bubble-frozen", "paused"),
+                None => ("bubble-ended", "closed"),
+                Some(_) if person.is_connected => ("", "connected"),
+                Some(_) => ("", "connecting"),
+            };
+            self.add(
+                Some(end),
+                "bubble",
+                (Layer::Token, bubble),
+                Shape::Bubble(name, class),
+            )
+            .data = Some(("client", person.name_in_script.clone(), word));
+            if let Some(server) = person.server.map(End::Server)
+                && let Some(route) = self.columns.route(plan, (end, server), 0)
+            {
+                let is_broken =
+                    !person.is_connected || state.is_down(server) || state.is_cut(end, server);
+                self.link(
+                    None,
+                    &format!("client{}/link/{server:?}", person.id.0),
+                    route,
+                    is_broken,
+                );
+            }
+
+            let line = m.font + m.either(6.0, 3.0);
+            let (at, anchor) = match (plan.clients_above, seat.is_mirrored) {
+                (None, _) => (
+                    point(
+                        bubble.center().x,
+                        bubble.bottom() + bubble.height * 0.26 + m.font * 0.8,
+                    ),
+                    Anchor::Middle,
+                ),
+                (Some(_), false) => (
+                    point(bubble.right() + 7.0, bubble.center().y - line / 2.0),
+                    Anchor::Start,
+                ),
+                (Some(_), true) => (
+                    point(bubble.x - 7.0, bubble.center().y - line / 2.0),
+                    Anchor::End,
+                ),
+            };
+            let in_lang = |texts: &[Text]| -> Vec<String> {
+                texts
+                    .iter()
+                    .map(|it| it.get(plan.lang).to_owned())
+                    .collect()
+            };
+            let does = fitting(bold(m.font), seat.room, &in_lang(&person.does), "");
+            // A request is there before it is sent, so it waits for no message.
+            self.label(
+                (None, &format!("client{}/does", person.id.0)),
+                at,
+                Words { anchor, ..does },
+            );
+            let (status, tone) = client_status(person, self.overlay);
+            let status = match tone {
+                Tone::Neutral => {
+                    fitting(regular(m.small), seat.room, &in_lang(&status), "text-quiet")
+                }
+                Tone::Good => fitting(
+                    bold(m.small),
+                    seat.room,
+                    &in_lang(&status),
+                    "hue-committed text-hue",
+                ),
+                Tone::Bad => fitting(
+                    bold(m.small),
+                    seat.room,
+                    &in_lang(&status),
+                    "hue-loss text-hue",
+                ),
+            };
+            if let Some(mark) = self.label(
+                (Some(end), "status"),
+                point(at.x, at.y + line),
+                Words { anchor, ..status },
+            ) {
+                mark.data = Some(("outcome", person.name_in_script.clone(), ""));
+            }
+        }
+    }
+
+    /// A hairline that says who is connected to whom.
+    pub(super) fn link(&mut self, owner: Option<End>, name: &str, route: Route, is_broken: bool) {
+        let ends = area(
+            route.from.x,
+            route.from.y,
+            route.to.x - route.from.x,
+            route.to.y - route.from.y,
+        );
+        self.add(
+            owner,
+            name,
+            (Layer::Machine, ends),
+            Shape::Link {
+                lane: route.lane,
+                is_broken,
+            },
+        );
+    }
+}

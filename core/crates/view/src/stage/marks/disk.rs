@@ -1,0 +1,338 @@
+//! What a disk shows: the log as a pile, records that float above it until they are forced, the snapshot and the epochs.
+
+use super::super::columns::Column;
+use super::super::draw::{Entry, Shape};
+use super::super::geometry::{Area, area, point};
+use super::super::scene::Activity;
+use super::super::state::{Look, Server};
+use super::super::story::NamedWrite;
+use super::super::width::{bold, regular};
+use super::super::words;
+use super::pile::{Pile, Stack};
+use super::{Entrance, Layer, Sheet, fitting};
+use zablab_sim::world::End;
+
+/// `data-state`, as in the full view.
+const fn state_word(look: Look) -> &'static str {
+    match look {
+        Look::Volatile => "vol",
+        Look::Durable => "dur",
+        Look::Committed | Look::Applied => "com",
+        Look::InSnapshot => "purged",
+        Look::Stray => "stray",
+        Look::Displaced => "undone",
+        Look::Torn => "torn",
+        Look::Corrupt => "corrupt",
+        Look::Lost | Look::Dropped => "trunc",
+    }
+}
+
+impl Sheet<'_> {
+    pub(super) fn disk(&mut self, column: &Column, server: &Server, activity: &Activity) {
+        let (plan, m, owner) = (self.plan, self.plan.metrics, Some(End::Server(server.id)));
+        let inner = area(
+            column.x + m.pad,
+            plan.log_bottom,
+            column.width - 2.0 * m.pad,
+            plan.record_height().0,
+        );
+        let pillar = if self.outline.has_snapshots {
+            (inner.width * 0.22).max(inner.width.min(24.0) * 0.3)
+        } else {
+            0.0
+        };
+        let indent = if pillar > 0.0 {
+            pillar + m.pad / 2.0
+        } else {
+            0.0
+        };
+        let in_row = |row: usize| {
+            area(
+                inner.x + indent,
+                plan.row_y(row),
+                inner.width - indent,
+                inner.height,
+            )
+        };
+        if pillar > 0.0 {
+            self.snapshot(
+                server,
+                Area {
+                    width: pillar,
+                    ..inner
+                },
+            );
+        }
+        let mut pile = Pile::of(server, activity, &self.rows);
+        pile.limit_floating((inner.width / m.either(64.0, 44.0)) as usize);
+        let floating = pile.stacks.iter().filter(|it| !it.is_durable).count();
+        let (tray, share) = (plan.tray(), (inner.width + 4.0) / floating.max(1) as f32);
+        let mut x = inner.x;
+        for stack in &pile.stacks {
+            let mut place = in_row(stack.row);
+            if !stack.is_durable {
+                place = area(x, tray.0, share - 4.0, tray.1);
+                x += share;
+            }
+            let name = match stack.last() {
+                Some(last) if stack.row > 0 || stack.single().is_some() || !stack.is_durable => {
+                    last.on_page().to_string()
+                }
+                _ => format!("older{}", stack.row),
+            };
+            let id = stack
+                .single()
+                .map_or_else(|| "folded".to_owned(), |it| it.zxid.on_page().to_string());
+            let entry = self.entry(server, stack, place);
+            let mark = self.add(
+                owner,
+                &format!("record/{name}"),
+                (Layer::Record, place),
+                Shape::Entry(entry),
+            );
+            mark.entrance = Entrance::Arrives;
+            mark.data = Some((
+                "entry",
+                format!("{}/{id}", server.id),
+                state_word(stack.look),
+            ));
+        }
+        for row in self.highlighted_rows() {
+            self.add(
+                owner,
+                &format!("empty{row}"),
+                (Layer::Outline, in_row(row).inset(1.0, 1.0)),
+                Shape::Slot(None),
+            );
+        }
+        if let Some(to) = activity.cut {
+            let y = plan.log_bottom - plan.row * self.rows.reach_of(to);
+            let line = area(column.x, y, column.width + 3.0, 0.0);
+            self.add(owner, "cut", (Layer::Words, line), Shape::Cut)
+                .entrance = Entrance::Grows;
+        }
+        self.rim(column, server, activity);
+        if self.outline.has_epochs {
+            self.epochs(column, server);
+        }
+    }
+
+    /// The rows of the writes that the story is about just now.
+    pub(super) fn highlighted_rows(&self) -> Vec<usize> {
+        let mut rows = Vec::new();
+        for (write, row) in self.outline.story.writes.iter().zip(&self.rows.named) {
+            rows.extend(row.filter(|row| {
+                write.highlighted.contains(&self.scene.steps) && !rows.contains(row)
+            }));
+        }
+        rows
+    }
+
+    fn entry(&self, server: &Server, stack: &Stack<'_>, place: Area) -> Entry {
+        let (m, lang, story) = (self.plan.metrics, self.plan.lang, &self.outline.story);
+        let single = stack.single();
+        let is_it = |(_, id): &(&NamedWrite, &_)| single.is_some_and(|it| Some(it.id) == **id);
+        let named = story
+            .writes
+            .iter()
+            .zip(&self.scene.named)
+            .filter(is_it)
+            .map(|(write, _)| write);
+        let is_highlighted = named
+            .clone()
+            .any(|it| it.highlighted.contains(&self.scene.steps));
+        let label = named
+            .clone()
+            .map(|it| it.label.get(lang))
+            .find(|it| !it.is_empty());
+        let is_final = matches!(
+            stack.look,
+            Look::Committed | Look::Applied | Look::InSnapshot
+        ) && stack.is_durable;
+        let is_touched = stack
+            .records
+            .iter()
+            .any(|it| self.scene.touched.contains(&it.zxid));
+        let is_settled = is_final && !is_highlighted && !is_touched;
+
+        let state = words::look(stack.look, stack.is_durable, story.is_bare, lang);
+        let tells_state =
+            !self.overlay.is_quiet && (is_highlighted || !is_final && stack.look != Look::Durable);
+        let mut texts: Vec<String> = Vec::new();
+        if let Some(label) = label.filter(|_| tells_state) {
+            let comma = lang.pick(", ", "，");
+            texts.extend(
+                state
+                    .iter()
+                    .filter(|it| !it.is_empty())
+                    .map(|it| format!("{label}{comma}{it}")),
+            );
+        }
+        texts.extend(label.map(str::to_owned));
+        texts.extend(
+            state
+                .iter()
+                .filter(|_| tells_state)
+                .map(|it| (*it).to_owned()),
+        );
+        match single.and_then(|it| it.record.as_deref()) {
+            Some(record) if !tells_state && !self.overlay.is_quiet => {
+                texts.extend(words::operation(record, lang))
+            }
+            None if single.is_none() && stack.row == 0 && stack.is_durable && !story.is_bare => {
+                texts.push(lang.pick("older writes", "更早的写入").to_owned());
+            }
+            _ => {}
+        }
+
+        let size = if place.width > 150.0 && !is_settled {
+            (place.height / 2.0).min(m.font * 1.4).max(m.font)
+        } else {
+            m.font
+        };
+        let font = if is_settled {
+            regular(size)
+        } else {
+            bold(size)
+        };
+        let inset = if place.width > 150.0 {
+            m.either(12.0, 7.0)
+        } else {
+            5.0
+        };
+        let mut number = font.fitting(
+            place.width - 3.0,
+            &stack.number().map(|it| self.outline.numbered(&it)),
+        );
+        let mut words = bold(m.small).fitting(
+            place.width - font.width(&number) - 2.0 * inset - 6.0,
+            &texts,
+        );
+        // Two writes that a lesson compares are told apart by their names, not by their numbers.
+        if let Some(label) =
+            label.filter(|it| words.is_empty() && bold(m.small).width(it) <= place.width - 4.0)
+        {
+            (number, words) = (String::new(), label.to_owned());
+        }
+        let joined = self
+            .overlay
+            .bracket
+            .iter()
+            .any(|(servers, _)| servers.contains(&server.id));
+        Entry {
+            look: stack.look,
+            is_durable: stack.is_durable,
+            is_settled,
+            is_pointed_at: is_highlighted && joined,
+            number,
+            font,
+            words,
+            inset,
+        }
+    }
+
+    /// A snapshot stands beside the log and is as high as the history that it holds.
+    fn snapshot(&mut self, server: &Server, foot: Area) {
+        let Some(zxid) = server.snapshot else {
+            return;
+        };
+        let (reach, between) = (self.rows.reach_of(zxid), self.plan.record_height().1);
+        let height = self.plan.row * reach - between;
+        if height > 0.0 {
+            let place = Area {
+                y: foot.y - between / 2.0 - height,
+                height,
+                ..foot
+            };
+            let shape = Shape::Snapshot(self.plan.lang.pick("snapshot", "快照"));
+            let mark = self.add(
+                Some(End::Server(server.id)),
+                "snapshot",
+                (Layer::Card, place),
+                shape,
+            );
+            mark.entrance = Entrance::Arrives;
+            mark.data = Some((
+                "snapshot",
+                format!("{}/{}", server.id, zxid.on_page()),
+                "whole",
+            ));
+        }
+    }
+
+    /// An fsync is named on the rim of the disk, and so is what is wrong with the disk.
+    fn rim(&mut self, column: &Column, server: &Server, activity: &Activity) {
+        let (plan, m) = (self.plan, self.plan.metrics);
+        let (name, texts, class) = match server.disk_fault {
+            Some(fault) => ("fault", words::disk_fault(fault, plan.lang), "pill-fault"),
+            None if activity.forces => ("fsync", ["↓ fsync", "↓"], "hue-durable"),
+            None => return,
+        };
+        let (text, height) = (
+            bold(m.small).fitting(column.width - 12.0, &texts),
+            m.small + m.either(11.0, 4.0),
+        );
+        let lower = if server.disk_fault.is_some() {
+            m.small / 2.0
+        } else {
+            1.0
+        };
+        let place = Area::around(
+            point(column.middle(), plan.disk_top + lower),
+            bold(m.small).width(&text) + m.either(20.0, 10.0),
+            height,
+        );
+        if !text.is_empty() {
+            self.add(
+                Some(End::Server(server.id)),
+                name,
+                (Layer::Words, place),
+                Shape::Pill(text, class),
+            )
+            .data = Some((name, server.id.to_string(), ""));
+        }
+    }
+
+    fn epochs(&mut self, column: &Column, server: &Server) {
+        let (plan, m, lang) = (self.plan, self.plan.metrics, self.plan.lang);
+        let newest = self.scene.state.servers.iter().map(|it| it.accepted).max();
+        let is_changing = self
+            .scene
+            .state
+            .servers
+            .iter()
+            .any(|it| Some(it.current) != newest);
+        let files = [
+            ("accepted", lang.pick("accepted", "已接受"), server.accepted),
+            ("current", lang.pick("current", "当前"), server.current),
+        ];
+        let y = (plan.log_bottom + plan.disk_bottom) / 2.0 + 1.0;
+        let long = files.map(|(_, word, epoch)| bold(m.small).width(&format!("{word} e{epoch}")));
+        let is_long = long[0] + long[1] + 12.0 <= column.width;
+        let (first, second) = if is_long {
+            (long[0], long[1])
+        } else {
+            (1.0, 1.0)
+        };
+        let split = column.width * first / (first + second);
+        for ((name, word, epoch), (x, room)) in files
+            .into_iter()
+            .zip([(0.0, split), (split, column.width - split)])
+        {
+            let texts = [if is_long {
+                format!("{word} e{epoch}")
+            } else {
+                format!("e{epoch}")
+            }];
+            let words = match is_changing && Some(epoch) == newest {
+                true => fitting(bold(m.small), room - 2.0, &texts, "hue-lead text-hue"),
+                false => fitting(regular(m.small), room - 2.0, &texts, "text-quiet"),
+            };
+            self.label(
+                (Some(End::Server(server.id)), name),
+                point(column.x + x + room / 2.0, y),
+                words,
+            );
+        }
+    }
+}

@@ -1,0 +1,249 @@
+//! What spans the servers or stands beside them: highlighted rows and their names, partitions, and the bracket of an
+//! explanation.
+
+use super::super::draw::{Shape, Words};
+use super::super::geometry::{Area, area, point, within};
+use super::super::story::NamedWrite;
+use super::super::svg::Anchor;
+use super::super::width::{bold, regular};
+use super::super::words;
+use super::{Entrance, Layer, Sheet, fitting};
+use crate::writes::WriteId;
+
+impl Sheet<'_> {
+    pub(super) fn margins(&mut self) {
+        let (plan, m) = (self.plan, self.plan.metrics);
+        let (first, last) = self.columns.extent();
+        let left = if plan.has_no_margin() {
+            first - 3.0
+        } else {
+            (first - plan.left).max(0.0) + 1.0
+        };
+        let between = plan.record_height().1;
+        for (nth, row) in self.highlighted_rows().into_iter().enumerate() {
+            let band = area(
+                left,
+                plan.row_y(row) - between / 2.0,
+                last + m.either(10.0, 3.0) - left,
+                plan.row,
+            );
+            self.add(
+                None,
+                &format!("highlight{nth}"),
+                (Layer::Highlight, band),
+                Shape::Highlight,
+            );
+        }
+        let top = plan.lane_y(plan.lanes.max(plan.client_lane + 1) - 1) - m.tag / 2.0;
+        for (nth, x) in self.columns.gaps.iter().enumerate() {
+            let line = area(*x, top, 0.0, plan.disk_bottom + m.rim - top);
+            let mark = self.add(
+                None,
+                &format!("partition{nth}"),
+                (Layer::Highlight, line),
+                Shape::Partition,
+            );
+            (mark.entrance, mark.data) = (Entrance::Grows, Some(("gap", nth.to_string(), "")));
+        }
+        self.bracket();
+        match plan.has_no_margin() {
+            true => self.upright_names(),
+            false => self.names(left, first - m.either(18.0, 8.0)),
+        }
+    }
+
+    /// What a write is called beside its row, the longest form first.
+    fn head(&self, write: &NamedWrite, id: Option<WriteId>) -> Vec<String> {
+        let lang = self.plan.lang;
+        let records = self.scene.state.servers.iter().flat_map(|it| &it.records);
+        let mut own = records
+            .filter(|it| Some(it.id) == id)
+            .filter_map(|it| it.record.as_deref());
+        match write.head.get(lang) {
+            "" => own
+                .next()
+                .map(|it| words::operation(it, lang))
+                .unwrap_or_default(),
+            head => vec![head.to_owned(), write.label.get(lang).to_owned()],
+        }
+    }
+
+    /// The names of the writes that have a row, joined where two share one, with that row and whether it is highlighted.
+    fn heads(&self) -> Vec<(usize, bool, Vec<String>)> {
+        let mut heads: Vec<(usize, bool, Vec<String>)> = Vec::new();
+        for ((write, id), row) in self
+            .outline
+            .story
+            .writes
+            .iter()
+            .zip(&self.scene.named)
+            .zip(&self.rows.named)
+        {
+            let is_highlighted = write.highlighted.contains(&self.scene.steps);
+            let Some(row) = row.filter(|_| is_highlighted || !write.head.is_empty()) else {
+                continue;
+            };
+            let texts = self.head(write, *id);
+            match heads.iter_mut().find(|(other, ..)| *other == row) {
+                Some((_, true, other)) if is_highlighted && *other != texts => {
+                    *other = other
+                        .iter()
+                        .zip(&texts)
+                        .map(|(one, two)| format!("{one} / {two}"))
+                        .collect();
+                    other.push(self.plan.lang.pick("two writes", "两个写入").to_owned());
+                }
+                Some(other) if is_highlighted => *other = (row, true, texts),
+                Some(_) => {}
+                None => heads.push((row, is_highlighted, texts)),
+            }
+        }
+        heads
+    }
+
+    fn side_label(&mut self, name: &str, (x, y): (f32, f32), words: Words) {
+        if let Some(mark) = self.label(
+            (None, name),
+            point(x, y),
+            Words {
+                anchor: Anchor::End,
+                ..words
+            },
+        ) {
+            mark.is_optional = true;
+        }
+    }
+
+    fn names(&mut self, left: f32, x: f32) {
+        let (plan, m, lang) = (self.plan, self.plan.metrics, self.plan.lang);
+        let middle = |row: usize| plan.row_y(row) + plan.record_height().0 / 2.0;
+        let quiet = |text: &str| fitting(regular(m.small), x - left, &[text], "text-quiet");
+        for (nth, (row, is_highlighted, texts)) in self.heads().into_iter().enumerate() {
+            let words = match is_highlighted {
+                true => fitting(bold(m.font), x - left - 4.0, &texts, ""),
+                false => fitting(regular(m.small), x - left, &texts, "text-quiet"),
+            };
+            self.side_label(&format!("head{nth}"), (x, middle(row)), words);
+        }
+        self.add(
+            None,
+            "boundary",
+            (
+                Layer::Machine,
+                area(left, plan.disk_top, x + 4.0 - left, 0.0),
+            ),
+            Shape::Boundary,
+        );
+        self.side_label(
+            "memory",
+            (x, plan.disk_top - m.small * 0.7),
+            quiet(lang.pick("memory", "内存")),
+        );
+        self.side_label(
+            "disk",
+            (x, plan.disk_top + m.small * 0.6),
+            quiet(lang.pick("disk", "磁盘")),
+        );
+        if self.outline.story.is_bare && self.rows.len() > 1 {
+            self.side_label(
+                "older",
+                (x, middle(0)),
+                quiet(lang.pick("older writes", "更早的写入")),
+            );
+        }
+        if self.outline.has_epochs {
+            let y = (plan.log_bottom + plan.disk_bottom) / 2.0 + 1.0;
+            self.side_label("epochs", (x, y), quiet(lang.pick("epoch", "纪元")));
+        }
+    }
+
+    /// Without a margin the highlight is named by a key below the picture.
+    fn upright_names(&mut self) {
+        let (plan, m, lang) = (self.plan, self.plan.metrics, self.plan.lang);
+        for (name, word, top, bottom) in [
+            (
+                "memory",
+                lang.pick("memory", "内存"),
+                plan.memory_top,
+                plan.disk_top,
+            ),
+            (
+                "disk",
+                lang.pick("disk", "磁盘"),
+                plan.disk_top,
+                plan.disk_bottom,
+            ),
+        ] {
+            let place = Area::around(point(m.small / 2.0 + 0.5, (top + bottom) / 2.0), 0.0, 0.0);
+            self.add(None, name, (Layer::Words, place), Shape::Upright(word))
+                .is_optional = true;
+        }
+        let heads = self
+            .heads()
+            .into_iter()
+            .filter(|(_, is_highlighted, _)| *is_highlighted);
+        let names: Vec<String> = heads
+            .filter_map(|(.., texts)| texts.into_iter().next())
+            .collect();
+        let words = fitting(
+            bold(m.small),
+            plan.width - plan.left - 32.0,
+            &[names.join(lang.pick(", ", "，"))],
+            "",
+        );
+        if self.overlay.bracket.is_none() && plan.buttons == 0.0 && !words.text.is_empty() {
+            let y = plan.disk_bottom + m.rim + m.small;
+            self.add(
+                None,
+                "key",
+                (Layer::Highlight, area(plan.left, y - 6.0, 22.0, 12.0)),
+                Shape::Highlight,
+            );
+            self.label(
+                (None, "head"),
+                point(plan.left + 28.0, y),
+                Words {
+                    anchor: Anchor::Start,
+                    ..words
+                },
+            );
+        }
+    }
+
+    fn bracket(&mut self) {
+        let (plan, m) = (self.plan, self.plan.metrics);
+        let Some((servers, text)) = &self.overlay.bracket else {
+            return;
+        };
+        let runs = self
+            .columns
+            .servers
+            .chunk_by(|a, b| servers.contains(&a.id) == servers.contains(&b.id));
+        let runs = runs.filter(|run| servers.contains(&run[0].id));
+        let spans: Vec<(f32, f32)> = runs
+            .map(|run| (run[0].x, run[run.len() - 1].x + run[run.len() - 1].width))
+            .collect();
+        let (Some((left, _)), Some((_, right))) = (spans.first().copied(), spans.last().copied())
+        else {
+            return;
+        };
+        let y = plan.disk_bottom + m.rim + m.either(11.0, 5.0);
+        for (nth, (from, to)) in spans.into_iter().enumerate() {
+            self.add(
+                None,
+                &format!("bracket{nth}"),
+                (Layer::Words, area(from, y, to - from, 0.0)),
+                Shape::Bracket,
+            );
+        }
+        let words = fitting(bold(m.font), plan.width - 4.0, &[text.get(plan.lang)], "");
+        let half = words.font.width(&words.text) / 2.0 + 2.0;
+        let at = point(
+            within((left + right) / 2.0, half, plan.width - half),
+            y + m.font / 2.0 + m.either(9.0, 4.0),
+        );
+        if let Some(mark) = self.label((None, "joined"), at, words) {
+            mark.data = Some(("bracket", "story".to_owned(), ""));
+        }
+    }
+}

@@ -1,0 +1,162 @@
+//! The marks of one scene in one plan. A mark has a key that lasts from scene to scene, a box that can glide, and a cause
+//! that says when it changes.
+
+mod client;
+mod disk;
+mod margin;
+mod memory;
+mod pile;
+mod server;
+
+pub(super) use client::client_status;
+pub(super) use pile::Pile;
+pub(super) use server::role_words;
+
+use std::rc::Rc;
+
+use super::columns::Columns;
+use super::draw::{Shape, Words};
+use super::geometry::{Area, Point};
+use super::outline::Outline;
+use super::plan::Plan;
+use super::rows::Rows;
+use super::scene::Scene;
+use super::story::Overlay;
+use super::svg::Anchor;
+use super::width::Font;
+use zablab_sim::world::End;
+use zablab_store::base::ServerId;
+
+/// One thing in the picture.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Mark {
+    pub(super) key: Rc<str>,
+    pub(super) layer: Layer,
+    pub(super) area: Area,
+    /// How far a ring has run down or a line is drawn, from 0 to 1.
+    pub(super) level: f32,
+    pub(super) shape: Shape,
+    /// It changes when a message reaches this end, if one does.
+    pub(super) owner: Option<End>,
+    /// Of several messages, that of this server counts.
+    pub(super) sender: Option<ServerId>,
+    pub(super) entrance: Entrance,
+    pub(super) delay: f32,
+    /// `data-kind`, `data-id` and `data-state`.
+    pub(super) data: Option<(&'static str, String, &'static str)>,
+    /// It is left out where its words would cover others.
+    pub(super) is_optional: bool,
+}
+
+/// The order of painting.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Layer {
+    Machine,
+    Highlight,
+    Outline,
+    Card,
+    Record,
+    Words,
+    Token,
+}
+
+/// How a new mark comes in.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Entrance {
+    Fades,
+    /// It comes from its server's token, if a message brought it.
+    Arrives,
+    /// It is drawn from one end to the other.
+    Grows,
+    /// It is a ring that runs down to its level.
+    RunsDown,
+}
+
+/// Collects the marks of a scene.
+struct Sheet<'a> {
+    plan: &'a Plan,
+    columns: &'a Columns,
+    scene: &'a Scene,
+    outline: &'a Outline,
+    overlay: &'a Overlay,
+    rows: Rows,
+    marks: Vec<Mark>,
+}
+
+pub(super) fn of(
+    plan: &Plan,
+    columns: &Columns,
+    scene: &Scene,
+    (outline, overlay): (&Outline, &Overlay),
+) -> Vec<Mark> {
+    let mut sheet = Sheet {
+        plan,
+        columns,
+        scene,
+        outline,
+        overlay,
+        rows: Rows::of(scene, outline, plan.rows),
+        marks: Vec::new(),
+    };
+    for (server, activity) in scene.servers() {
+        if let Some(column) = columns.server(server.id) {
+            sheet.server(column, server, activity);
+            sheet.disk(column, server, activity);
+            sheet.memory(column, server, activity);
+        }
+    }
+    sheet.clients();
+    sheet.margins();
+    sheet.marks
+}
+
+impl Sheet<'_> {
+    fn add(
+        &mut self,
+        owner: Option<End>,
+        name: &str,
+        (layer, area): (Layer, Area),
+        shape: Shape,
+    ) -> &mut Mark {
+        let key = match owner {
+            Some(End::Server(id)) => format!("{id}/{name}"),
+            Some(End::Client(id)) => format!("client{}/{name}", id.0),
+            None => name.to_owned(),
+        };
+        self.marks.push_mut(Mark {
+            key: key.into(),
+            layer,
+            area,
+            level: 1.0,
+            shape,
+            owner,
+            sender: None,
+            entrance: Entrance::Fades,
+            delay: 0.0,
+            data: None,
+            is_optional: false,
+        })
+    }
+
+    /// A line of text; nothing if it is empty.
+    fn label(
+        &mut self,
+        (owner, name): (Option<End>, &str),
+        at: Point,
+        words: Words,
+    ) -> Option<&mut Mark> {
+        let area = Area::around(at, 0.0, 0.0);
+        (!words.text.is_empty())
+            .then(|| self.add(owner, name, (Layer::Words, area), Shape::Words(words)))
+    }
+}
+
+/// The first of the texts that fits, centred.
+fn fitting<T: AsRef<str>>(font: Font, room: f32, texts: &[T], class: &'static str) -> Words {
+    Words {
+        text: font.fitting(room, texts),
+        font,
+        anchor: Anchor::Middle,
+        class,
+    }
+}

@@ -1,0 +1,143 @@
+//! The log of one server as it is drawn: records of the same row become one box.
+
+use super::super::rows::{self, Rows};
+use super::super::scene::Activity;
+use super::super::state::{Held, Look, Server};
+use super::super::words;
+use zablab_store::model::Zxid;
+
+/// The boxes of a log, from the oldest.
+pub(in crate::stage) struct Pile<'a> {
+    pub(in crate::stage) stacks: Vec<Stack<'a>>,
+}
+
+/// Records that share a box.
+#[derive(Clone, Debug)]
+pub(in crate::stage) struct Stack<'a> {
+    pub(in crate::stage) row: usize,
+    /// The records, as far as they are among the newest of the log.
+    pub(in crate::stage) records: Vec<&'a Held>,
+    /// The zxids at its ends, where they are known.
+    first: Option<Zxid>,
+    last: Option<Zxid>,
+    /// That of the record that is furthest behind or worst off.
+    pub(in crate::stage) look: Look,
+    pub(in crate::stage) is_durable: bool,
+}
+
+impl<'a> Pile<'a> {
+    pub(in crate::stage) fn of(server: &'a Server, activity: &'a Activity, rows: &Rows) -> Self {
+        let mut stacks: Vec<Stack<'a>> = Vec::new();
+        let log = rows::log(server, &activity.gone);
+        if let Some((first, last)) = server.older {
+            let (low, high) = (
+                rows.row_of(first).unwrap_or(0),
+                rows.row_of(last).unwrap_or(0),
+            );
+            let next = log.iter().find(|it| it.zxid > last);
+            stacks.extend((low..=high).map(|row| Stack {
+                row,
+                records: Vec::new(),
+                first: (row == low).then_some(first),
+                last: if row == high {
+                    Some(last)
+                } else {
+                    rows.last_of(row)
+                },
+                // Older records are at least as far as the oldest one that is known.
+                look: match next.map(|it| it.look) {
+                    Some(look @ (Look::Durable | Look::Applied)) => look,
+                    _ => Look::Committed,
+                },
+                is_durable: true,
+            }));
+        }
+        for held in log {
+            let row = rows.row_of(held.zxid).unwrap_or(0);
+            let mate = stacks
+                .iter_mut()
+                .rfind(|it| (it.row, it.is_durable) == (row, held.is_durable));
+            match mate {
+                Some(stack) => stack.add(held),
+                None => stacks.push(Stack {
+                    row,
+                    records: vec![held],
+                    first: Some(held.zxid),
+                    last: Some(held.zxid),
+                    look: held.look,
+                    is_durable: held.is_durable,
+                }),
+            }
+        }
+        Self { stacks }
+    }
+
+    /// Joins the oldest of the boxes that are not forced, until there are so many.
+    pub(in crate::stage) fn limit_floating(&mut self, most: usize) {
+        loop {
+            let floating: Vec<usize> = (0..self.stacks.len())
+                .filter(|at| !self.stacks[*at].is_durable)
+                .collect();
+            if floating.len() <= most.max(1) {
+                return;
+            }
+            for held in self.stacks.remove(floating[1]).records {
+                self.stacks[floating[0]].add(held);
+            }
+        }
+    }
+}
+
+impl<'a> Stack<'a> {
+    /// One box cannot show what is there and what is gone, so it shows what is there.
+    fn add(&mut self, held: &'a Held) {
+        let is_absent = |look: Look| look.is_gone() || look == Look::InSnapshot;
+        if is_absent(held.look) && !is_absent(self.look) {
+            return;
+        }
+        if is_absent(self.look) && !is_absent(held.look) {
+            self.records.clear();
+            (self.first, self.look) = (Some(held.zxid), held.look);
+        }
+        self.look = match self.look.max(held.look) {
+            worst if worst > Look::InSnapshot => worst,
+            _ => self.look.min(held.look),
+        };
+        self.last = self.last.max(Some(held.zxid));
+        self.records.push(held);
+    }
+
+    /// The one record in it, unless it is a range.
+    pub(in crate::stage) fn single(&self) -> Option<&'a Held> {
+        self.records
+            .first()
+            .copied()
+            .filter(|_| self.first == self.last)
+    }
+
+    pub(in crate::stage) const fn last(&self) -> Option<Zxid> {
+        self.last
+    }
+
+    /// Its zxids, the longest form first.
+    pub(in crate::stage) fn number(&self) -> [String; 3] {
+        let Some(last) = self.last else {
+            return ["…", "", ""].map(str::to_owned);
+        };
+        match self.first {
+            Some(first) if first == last => [
+                last.on_page().to_string(),
+                last.counter().to_string(),
+                String::new(),
+            ],
+            first => {
+                let up_to = format!("…{}", last.on_page());
+                [
+                    first.map_or_else(|| up_to.clone(), |first| words::range((first, last))),
+                    up_to,
+                    "…".to_owned(),
+                ]
+            }
+        }
+    }
+}

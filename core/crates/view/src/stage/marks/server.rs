@@ -1,0 +1,181 @@
+//! The machine of a server: its memory and disk, its token, its role, and its link to the leader.
+
+use super::super::columns::Column;
+use super::super::draw::{Shape, Token};
+use super::super::geometry::{Area, area, point};
+use super::super::scene::Activity;
+use super::super::state::{Role, Server, State};
+use super::super::width::{bold, regular};
+use super::super::words;
+use super::{Entrance, Layer, Sheet, fitting};
+use crate::Lang;
+use zablab_sim::world::End;
+
+/// What stands below a token, the longest form first.
+pub(in crate::stage) fn role_words(
+    state: &State,
+    server: &Server,
+    lang: Lang,
+) -> [&'static str; 2] {
+    match () {
+        () if server.is_frozen => [lang.pick("frozen", "已冻结"), lang.pick("frozen", "冻结")],
+        () if state.is_overtaken(server) => [
+            lang.pick("thinks it leads", "自以为是领导者"),
+            lang.pick("leader?", "领导者？"),
+        ],
+        () => words::role(server.role, lang),
+    }
+}
+
+/// `data-state`, as in the full view.
+const fn state_word(server: &Server) -> &'static str {
+    match server.role {
+        _ if server.is_frozen => "paused",
+        Role::Leader | Role::Elected | Role::Peer => "leading",
+        Role::Follower | Role::Observer | Role::Joining if server.is_observer => "observing",
+        Role::Follower | Role::Observer | Role::Joining => "following",
+        Role::Looking => "looking",
+        Role::Starting => "starting",
+        Role::NoPower | Role::Stopped | Role::Refuses => "down",
+    }
+}
+
+impl Sheet<'_> {
+    pub(super) fn server(&mut self, column: &Column, server: &Server, activity: &Activity) {
+        let (plan, state) = (self.plan, &self.scene.state);
+        let owner = Some(End::Server(server.id));
+        let class = match server.role {
+            role if role.is_down() => "memory-off",
+            _ if server.is_frozen => "memory-frozen",
+            Role::Leader => "memory-leads",
+            _ => "",
+        };
+        let memory = area(
+            column.x,
+            plan.memory_top,
+            column.width,
+            plan.disk_top - plan.memory_top,
+        );
+        let disk = area(
+            column.x,
+            plan.disk_top,
+            column.width,
+            plan.disk_bottom - plan.disk_top,
+        );
+        self.add(
+            owner,
+            "memory",
+            (Layer::Machine, memory),
+            Shape::Memory(class),
+        );
+        self.add(owner, "disk", (Layer::Machine, disk), Shape::Disk);
+        self.add(owner, "walls", (Layer::Outline, disk), Shape::Walls);
+
+        let waits = server.ballot.as_ref().is_some_and(|it| it.waits);
+        let around = Area::around(
+            point(column.middle(), plan.memory_top),
+            column.token,
+            column.token,
+        );
+        let has_ring = column.width >= column.token * 1.5;
+        if (activity.times_out || waits) && has_ring {
+            let hue = if waits { "hue-lead" } else { "hue-loss" };
+            let ring = self.add(
+                owner,
+                "timeout",
+                (Layer::Token, around),
+                Shape::Timeout(hue),
+            );
+            (ring.entrance, ring.level) = (Entrance::RunsDown, if waits { 0.3 } else { 0.06 });
+        }
+        let token = Token {
+            id: server.id,
+            role: server.role,
+            is_observer: server.is_observer,
+            is_frozen: server.is_frozen,
+            is_overtaken: state.is_overtaken(server),
+            has_ring: has_ring && server.role == Role::Looking && !waits,
+        };
+        self.add(owner, "token", (Layer::Token, around), Shape::Token(token))
+            .data = Some(("server", server.id.to_string(), state_word(server)));
+        self.role(column, server, activity);
+
+        let Some(leader) = server.follows.filter(|it| *it != server.id) else {
+            return;
+        };
+        let ends = (End::Server(server.id), End::Server(leader));
+        if let Some(route) = self.columns.route(plan, ends, 0) {
+            let is_broken = state.is_down(ends.1) || state.is_cut(ends.0, ends.1);
+            self.link(owner, &format!("link/{leader}"), route, is_broken);
+        }
+    }
+
+    /// The height of the line below a token, if there is room for one above the card.
+    pub(super) fn role_y(
+        &self,
+        column: &Column,
+        server: &Server,
+        activity: &Activity,
+    ) -> Option<f32> {
+        let (plan, m) = (self.plan, &self.plan.metrics);
+        let has_ring = (server.role == Role::Looking || activity.times_out)
+            && column.width >= column.token * 1.5;
+        let y = plan.memory_top
+            + column.token * if has_ring { 0.8 } else { 0.5 }
+            + m.font * m.either(0.95, 0.8);
+        let card = match () {
+            () if server.ballot.is_none() => 0.0,
+            () if self.shows_ballots(column) => m.either(112.0, 74.0),
+            () => m.either(40.0, 30.0),
+        };
+        (y + m.font / 2.0 + card <= plan.disk_top - m.rim).then_some(y)
+    }
+
+    fn role(&mut self, column: &Column, server: &Server, activity: &Activity) {
+        let Some(y) = self.role_y(column, server, activity) else {
+            return;
+        };
+        let (lang, m) = (self.plan.lang, &self.plan.metrics);
+        let mut texts = role_words(&self.scene.state, server, lang).map(str::to_owned);
+        let ms = self.outline.patience.as_ms();
+        let class = match server.role {
+            role if role.is_down() => "text-on-off",
+            _ if server.is_frozen => "",
+            _ if activity.times_out => {
+                let time = if ms.is_multiple_of(1_000) {
+                    format!("{} s", ms / 1_000)
+                } else {
+                    format!("{ms} ms")
+                };
+                let silence = lang.pick("silence", "无消息");
+                texts = [
+                    if server.role == Role::Follower {
+                        format!("{silence} {time}")
+                    } else {
+                        String::new()
+                    },
+                    silence.to_owned(),
+                ];
+                "hue-loss text-hue"
+            }
+            _ if self.scene.state.is_overtaken(server) => "hue-loss text-hue",
+            Role::Leader | Role::Elected | Role::Looking => "hue-lead text-hue",
+            Role::Follower | Role::Observer | Role::Peer => "text-quiet",
+            _ => "",
+        };
+        let font = if class == "text-quiet" { regular } else { bold };
+        let room = column.width - 4.0;
+        let fits = font(m.font).width(&texts[1]) <= room;
+        let words = fitting(
+            font(if fits { m.font } else { m.font.min(13.0) }),
+            room,
+            &texts,
+            class,
+        );
+        self.label(
+            (Some(End::Server(server.id)), "role"),
+            point(column.middle(), y),
+            words,
+        );
+    }
+}

@@ -1,0 +1,55 @@
+//! The stage: the picture of a run in which the mechanism can be seen, move by move.
+//!
+//! ```text
+//!        ╭──( ACK 6 )──────────────╮        the network: messages ride their wires
+//!     ┌─[S1]──┐   ┌─[S2]──┐   ┌─[S3]──┐
+//!     │ tree  │   │ ┄ 6 ┄ │   │ ■ □│□ │     memory: one card, and records that are not forced yet
+//!     ├───────┤   ├───────┤   ├───────┤
+//!     │   6   │   │       │   │   6   │     the disk: the log is a pile, and its n-th record
+//!     │  1–5  │   │  1–5  │   │  1–5  │     has the same height on every server
+//!     └───────┘   └───────┘   └───────┘
+//! ```
+//! Facts, layout and time are three separate steps, and none of them knows a scenario or a browser:
+//!
+//! ```text
+//!   Timeline, Story ──► Stage        the moves, and a Scene after each: facts without any position
+//!   Stage, Overlay  ──► Shot         one move, with the scenes before and after it
+//!   Shot, a box     ──► Animation    plan, columns and rows give keyed marks; wires carry the messages
+//!   Animation, time ──► Picture      keyed SVG groups, which a page mounts and a file can hold
+//! ```
+//! Text is measured by a table of widths, so the same run gives the same picture everywhere. A label tries its long form,
+//! then shorter ones, and is left out rather than cut. The classes of the SVG are styled in `static/stage.css`.
+
+mod animation;
+mod columns;
+mod draw;
+mod geometry;
+mod marks;
+mod outline;
+mod people;
+mod plan;
+mod rows;
+mod scene;
+mod sends;
+mod sequence;
+mod shot;
+mod state;
+mod story;
+mod svg;
+mod table;
+mod timing;
+mod width;
+mod wires;
+mod words;
+
+pub use animation::Animation;
+pub use draw::definitions;
+pub use geometry::Area;
+pub use scene::Scene;
+pub use sends::{Course, Send};
+pub use sequence::Stage;
+pub use shot::Shot;
+pub use state::{Held, Look, Role, Server, State};
+pub use story::{NamedWrite, Overlay, Story, Which};
+pub use svg::{Group, Label, Picture};
+pub use table::Table;

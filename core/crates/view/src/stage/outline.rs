@@ -1,0 +1,195 @@
+//! What a run needs room for. It is found once from all scenes, so that the picture does not jump from move to move.
+
+use std::ops::Range;
+use std::sync::Arc;
+
+use super::rows::{ROWS_MAX, Rows};
+use super::scene::{Counted, Scene};
+use super::sends::Course;
+use super::state::{self, Look, Role};
+use super::story::Story;
+use super::wires;
+use zablab_sim::history::Timeline;
+use zablab_sim::protocol::zab::election::Criterion;
+use zablab_sim::world::{Command, End};
+use zablab_store::base::{ClientId, Duration, ServerId};
+use zablab_store::model::{Epoch, Zxid};
+
+/// The facts about a whole run that its layout depends on.
+#[derive(Clone, Debug)]
+pub(super) struct Outline {
+    pub(super) story: Story,
+    /// The servers from left to right: by id, grouped by the first partition.
+    pub(super) order: Vec<ServerId>,
+    /// The clients that take part, and whether each is nearer to the right end.
+    pub(super) clients: Vec<(ClientId, bool)>,
+    pub(super) voters: usize,
+    /// The voters that elect and establish a leader, and those that a commit needs.
+    pub(super) needed: (usize, usize),
+    pub(super) criteria: [Criterion; 3],
+    /// How long a server waits for its leader.
+    pub(super) patience: Duration,
+    /// Records up to this one were old when the story began.
+    pub(super) settled: Zxid,
+    pub(super) rows: usize,
+    pub(super) lanes: usize,
+    pub(super) has_snapshots: bool,
+    pub(super) has_epochs: bool,
+    pub(super) has_counts: bool,
+    pub(super) has_disk_faults: bool,
+    /// Some client uses a server that does not stand next to it.
+    pub(super) has_far_clients: bool,
+    /// The epoch that is left out of zxids.
+    only_epoch: Option<Epoch>,
+}
+
+impl Outline {
+    pub(super) fn of(
+        scenes: &[Arc<Scene>],
+        story: Story,
+        timeline: &Timeline,
+        span: &Range<u64>,
+    ) -> Self {
+        let (world, config) = (timeline.world(), timeline.world().config());
+        let states = || scenes.iter().map(|it| &it.state);
+        let sends = || scenes.iter().flat_map(|it| &it.sends);
+        let servers = || states().flat_map(|it| &it.servers);
+        let parted = states().find(|it| it.sides.len() > 1);
+        let order = parted.map_or_else(
+            || world.hosts().iter().map(|it| it.id).collect(),
+            |it| it.sides.concat(),
+        );
+        let mut epochs = servers()
+            .flat_map(|it| &it.records)
+            .map(|it| it.zxid.epoch());
+        let first_epoch = epochs.next().filter(|_| story.hides_epoch);
+        let commands = timeline.recording().commands.iter();
+        let mut commands = commands
+            .filter(|it| it.at_step < span.end)
+            .map(|it| &*it.command);
+        let is_of_snapshots = |it: &Command| {
+            matches!(
+                it,
+                Command::Snapshot(_) | Command::Purge { .. } | Command::AdminRestore { .. }
+            )
+        };
+        // A server whose log does not begin with the first write would stand on nothing without its snapshot.
+        let rests_on_snapshot = |it: &Arc<state::Server>| {
+            let logged = it.records.iter().find(|it| it.look != Look::InSnapshot);
+            let first = it
+                .older
+                .map(|(first, _)| first)
+                .or(logged.map(|it| it.zxid));
+            it.snapshot.is_some_and(|end| {
+                end.counter() > 0 && first.is_none_or(|first| first > end || first.counter() > 1)
+            })
+        };
+        let counts = || {
+            scenes
+                .iter()
+                .flat_map(|it| &it.activities)
+                .flat_map(|it| &it.counts)
+        };
+        let mut outline = Self {
+            clients: clients(scenes, &story, &order),
+            voters: config.ensemble.voters.len(),
+            needed: state::needed(world),
+            criteria: Criterion::order(config.switches),
+            patience: config.tick.times(u64::from(config.sync_limit)),
+            settled: settled(&scenes[0]),
+            rows: 1,
+            lanes: scenes
+                .iter()
+                .map(|it| wires::lanes_needed(&it.sends, &order))
+                .fold(1, usize::max),
+            has_snapshots: commands.any(is_of_snapshots) || servers().any(rests_on_snapshot),
+            has_epochs: !story.is_bare
+                && story.focus.catch_ups
+                && sends().any(|it| it.word == "leaderinfo" && it.course == Course::Arrives),
+            has_counts: !story.is_bare && counts().any(|it| !matches!(it.of, Counted::Votes(_))),
+            has_disk_faults: servers().any(|it| it.disk_fault.is_some()),
+            has_far_clients: false,
+            only_epoch: first_epoch.filter(|first| epochs.all(|it| it == *first)),
+            order,
+            story,
+        };
+        let is_far = |(id, is_right): &(ClientId, bool)| {
+            let nearest = if *is_right {
+                outline.order.last()
+            } else {
+                outline.order.first()
+            };
+            let mut own = scenes
+                .iter()
+                .flat_map(|it| &it.people)
+                .filter(|it| it.id == *id);
+            own.any(|it| it.server.is_some_and(|server| Some(&server) != nearest))
+        };
+        outline.has_far_clients = outline.clients.iter().any(is_far);
+        let rows = scenes
+            .iter()
+            .map(|it| Rows::of(it, &outline, ROWS_MAX).len());
+        outline.rows = rows.fold(2, usize::max);
+        outline
+    }
+
+    /// A text with its zxids as this story writes them.
+    pub(super) fn numbered(&self, text: &str) -> String {
+        match self.only_epoch {
+            Some(epoch) => text.replace(&format!("e{epoch}·"), ""),
+            None => text.to_owned(),
+        }
+    }
+}
+
+/// The newest write that every server that holds anything knows to be committed.
+fn settled(scene: &Scene) -> Zxid {
+    let newest = scene
+        .state
+        .servers
+        .iter()
+        .filter(|it| it.role != Role::Starting)
+        .filter_map(|server| {
+            let mut records = server.records.iter();
+            Some(
+                records
+                    .rfind(|it| matches!(it.look, Look::Committed | Look::Applied))?
+                    .zxid,
+            )
+        });
+    newest.min().unwrap_or(Zxid::ZERO)
+}
+
+/// Those that the story names or that act. Where none does, the one that was there first stands for all.
+fn clients(scenes: &[Arc<Scene>], story: &Story, order: &[ServerId]) -> Vec<(ClientId, bool)> {
+    let mut acting: Vec<End> = Vec::new();
+    for send in scenes
+        .iter()
+        .flat_map(|it| &it.sends)
+        .filter(|it| it.word != "connect" && it.word != "connected")
+    {
+        for end in [send.from, send.to] {
+            if !acting.contains(&end) {
+                acting.push(end);
+            }
+        }
+    }
+    let mut found: Vec<(ClientId, usize)> = Vec::new();
+    for person in scenes.iter().flat_map(|it| &it.people) {
+        let is_named = story
+            .people
+            .iter()
+            .any(|(name, _)| *name == person.name_in_script);
+        let takes_part =
+            is_named || story.people.is_empty() || acting.contains(&End::Client(person.id));
+        if takes_part && !found.iter().any(|(id, _)| *id == person.id) {
+            let place = order.iter().position(|it| Some(*it) == person.server);
+            found.push((person.id, place.unwrap_or(0)));
+        }
+    }
+    let side = |(id, place): &(ClientId, usize)| {
+        let is_last = found.iter().all(|(other, at)| (at, other) <= (place, id));
+        (*id, found.len() > 1 && is_last)
+    };
+    found.iter().map(side).collect()
+}

@@ -1,0 +1,187 @@
+//! Clients as the stage shows them: a name, what each is busy with, and what it has been told.
+
+use super::state::Client;
+use super::story::{NamedWrite, Story, Which};
+use crate::clients::{self, ClientState, OutcomeView};
+use crate::{Text, caption};
+use zablab_sim::world::{Invocation, RequestOutcome};
+use zablab_store::base::{ClientId, ServerId};
+use zablab_store::model::{ErrorCode, ReplyBody};
+
+/// A client in a scene. Texts come in several lengths, the longest first.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Person {
+    pub(super) id: ClientId,
+    pub(super) name_in_script: String,
+    pub(super) name: Text,
+    /// The server that it uses or tries, while it has not ended.
+    pub(super) server: Option<ServerId>,
+    pub(super) is_connected: bool,
+    pub(super) is_frozen: bool,
+    pub(super) does: Vec<Text>,
+    pub(super) status: Vec<Text>,
+    pub(super) tone: Tone,
+    /// The write for which it got its OK is lost.
+    pub(super) has_lost: bool,
+}
+
+/// Whether news is good or bad.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Tone {
+    Neutral,
+    Good,
+    Bad,
+}
+
+impl Person {
+    /// `earlier` is the number of requests that it had made when the story began.
+    pub(super) fn of(client: &Client, earlier: usize, story: &Story) -> Self {
+        let view = &client.view;
+        let has_ended = matches!(view.state, ClientState::Closed | ClientState::Expired);
+        let (does, mut status, mut tone) = busy_with(client, earlier, story);
+        match view.state {
+            ClientState::Expired => {
+                status = vec![
+                    text!("session expired", "会话已过期"),
+                    text!("expired", "已过期"),
+                ];
+                tone = Tone::Bad;
+            }
+            ClientState::Closed => {
+                (status, tone) = (vec![text!("closed", "已关闭")], Tone::Neutral)
+            }
+            ClientState::Connecting if status.is_empty() => {
+                status = vec![text!("connecting", "正在连接")]
+            }
+            ClientState::Connecting | ClientState::Connected => {}
+        }
+        let named = story.people.iter().find(|(name, _)| *name == view.name);
+        Self {
+            id: view.id,
+            name_in_script: view.name.clone(),
+            name: named.map_or_else(|| Text::same(&view.name), |(_, name)| name.clone()),
+            server: view.server.filter(|_| !has_ended),
+            is_connected: view.state == ClientState::Connected && !view.cut,
+            is_frozen: view.paused,
+            does,
+            has_lost: tone == Tone::Good && client.has_lost,
+            status,
+            tone,
+        }
+    }
+}
+
+fn busy_with(client: &Client, earlier: usize, story: &Story) -> (Vec<Text>, Vec<Text>, Tone) {
+    if let Some(recipe) = &client.view.recipe {
+        let short = recipe
+            .standing
+            .map(|it| it.split(" /").next().unwrap_or(it).to_owned());
+        return (
+            vec![recipe.standing.clone(), short],
+            Vec::new(),
+            Tone::Neutral,
+        );
+    }
+    let history = &client.whole.history;
+    let own = story.writes.iter().filter_map(|write| match &write.which {
+        Which::Request(follow) if follow.client == client.view.name => Some((write, follow)),
+        _ => None,
+    });
+    let mut unsent = own.clone().filter(|(_, follow)| {
+        !history
+            .iter()
+            .any(|it| it.request.is_write() && follow.is_of(&it.request))
+    });
+    if let Some((write, _)) = unsent.next().filter(|_| history.len() <= earlier) {
+        let status = vec![text!("not sent yet", "尚未发送")];
+        return (write_name(write), status, Tone::Neutral);
+    }
+    let Some(asked) = history.last() else {
+        return (Vec::new(), Vec::new(), Tone::Neutral);
+    };
+    let is_write = asked.request.is_write();
+    let named = own
+        .clone()
+        .find(|(_, follow)| is_write && follow.is_of(&asked.request));
+    let is_at = |write: &NamedWrite| matches!(&write.which, Which::Request(it) if Some(&*it.path) == asked.request.path());
+    let read = story
+        .read
+        .as_ref()
+        .filter(|_| !is_write && story.writes.iter().any(is_at));
+    let does = match (named, read) {
+        (Some((write, _)), _) if !write.name.is_empty() => write_name(write),
+        (_, Some(what)) => vec![text!("reads {what}", "读取{what}"; what), what.clone()],
+        // What prepared a lesson is not what its people are busy with.
+        _ if history.len() <= earlier && !story.people.is_empty() => {
+            return (Vec::new(), Vec::new(), Tone::Neutral);
+        }
+        _ => request_name(asked, story),
+    };
+    let (status, tone) = status(asked, story);
+    (does, status, tone)
+}
+
+fn write_name(write: &NamedWrite) -> Vec<Text> {
+    let short = write
+        .name
+        .map(|it| it.split([':', '：']).next().unwrap_or(it).to_owned());
+    vec![write.name.clone(), short, write.label.clone()]
+}
+
+fn request_name(asked: &Invocation, story: &Story) -> Vec<Text> {
+    let word = match (story.people.is_empty(), asked.request.word()) {
+        (false, "getData") => text!("reads", "读取"),
+        (_, word) => Text::same(word),
+    };
+    let Some(path) = asked.request.path() else {
+        return vec![Text::same(caption::request(&asked.request)), word];
+    };
+    let name = path.rsplit('/').next().unwrap_or(path);
+    let with = |what: &str| word.map(|word| format!("{word} {what}"));
+    vec![with(path), with(name), word.clone()]
+}
+
+fn status(asked: &Invocation, story: &Story) -> (Vec<Text>, Tone) {
+    let ok = text!("✓ OK", "✓ 成功");
+    match (clients::outcome(&asked.outcome), &asked.outcome) {
+        (OutcomeView::Pending, _) => (vec![text!("waiting", "等待响应")], Tone::Neutral),
+        (OutcomeView::Unknown, _) => {
+            let words = vec![
+                text!("result unknown", "结果未知"),
+                text!("unknown", "未知"),
+            ];
+            (words, Tone::Bad)
+        }
+        (OutcomeView::NeverSent, _) => (vec![text!("never sent", "没有发出")], Tone::Bad),
+        (OutcomeView::Failed(name), RequestOutcome::Told { reply, .. }) => {
+            let words = match reply.error {
+                ErrorCode::NoNode if !asked.request.is_write() => text!("not there", "不存在"),
+                _ => Text::same(name),
+            };
+            (vec![words, text!("error", "出错")], Tone::Bad)
+        }
+        (_, RequestOutcome::Told { reply, .. }) if !asked.request.is_write() => {
+            let answer = match &reply.body {
+                ReplyBody::Data { data, .. } => value(
+                    &String::from_utf8_lossy(data.as_deref().unwrap_or_default()),
+                    story,
+                ),
+                ReplyBody::Children { names, .. } => {
+                    text!("children: {n}", "{n} 个子节点"; n = names.len())
+                }
+                _ => return (vec![ok], Tone::Good),
+            };
+            (
+                vec![answer.map(|it| format!("→ {it}")), answer, ok],
+                Tone::Good,
+            )
+        }
+        _ => (vec![ok], Tone::Good),
+    }
+}
+
+/// What the story calls this data, or else the data in quotes.
+pub(super) fn value(data: &str, story: &Story) -> Text {
+    let named = story.values.iter().find(|(it, _)| it == data);
+    named.map_or_else(|| Text::same(format!("“{data}”")), |(_, name)| name.clone())
+}

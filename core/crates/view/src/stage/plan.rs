@@ -1,0 +1,317 @@
+//! The plan: everything that stands still during a run in a box of some size. It shares out the height.
+//!
+//! ```text
+//!   clients, where they stand above
+//!   lanes of the network
+//!   memory_top ─────[S1]─────
+//!                   one card, and records that are not forced
+//!   disk_top   ══════════════
+//!                   rows of the log
+//!   log_bottom      the epoch files
+//!   disk_bottom ─────────────
+//!                   a bracket, a key, buttons
+//! ```
+//! There are three designs: roomy, tight and upright. A larger box magnifies the nearest one. A box that is too low first
+//! loses lanes, rows and room in memory, and only then is the picture made smaller.
+
+use super::geometry::within;
+use super::outline::Outline;
+use zablab_store::base::Lang;
+
+/// The sizes of one design.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) struct Metrics {
+    pub(super) is_roomy: bool,
+    pub(super) token: f32,
+    pub(super) font: f32,
+    pub(super) small: f32,
+    /// The height of a message's tag.
+    pub(super) tag: f32,
+    pub(super) lane: f32,
+    pub(super) pad: f32,
+    pub(super) gap: f32,
+    /// The width beside the servers in which a client stands.
+    pub(super) wing: f32,
+    /// Half the height of the ellipse on top of a disk.
+    pub(super) rim: f32,
+    pub(super) corner: f32,
+    /// The least and the greatest height of a row, and of memory.
+    row: (f32, f32),
+    memory: (f32, f32),
+}
+
+const ROOMY: Metrics = Metrics {
+    is_roomy: true,
+    token: 54.0,
+    font: 17.0,
+    small: 15.0,
+    tag: 34.0,
+    lane: 44.0,
+    pad: 14.0,
+    gap: 46.0,
+    wing: 176.0,
+    rim: 10.0,
+    corner: 28.0,
+    row: (32.0, 58.0),
+    memory: (176.0, 236.0),
+};
+const TIGHT: Metrics = Metrics {
+    is_roomy: false,
+    token: 30.0,
+    font: 12.0,
+    small: 12.0,
+    tag: 22.0,
+    lane: 25.0,
+    pad: 7.0,
+    gap: 14.0,
+    wing: 96.0,
+    rim: 5.0,
+    corner: 12.0,
+    row: (21.0, 34.0),
+    memory: (104.0, 150.0),
+};
+const UPRIGHT: Metrics = Metrics {
+    token: 36.0,
+    font: 13.0,
+    tag: 25.0,
+    lane: 29.0,
+    memory: (110.0, 160.0),
+    ..TIGHT
+};
+/// Narrower pictures are made smaller as a whole.
+const WIDTH_MIN: f32 = 320.0;
+
+/// Where things stand.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Plan {
+    pub(super) metrics: Metrics,
+    pub(super) lang: Lang,
+    pub(super) width: f32,
+    pub(super) height: f32,
+    pub(super) is_upright: bool,
+    /// Clients stand above the servers, and there is room for so many.
+    pub(super) clients_above: Option<usize>,
+    /// The room beside the servers.
+    pub(super) left: f32,
+    pub(super) right: f32,
+    /// Lanes for messages between servers, and the lane of clients' messages, counted from below.
+    pub(super) lanes: usize,
+    pub(super) client_lane: usize,
+    pub(super) rows: usize,
+    pub(super) row: f32,
+    pub(super) memory_top: f32,
+    pub(super) disk_top: f32,
+    pub(super) log_bottom: f32,
+    pub(super) disk_bottom: f32,
+    /// The height of the buttons below each server.
+    pub(super) buttons: f32,
+}
+
+impl Metrics {
+    /// The first value in the roomy design, and the second in the others.
+    pub(super) const fn either(&self, roomy: f32, other: f32) -> f32 {
+        if self.is_roomy { roomy } else { other }
+    }
+}
+
+impl Plan {
+    pub(super) fn new(
+        outline: &Outline,
+        (width, height): (f32, f32),
+        buttons: usize,
+        lang: Lang,
+    ) -> Self {
+        let (design, drawn) = match () {
+            () if width >= 1_000.0 && height >= 540.0 => (ROOMY, (1_220.0, 600.0)),
+            () if width < height * 1.35 && height >= 270.0 => (UPRIGHT, (374.0, 400.0)),
+            () => (TIGHT, (696.0, 316.0)),
+        };
+        let mut zoom = (width / drawn.0)
+            .min(height / drawn.1)
+            .max(1.0)
+            .min(width / WIDTH_MIN);
+        loop {
+            let size = (width / zoom, height / zoom);
+            let (plan, lacking) = Self::at(outline, design, size, buttons, lang);
+            if lacking <= 0.0 {
+                return plan;
+            }
+            zoom = height / (size.1 + lacking + 0.5);
+        }
+    }
+
+    /// The plan for a box that is not scaled, and the height that the box lacks for it.
+    fn at(
+        outline: &Outline,
+        design: Metrics,
+        (width, height): (f32, f32),
+        buttons: usize,
+        lang: Lang,
+    ) -> (Self, f32) {
+        let is_upright = design == UPRIGHT;
+        let m = adjusted(design, outline, width, lang);
+        let servers = outline.order.len() as f32;
+        let wings_leave_room = width - m.wing * outline.clients.len() as f32 >= servers * 44.0;
+        let stand_above = outline.clients.len() > 2
+            || !outline.clients.is_empty() && (is_upright || !wings_leave_room);
+        let has_right = !stand_above && outline.clients.iter().any(|(_, is_right)| *is_right);
+        let left = match () {
+            () if is_upright || width < 500.0 && (stand_above || outline.clients.is_empty()) => {
+                18.0
+            }
+            () if stand_above || outline.clients.is_empty() => m.wing * 0.8,
+            () => m.wing,
+        };
+        let right = if has_right {
+            m.wing
+        } else {
+            m.either(12.0, 4.0)
+        };
+        let is_stacked = (width - left - right) / servers < buttons as f32 * m.either(120.0, 84.0);
+        let buttons = m.either(44.0, 32.0) * buttons.min(if is_stacked { 2 } else { 1 }) as f32;
+        let has_key = left < 20.0 && !outline.story.writes.is_empty();
+        let note = if outline.story.has_brackets || has_key {
+            m.font + m.either(24.0, 12.0)
+        } else {
+            4.0
+        };
+        let epochs = if outline.has_epochs {
+            m.small + m.either(10.0, 5.0)
+        } else {
+            0.0
+        };
+        let neck = m.rim
+            + m.either(12.0, 6.0)
+            + if outline.has_disk_faults {
+                m.small
+            } else {
+                0.0
+            };
+        let above = if stand_above {
+            m.either(62.0, 38.0)
+        } else {
+            0.0
+        };
+        let fixed = above
+            + (m.token + m.tag) / 2.0
+            + m.either(8.0, 2.0)
+            + neck
+            + epochs
+            + m.pad * 0.3
+            + m.rim
+            + note.max(buttons + 4.0);
+
+        let wants_client_lane =
+            !outline.clients.is_empty() && (stand_above || outline.has_far_clients);
+        let (mut lanes, mut own_lane, mut rows) = (
+            outline.lanes.min(2),
+            usize::from(wants_client_lane),
+            outline.rows,
+        );
+        let mut memory = m.memory.0;
+        let free = |lanes: usize| height - fixed - lanes as f32 * m.lane;
+        while free(lanes + own_lane) < memory + rows as f32 * m.row.0 {
+            match () {
+                () if rows > 4 => rows -= 1,
+                () if lanes + own_lane > 2 => own_lane = 0,
+                () if rows > 3 => rows -= 1,
+                () if own_lane > 0 => own_lane = 0,
+                () if lanes > 1 => lanes = 1,
+                () if memory == m.memory.0 => {
+                    memory = m.memory.0.min(m.token / 2.0 + m.either(120.0, 62.0)) - 1.0
+                }
+                () if rows > 2 => rows -= 1,
+                () => break,
+            }
+        }
+        let free = free(lanes + own_lane);
+        let lacking = memory + rows as f32 * m.row.0 - free;
+        let row = within((free - m.memory.1 * 0.9) / rows as f32, m.row.0, m.row.1);
+        let memory = (free - row * rows as f32).min(m.memory.1);
+        let spare = (free - row * rows as f32 - memory) / 2.0;
+        let memory_top = spare
+            + above
+            + (lanes + own_lane) as f32 * m.lane
+            + (m.token + m.tag) / 2.0
+            + m.either(8.0, 2.0);
+        let log_bottom = memory_top + memory + neck + row * rows as f32;
+        let plan = Self {
+            metrics: m,
+            lang,
+            width,
+            height,
+            is_upright,
+            clients_above: stand_above.then(|| {
+                outline
+                    .clients
+                    .len()
+                    .min(((width - left) / m.either(190.0, 112.0)) as usize)
+            }),
+            left,
+            right,
+            lanes,
+            client_lane: if own_lane > 0 || stand_above {
+                lanes + own_lane - 1
+            } else {
+                0
+            },
+            rows,
+            row,
+            memory_top,
+            disk_top: memory_top + memory,
+            log_bottom,
+            disk_bottom: log_bottom + epochs + m.pad * 0.3,
+            buttons,
+        };
+        (plan, lacking)
+    }
+
+    /// Is there no room at the left for words, so that those stand upright?
+    pub(super) fn has_no_margin(&self) -> bool {
+        self.left < 20.0
+    }
+
+    pub(super) fn lane_y(&self, lane: usize) -> f32 {
+        let m = &self.metrics;
+        self.memory_top - m.token / 2.0 - m.lane * (lane + 1) as f32
+    }
+
+    /// The height of a record, and the room between two.
+    pub(super) fn record_height(&self) -> (f32, f32) {
+        let between = self.metrics.either(7.0, 4.0);
+        (self.row - between, between)
+    }
+
+    /// The upper edge of the record in a row.
+    pub(super) fn row_y(&self, row: usize) -> f32 {
+        self.log_bottom - self.row * (row + 1) as f32 + self.record_height().1 / 2.0
+    }
+
+    /// The upper edge and the height of records that are not forced, which float above the disk.
+    pub(super) fn tray(&self) -> (f32, f32) {
+        let m = &self.metrics;
+        let height = self.record_height().0.min(m.either(38.0, 20.0));
+        (self.disk_top - m.rim - height - m.either(4.0, 2.0), height)
+    }
+}
+
+/// A design for so many servers, in that language. Chinese characters need 13 pixels to be read.
+fn adjusted(mut m: Metrics, outline: &Outline, width: f32, lang: Lang) -> Metrics {
+    if lang == Lang::Zh {
+        (m.font, m.small) = (m.font.max(13.0), m.small.max(13.0));
+    }
+    if outline.story.is_bare {
+        (m.memory, m.row.1) = match m.is_roomy {
+            true => ((150.0, 170.0), 68.0),
+            false => ((78.0, 100.0), 40.0),
+        };
+    }
+    match outline.order.len() {
+        6.. => (m.gap, m.pad) = (m.either(10.0, 3.0), m.either(8.0, 3.0)),
+        4.. if width < 500.0 => (m.gap, m.pad) = (5.0, 4.0),
+        _ if width < 500.0 => (m.gap, m.pad, m.wing) = (9.0, 5.0, 84.0),
+        4.. => m.gap /= 2.0,
+        _ => {}
+    }
+    m
+}

@@ -1,0 +1,277 @@
+//! A scene: the state after a move, and what the move did to get there. It holds facts only, no position and no time.
+
+use std::sync::Arc;
+
+use super::people::Person;
+use super::sends::Send;
+use super::state::{Held, Look, Role, Server, State};
+use crate::moves::{Kind, decisions};
+use crate::writes::WriteId;
+use zablab_sim::protocol::zab::Packet;
+use zablab_sim::protocol::zab::election::{Criterion, Vote};
+use zablab_sim::protocol::zab::state;
+use zablab_sim::protocol::{Config, Decision};
+use zablab_sim::world::{Actor, Cause, Payload, Step};
+use zablab_store::base::{Order, ServerId};
+use zablab_store::model::{Epoch, Zxid};
+
+/// The characters of a znode's value that are kept.
+const VALUE_MAX: usize = 24;
+
+/// What the stage shows after a move.
+#[derive(Clone, Debug, Default)]
+pub struct Scene {
+    /// The steps of the position after the move.
+    pub steps: u64,
+    /// The servers and the network.
+    pub state: State,
+    /// The messages of the move, and those that are still under way.
+    pub sends: Vec<Send>,
+    /// One for each server of the state.
+    pub(super) activities: Vec<Activity>,
+    /// The clients that have acted, the one that did so last first.
+    pub(super) people: Vec<Person>,
+    /// The writes that its messages and fsyncs are about.
+    pub(super) touched: Vec<Zxid>,
+    /// For each write that the story names, which one that is by now.
+    pub(super) named: Vec<Option<WriteId>>,
+    /// The znodes that were used last, newest first.
+    pub(super) paths: Vec<Arc<str>>,
+}
+
+/// What a server does in a move, and what its memory shows after it.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Activity {
+    pub(super) counts: Vec<Count>,
+    pub(super) comparison: Option<Comparison>,
+    pub(super) znodes: Vec<Znode>,
+    /// Records that the move took away. They stay in the picture until the next one.
+    pub(super) gone: Vec<Held>,
+    /// A TRUNC cuts its log behind this record.
+    pub(super) cut: Option<Zxid>,
+    pub(super) forces: bool,
+    pub(super) times_out: bool,
+}
+
+/// Voters that count towards a quorum, in the order in which they were heard.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Count {
+    pub(super) of: Counted,
+    pub(super) have: Vec<ServerId>,
+}
+
+/// What a quorum is needed for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Counted {
+    Votes(Vote),
+    Reports,
+    Promises(Epoch),
+    Logs,
+    Acks(Zxid),
+}
+
+/// A server compares a vote that it has received with its own.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Comparison {
+    pub(super) own: Vote,
+    pub(super) received: Vote,
+    pub(super) by: Criterion,
+    pub(super) is_adopted: bool,
+}
+
+/// A znode in the tree of one server.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct Znode {
+    pub(super) path: Arc<str>,
+    pub(super) value: String,
+    pub(super) is_ephemeral: bool,
+    /// The move has created or changed it.
+    pub(super) is_fresh: bool,
+    /// The move has deleted it.
+    pub(super) is_gone: bool,
+}
+
+/// A move with the steps that its line tells of.
+#[derive(Clone, Copy)]
+pub(super) struct Told<'a> {
+    pub(super) kind: Kind,
+    pub(super) steps: &'a [Step],
+}
+
+impl Scene {
+    pub(super) fn servers(&self) -> impl Iterator<Item = (&Server, &Activity)> {
+        let servers = self.state.servers.iter().map(|it| &**it);
+        servers.zip(&self.activities)
+    }
+}
+
+impl Activity {
+    /// What a server did between two scenes. `gone` are the records that it lost on the way.
+    pub(super) fn of(
+        (before, earlier): (&Server, &Self),
+        after: &Server,
+        (told, config): (Told<'_>, &Config),
+        (mut gone, paths): (Vec<Held>, &[Arc<str>]),
+    ) -> Self {
+        let all = told.steps.iter();
+        let own: Vec<&Step> = all
+            .filter(|it| it.actor == Actor::Server(after.id))
+            .collect();
+        let is_plain = matches!(told.kind, Kind::Plain | Kind::BeforeFault);
+        let cut = own.iter().find_map(|step| cut(step));
+        let is_cut = cut.is_some() || after.role == Role::Joining || after.role == Role::Follower;
+        for record in &mut gone {
+            record.look = if is_cut { Look::Dropped } else { Look::Lost };
+        }
+        let forces = |step: &&Step| matches!(&step.cause, Cause::Synced { records, .. } if !records.is_empty());
+        Self {
+            counts: counts(
+                after,
+                earlier,
+                told,
+                if told.kind == Kind::Plain { &own } else { &[] },
+            ),
+            comparison: comparison(before, after, &own, config)
+                .filter(|_| told.kind == Kind::Plain),
+            znodes: paths
+                .iter()
+                .filter_map(|it| znode(before, after, it))
+                .collect(),
+            gone,
+            cut,
+            forces: is_plain && own.iter().any(forces),
+            times_out: told.kind == Kind::Silence && !own.is_empty(),
+        }
+    }
+}
+
+fn packet(step: &Step) -> Option<&Packet> {
+    match &step.cause {
+        Cause::Delivered(message) => match &message.payload {
+            Payload::Peer(packet) => Some(packet),
+            _ => None,
+        },
+        _ => None,
+    }
+}
+
+fn cut(step: &Step) -> Option<Zxid> {
+    let done = decisions(step).find_map(|it| match it {
+        Decision::Truncated { to } => Some(*to),
+        _ => None,
+    });
+    match packet(step) {
+        Some(Packet::Trunc { zxid }) => Some(*zxid),
+        _ => done,
+    }
+}
+
+/// The engine forgets a count as soon as it is complete. The picture keeps it for the move that completes it.
+fn counts(server: &Server, earlier: &Activity, told: Told<'_>, own: &[&Step]) -> Vec<Count> {
+    let count = |of: Counted, have: &[ServerId]| {
+        let heard = earlier.counts.iter().find(|it| it.of == of);
+        let heard = heard.map_or(&[][..], |it| &it.have);
+        let mut have = have.to_vec();
+        let place = |id: &ServerId| heard.iter().position(|it| it == id);
+        have.order_by_key(|id| (place(id).unwrap_or(heard.len()), *id != server.id));
+        Count { of, have }
+    };
+    if let Some(ballot) = &server.ballot {
+        return vec![count(Counted::Votes(ballot.vote), &ballot.agreeing)];
+    }
+    let Some(quorums) = &server.quorums else {
+        return Vec::new();
+    };
+    let got = |is: fn(&Packet) -> bool| own.iter().filter_map(|step| packet(step)).any(is);
+    let decided = || own.iter().flat_map(|step| decisions(step));
+    let establishes = decided().any(|it| matches!(it, Decision::Established { .. }));
+    if server.role == Role::Elected || establishes {
+        return vec![match (&quorums.promised, &quorums.synced) {
+            _ if got(|it| matches!(it, Packet::FollowerInfo { .. })) => {
+                count(Counted::Reports, &quorums.reported)
+            }
+            (_, Some(have)) if !got(|it| matches!(it, Packet::AckEpoch { .. })) => {
+                count(Counted::Logs, have)
+            }
+            (Some((epoch, have)), _) => count(Counted::Promises(*epoch), have),
+            (None, _) => count(Counted::Reports, &quorums.reported),
+        }];
+    }
+    let complete = decided().filter_map(|it| match it {
+        Decision::QuorumOfAcks { zxid, acks } => Some(count(Counted::Acks(*zxid), acks)),
+        _ => None,
+    });
+    let mut all: Vec<Count> = complete.collect();
+    all.drain(..all.len().saturating_sub(3));
+    let open = quorums.acks.iter().take(3 - all.len());
+    all.extend(open.map(|(zxid, have)| count(Counted::Acks(*zxid), have)));
+    // The count is the reason for the COMMIT, so it stays while that is sent.
+    let is_about = |it: &&Count| {
+        let mut packets = told.steps.iter().filter_map(packet);
+        packets.any(|sent| sent.zxid().map(Counted::Acks) == Some(it.of))
+    };
+    if all.is_empty() && told.kind == Kind::Plain {
+        all.extend(earlier.counts.iter().filter(is_about).cloned());
+    }
+    all
+}
+
+fn comparison(
+    before: &Server,
+    after: &Server,
+    own: &[&Step],
+    config: &Config,
+) -> Option<Comparison> {
+    let (old, new) = (before.ballot.as_ref()?, after.ballot.as_ref()?);
+    let heard = |step: &&Step| match packet(step)? {
+        Packet::Notification {
+            vote,
+            state: state::Role::Looking,
+            round,
+        } if *vote != old.vote && *round == old.round && vote.leader.0 > 0 => Some(*vote),
+        _ => None,
+    };
+    let is_adopted = new.vote != old.vote;
+    let received = match is_adopted {
+        true => new.vote,
+        false => own.iter().rev().find_map(heard)?,
+    };
+    let by = received.differs_by(old.vote, config.switches);
+    let wins = match by {
+        Criterion::Epoch => received.peer_epoch > old.vote.peer_epoch,
+        Criterion::Zxid => received.zxid > old.vote.zxid,
+        Criterion::Id => received.leader > old.vote.leader,
+    };
+    // A new round begins with a new vote, which is not compared with the old one.
+    (!own.is_empty() && new.round == old.round && wins == is_adopted).then_some(Comparison {
+        own: old.vote,
+        received,
+        by,
+        is_adopted,
+    })
+}
+
+fn znode(before: &Server, after: &Server, path: &Arc<str>) -> Option<Znode> {
+    let had = before
+        .tree
+        .as_ref()
+        .filter(|_| before.role != Role::Starting);
+    let (old, new) = (
+        had.and_then(|it| it.node(path)),
+        after.tree.as_ref()?.node(path),
+    );
+    let node = new.or(old)?;
+    let value = String::from_utf8_lossy(node.data.as_deref().unwrap_or_default());
+    let mut shown: String = value.chars().take(VALUE_MAX).collect();
+    if shown.len() < value.len() {
+        shown.push('…');
+    }
+    Some(Znode {
+        path: Arc::clone(path),
+        value: shown,
+        is_ephemeral: node.stat.ephemeral_owner != 0,
+        is_fresh: had.is_some()
+            && old.map(|it| (it.stat.mzxid, &it.data)) != Some((node.stat.mzxid, &node.data)),
+        is_gone: new.is_none(),
+    })
+}

@@ -1,0 +1,325 @@
+//! The messages that a move shows: those that arrive, those that never will, and those that are still under way.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::sync::Arc;
+
+use super::state::State;
+use super::words;
+use crate::Text;
+use crate::moves::Kind;
+use zablab_sim::history::classify::is_background_message;
+use zablab_sim::protocol::zab::Packet;
+use zablab_sim::protocol::{ClientPacket, ServerPacket};
+use zablab_sim::world::{Cause, End, Message, Outcome, Payload, Step};
+use zablab_store::base::StepId;
+use zablab_store::model::{ErrorCode, Zxid};
+
+/// What stands for a folded move, best first: the message that shows what it came to.
+const OUTCOMES: [&str; 13] = [
+    "trunc",
+    "snap",
+    "diff",
+    "newleader",
+    "uptodate",
+    "commit",
+    "proposal",
+    "leaderinfo",
+    "followerinfo",
+    "notification",
+    "connected",
+    "ack",
+    "connect",
+];
+/// Messages that are drawn as under way at most.
+const UNDER_WAY_MAX: usize = 24;
+
+/// Like messages between two ends, drawn as one.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Send {
+    /// The number of the first of them.
+    pub id: u64,
+    /// Their wire name in lower case.
+    pub word: &'static str,
+    /// The sender.
+    pub from: End,
+    /// The receiver.
+    pub to: End,
+    /// What becomes of them in this move.
+    pub course: Course,
+    /// They were under way before it.
+    pub resumes: bool,
+    /// 0, or 1 for what follows from the first messages or the fsync of the move.
+    pub phase: usize,
+    pub(super) name: Text,
+    /// What they are about: zxids, an epoch, a candidate.
+    pub(super) about: Text,
+    /// The records that a DIFF or TRUNC brings along.
+    pub(super) cargo: String,
+    pub(super) is_bad_news: bool,
+}
+
+/// What becomes of a message in a move.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Course {
+    /// It reaches its receiver.
+    Arrives,
+    /// It ends at a cut or at a server that does not run.
+    Lost,
+    /// It has left and not arrived.
+    UnderWay,
+}
+
+/// The messages of all moves. Whether one arrives is known only later, so they are noted first and drawn afterwards.
+#[derive(Debug, Default)]
+pub(super) struct Traffic {
+    /// What each step sent.
+    sent: BTreeMap<StepId, Vec<Arc<Message>>>,
+    /// The move in which each message arrives.
+    arrivals: BTreeMap<u64, usize>,
+    /// The move in which each message is found to be lost.
+    losses: BTreeMap<u64, usize>,
+    /// The move of each step that sent something.
+    senders: Vec<(usize, StepId)>,
+    /// Kinds of messages, by the step that sent them, of which a move shows one arriving.
+    shown: BTreeSet<(StepId, &'static str)>,
+    /// Messages that have been drawn as lost.
+    drawn: BTreeSet<u64>,
+    under_way: Vec<Arc<Message>>,
+}
+
+/// A move, as far as its messages need it.
+pub(super) struct Turn<'a> {
+    pub(super) index: usize,
+    pub(super) kind: Kind,
+    pub(super) told: &'a [Step],
+    pub(super) state: &'a State,
+    /// What is on the wire after it, if the run stops there or a fault follows.
+    pub(super) in_flight: Option<&'a [Arc<Message>]>,
+}
+
+impl Traffic {
+    /// Notes a step of the move with that index.
+    pub(super) fn note(&mut self, step: &Step, index: usize, is_told: bool) {
+        match &step.cause {
+            Cause::Delivered(message) => {
+                self.arrivals.insert(message.id, index);
+                if is_told {
+                    self.shown.insert((message.step, message.payload.word()));
+                }
+            }
+            Cause::Dropped(message) => drop(self.losses.entry(message.id).or_insert(index)),
+            _ => {}
+        }
+        for outcome in &step.outcomes {
+            let (Outcome::Sent(message) | Outcome::Lost(message)) = outcome else {
+                continue;
+            };
+            if matches!(outcome, Outcome::Lost(_)) {
+                self.losses.entry(message.id).or_insert(index);
+            }
+            if message.step == step.id && is_worth_drawing(message) {
+                self.sent
+                    .entry(step.id)
+                    .or_default()
+                    .push(Arc::clone(message));
+            }
+        }
+        if self.sent.contains_key(&step.id) {
+            self.senders.push((index, step.id));
+        }
+    }
+
+    /// The messages of the next move.
+    pub(super) fn sends(&mut self, turn: &Turn<'_>) -> Vec<Send> {
+        let arrived = arrived(turn);
+        let mut all: Vec<(Arc<Message>, Course, usize)> = Vec::new();
+        for (message, phase) in &arrived {
+            all.push((Arc::clone(message), Course::Arrives, *phase));
+            let siblings = self.sent.get(&message.step).into_iter().flatten();
+            let siblings = siblings.filter(|it| it.payload.word() == message.payload.word());
+            let lost = siblings.filter(|it| self.is_lost(it, turn));
+            all.extend(lost.map(|it| (Arc::clone(it), Course::Lost, *phase)));
+        }
+        let forces = turn
+            .told
+            .iter()
+            .any(|it| matches!(it.cause, Cause::Synced { .. }));
+        let later = usize::from(!all.is_empty() || forces && turn.kind != Kind::Fault);
+        if matches!(turn.kind, Kind::Plain | Kind::Fault) {
+            let own = self
+                .senders
+                .iter()
+                .filter(|(index, _)| *index == turn.index);
+            let alone = own.flat_map(|(_, step)| &self.sent[step]).filter(|it| {
+                !self.shown.contains(&(it.step, it.payload.word())) && self.is_lost(it, turn)
+            });
+            all.extend(alone.map(|it| (Arc::clone(it), Course::Lost, later)));
+        }
+        let before = std::mem::take(&mut self.under_way);
+        let newly = turn.in_flight.unwrap_or_default().iter();
+        let newly =
+            newly.filter(|it| is_worth_drawing(it) && !before.iter().any(|old| old.id == it.id));
+        for message in before.iter().chain(newly.take(UNDER_WAY_MAX)) {
+            let is_over = |moves: &BTreeMap<u64, usize>| {
+                moves.get(&message.id).is_some_and(|at| *at <= turn.index)
+            };
+            let is_old = before.iter().any(|it| it.id == message.id);
+            if is_over(&self.arrivals) || all.iter().any(|(it, ..)| it.id == message.id) {
+                continue;
+            }
+            if is_old && (is_over(&self.losses) || turn.state.is_down(message.to)) {
+                all.push((Arc::clone(message), Course::Lost, 0));
+            } else if !turn.state.is_down(message.to) {
+                all.push((
+                    Arc::clone(message),
+                    Course::UnderWay,
+                    if is_old { 0 } else { later },
+                ));
+                self.under_way.push(Arc::clone(message));
+            }
+        }
+        all.retain(|(message, course, _)| *course != Course::Lost || self.drawn.insert(message.id));
+        joined(&all, &before)
+    }
+
+    /// Votes for a server that does not run are repeated all the time, and say nothing.
+    fn is_lost(&self, message: &Message, turn: &Turn<'_>) -> bool {
+        let is_vote = matches!(message.payload, Payload::Peer(Packet::Notification { .. }));
+        let is_known = self
+            .losses
+            .get(&message.id)
+            .is_some_and(|at| *at <= turn.index);
+        let has_arrived = self
+            .arrivals
+            .get(&message.id)
+            .is_some_and(|at| *at <= turn.index);
+        match turn.state.is_down(message.to) {
+            true => !is_vote && !self.arrivals.contains_key(&message.id),
+            false => {
+                is_known
+                    && !has_arrived
+                    && (!is_vote || turn.state.is_cut(message.from, message.to))
+            }
+        }
+    }
+}
+
+fn is_worth_drawing(message: &Message) -> bool {
+    let is_libraries = match &message.payload {
+        Payload::ToServer(ClientPacket::Request { cxid, .. })
+        | Payload::ToClient(ServerPacket::Reply { cxid, .. }) => *cxid < 0,
+        _ => false,
+    };
+    !is_libraries && !is_background_message(&message.payload)
+}
+
+/// The messages that the line of a move tells of, with their phases.
+fn arrived(turn: &Turn<'_>) -> Vec<(Arc<Message>, usize)> {
+    let all = turn.told.iter().filter_map(|step| match &step.cause {
+        Cause::Delivered(message) if is_worth_drawing(message) => Some(message),
+        _ => None,
+    });
+    let of = |word: &'static str| all.clone().filter(move |it| it.payload.word() == word);
+    let in_phase = |phase: usize| move |it: &Arc<Message>| (Arc::clone(it), phase);
+    match turn.kind {
+        Kind::Plain | Kind::BeforeFault => all.map(in_phase(0)).collect(),
+        Kind::Fault | Kind::Silence => Vec::new(),
+        Kind::Folded => {
+            let has_history = of("proposal").next().is_some();
+            let mut words = OUTCOMES
+                .into_iter()
+                .filter(|word| *word != "diff" || has_history);
+            let Some(word) = words.find(|word| of(word).next().is_some()) else {
+                return Vec::new();
+            };
+            let is_of_writes = matches!(word, "commit" | "proposal");
+            let asked =
+                of("request").filter(|it| is_of_writes && matches!(it.from, End::Client(_)));
+            let mut shown: Vec<_> = asked.map(in_phase(0)).collect();
+            let phase = usize::from(!shown.is_empty());
+            let along = match word {
+                "trunc" | "snap" | "diff" => "proposal",
+                "commit" => "inform",
+                _ => "",
+            };
+            // Of an election only the last vote that each server got is drawn.
+            let is_last = |it: &&Arc<Message>| {
+                word != "notification"
+                    || of(word)
+                        .rfind(|other| other.to == it.to)
+                        .is_some_and(|last| last.id == it.id)
+            };
+            shown.extend(
+                of(word)
+                    .filter(is_last)
+                    .chain(of(along))
+                    .map(in_phase(phase)),
+            );
+            shown
+        }
+    }
+}
+
+/// Makes one of the like messages between two ends. What follows a DIFF or TRUNC travels as its cargo.
+fn joined(all: &[(Arc<Message>, Course, usize)], under_way: &[Arc<Message>]) -> Vec<Send> {
+    let mut sends: Vec<(Send, Option<(Zxid, Zxid)>)> = Vec::new();
+    for (message, course, phase) in all {
+        let (word, zxid) = (message.payload.word(), message.payload.zxid());
+        let is_history = matches!(word, "proposal" | "commit" | "inform");
+        let carries = |it: &Send| is_history && matches!(it.word, "diff" | "trunc" | "snap");
+        let mate = sends.iter_mut().find(|(it, _)| {
+            (it.from, it.to, it.course) == (message.from, message.to, *course)
+                && (it.word == word || carries(it))
+        });
+        let (name, about) = words::message(&message.payload);
+        match (
+            mate,
+            zxid.filter(|it| (is_history || word == "ack") && !it.is_epoch_start()),
+        ) {
+            (Some((_, range)), Some(zxid)) => {
+                *range =
+                    Some(range.map_or((zxid, zxid), |(low, high)| (low.min(zxid), high.max(zxid))));
+            }
+            (Some((send, _)), None) if word == "notification" => {
+                (send.name, send.about) = (name, about)
+            }
+            (Some((send, _)), None) if send.name != name => {
+                send.name = Text::same(word.to_ascii_uppercase())
+            }
+            (Some(_), None) => {}
+            (None, zxid) => sends.push((
+                Send {
+                    id: message.id,
+                    word,
+                    from: message.from,
+                    to: message.to,
+                    course: *course,
+                    resumes: under_way.iter().any(|it| it.id == message.id),
+                    phase: *phase,
+                    name,
+                    about,
+                    cargo: String::new(),
+                    is_bad_news: is_bad_news(&message.payload),
+                },
+                zxid.map(|it| (it, it)),
+            )),
+        }
+    }
+    let finish = |(mut send, range): (Send, Option<(Zxid, Zxid)>)| {
+        match (range.map(words::range), send.word) {
+            (Some(range), "diff" | "trunc" | "snap") => send.cargo = range,
+            (Some(range), _) => send.about = Text::same(range),
+            (None, _) => {}
+        }
+        send
+    };
+    sends.into_iter().map(finish).collect()
+}
+
+fn is_bad_news(payload: &Payload) -> bool {
+    match payload {
+        Payload::ToClient(ServerPacket::Reply { reply, .. }) => reply.outcome() != ErrorCode::Ok,
+        Payload::ToClient(ServerPacket::Connected { timeout_ms, .. }) => *timeout_ms <= 0,
+        _ => false,
+    }
+}

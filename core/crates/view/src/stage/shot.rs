@@ -1,0 +1,61 @@
+//! A shot: one move with the scenes before and after it. It is all that a front end needs to draw that move in any box.
+
+use std::sync::Arc;
+
+use super::animation::Animation;
+use super::outline::Outline;
+use super::scene::Scene;
+use super::story::Overlay;
+use super::table::{self, Table};
+use super::timing::Timing;
+use crate::{Lang, Text};
+
+/// One move, ready to be laid out.
+#[derive(Clone, Debug)]
+pub struct Shot {
+    /// What happens, and why. The first scene of a story has none.
+    pub line: Text,
+    pub(super) before: Arc<Scene>,
+    pub(super) after: Arc<Scene>,
+    pub(super) outline: Arc<Outline>,
+    pub(super) overlay: Overlay,
+}
+
+impl PartialEq for Shot {
+    fn eq(&self, other: &Self) -> bool {
+        Arc::ptr_eq(&self.before, &other.before)
+            && Arc::ptr_eq(&self.after, &other.after)
+            && self.overlay == other.overlay
+    }
+}
+
+impl Eq for Shot {}
+
+impl Shot {
+    /// The move in a box of so many pixels.
+    pub fn animation(&self, width: u32, height: u32, lang: Lang) -> Animation {
+        Animation::of(self, (width.max(1) as f32, height.max(1) as f32), lang)
+    }
+
+    /// The time after which it is at rest, in whatever box.
+    pub fn motion_ms(&self) -> u32 {
+        match self.is_still() {
+            true => 0,
+            false => Timing::longest(&self.before, &self.after, &self.outline) as u32,
+        }
+    }
+
+    /// What the picture shows, for a screen reader.
+    pub fn table(&self, lang: Lang) -> Table {
+        table::of(self, lang)
+    }
+
+    /// The facts after the move.
+    pub fn scene(&self) -> &Scene {
+        &self.after
+    }
+
+    pub(super) fn is_still(&self) -> bool {
+        Arc::ptr_eq(&self.before, &self.after)
+    }
+}

@@ -1,0 +1,86 @@
+//! What a lesson says about its picture. Without a lesson the defaults show everything under the names of the script.
+
+use std::ops::Range;
+
+use crate::Text;
+use crate::followed::Follow;
+use crate::moves::Focus;
+use zablab_store::base::ServerId;
+use zablab_store::model::Zxid;
+
+/// What holds for a whole run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Story {
+    /// What is shown message by message.
+    pub focus: Focus,
+    /// The writes that it is about.
+    pub writes: Vec<NamedWrite>,
+    /// Clients by their names in the script, with their names in the picture.
+    pub people: Vec<(String, Text)>,
+    /// What data that clients read is called.
+    pub values: Vec<(String, Text)>,
+    /// What clients read at the znodes of those writes.
+    pub read: Option<Text>,
+    /// Memory shows no tree and no count, for a reader who has not met them yet.
+    pub is_bare: bool,
+    /// The texts never mention an epoch, so zxids may be bare numbers as long as all records have the same.
+    pub hides_epoch: bool,
+    /// An explanation will point at servers, which needs room below them.
+    pub has_brackets: bool,
+}
+
+impl Default for Story {
+    fn default() -> Self {
+        Self {
+            focus: Focus {
+                sessions: false,
+                is_strict: false,
+                ..Focus::EVERYTHING
+            },
+            writes: Vec::new(),
+            people: Vec::new(),
+            values: Vec::new(),
+            read: None,
+            is_bare: false,
+            hides_epoch: false,
+            has_brackets: false,
+        }
+    }
+}
+
+/// A write that a story is about.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct NamedWrite {
+    /// How it is found in the run.
+    pub which: Which,
+    /// What stands below its client; empty for the request as a script writes it.
+    pub name: Text,
+    /// What stands beside its row; empty for its znode.
+    pub head: Text,
+    /// What stands in its records beside their state.
+    pub label: Text,
+    /// While the run has made so many steps, its row is highlighted.
+    pub highlighted: Range<u64>,
+}
+
+/// How a write is found.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Which {
+    /// The newest such request of a client. Its row is there before it is sent.
+    Request(Follow),
+    /// Whatever has this zxid.
+    Zxid(Zxid),
+}
+
+/// What holds for one moment of a story.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Overlay {
+    /// A question is open, so the picture does not say that a write is lost.
+    pub asks: bool,
+    /// The question is about what the servers hold, so that is not put in words, and trees show no values.
+    pub is_quiet: bool,
+    /// The servers that an explanation points at, with its words.
+    pub bracket: Option<(Vec<ServerId>, Text)>,
+    /// Each server has so many buttons below it.
+    pub buttons: usize,
+}

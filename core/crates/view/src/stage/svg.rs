@@ -1,0 +1,195 @@
+//! The picture as keyed SVG groups, and the canvas on which the content of a group is written.
+
+use std::fmt::{self, Write};
+use std::rc::Rc;
+
+use super::geometry::{Area, Coarse, Fine, Point, area};
+use super::width::Font;
+
+/// The stage at one instant.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Picture {
+    /// The attribute `viewBox` of its `<svg>`.
+    pub view_box: String,
+    /// In the order in which they are painted.
+    pub groups: Vec<Group>,
+}
+
+/// One `<g>`. What only moves or fades changes its attributes and keeps its content.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Group {
+    /// It is unique in a picture, and names the same thing in the next one.
+    pub key: Rc<str>,
+    /// Names and values, not escaped.
+    pub attributes: Vec<(&'static str, String)>,
+    /// Its children as SVG, with all text escaped.
+    pub content: Rc<str>,
+}
+
+/// A text in the picture with the room that it takes.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Label {
+    /// What it says.
+    pub text: String,
+    /// The letters, or the shape around them if that hides what lies below it.
+    pub area: Area,
+    /// The size of its type.
+    pub size: f32,
+}
+
+impl Picture {
+    /// A whole `<svg>`, to be styled by the page that holds it. `label` is its name for a screen reader.
+    pub fn to_svg(&self, label: &str) -> String {
+        let mut svg = format!(
+            r#"<svg xmlns="http://www.w3.org/2000/svg" class="stage" viewBox="{}" role="img" aria-label="{}">{}"#,
+            self.view_box,
+            Escaped(label),
+            super::definitions()
+        );
+        for group in &self.groups {
+            svg.push_str("<g");
+            for (name, value) in &group.attributes {
+                svg.push_str(&format!(r#" {name}="{}""#, Escaped(value)));
+            }
+            svg.extend([">", &group.content, "</g>"]);
+        }
+        svg + "</svg>"
+    }
+}
+
+impl Group {
+    pub(super) fn with(mut self, name: &'static str, value: impl ToString) -> Self {
+        self.attributes.push((name, value.to_string()));
+        self
+    }
+
+    pub(super) fn faded(self, opacity: f32) -> Self {
+        match opacity < 0.99 {
+            true => self.with("opacity", Fine(opacity.max(0.0))),
+            false => self,
+        }
+    }
+}
+
+/// Where a text stands to its point.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Anchor {
+    Start,
+    Middle,
+    End,
+}
+
+/// SVG elements, one after the other.
+#[derive(Debug, Default)]
+pub(super) struct Canvas {
+    svg: String,
+    pub(super) labels: Vec<Label>,
+}
+
+impl Canvas {
+    pub(super) fn content(&self) -> Rc<str> {
+        Rc::from(&*self.svg)
+    }
+
+    pub(super) fn write(&mut self, markup: fmt::Arguments<'_>) {
+        // A string takes whatever is written to it.
+        let _ = self.svg.write_fmt(markup);
+    }
+
+    pub(super) fn rect(&mut self, area: Area, radius: f32, class: &str) {
+        let [x, y, width, height, radius] = [
+            area.x,
+            area.y,
+            area.width.max(0.0),
+            area.height.max(0.0),
+            radius,
+        ]
+        .map(Coarse);
+        self.write(format_args!(
+            r#"<rect x="{x}" y="{y}" width="{width}" height="{height}" rx="{radius}" class="{class}"/>"#
+        ));
+    }
+
+    pub(super) fn ellipse(&mut self, center: Point, (across, down): (f32, f32), class: &str) {
+        let [x, y, across, down] = [center.x, center.y, across, down].map(Coarse);
+        self.write(format_args!(
+            r#"<ellipse cx="{x}" cy="{y}" rx="{across}" ry="{down}" class="{class}"/>"#
+        ));
+    }
+
+    pub(super) fn circle(&mut self, center: Point, radius: f32, class: &str) {
+        self.ellipse(center, (radius, radius), class);
+    }
+
+    pub(super) fn path(&mut self, data: &dyn fmt::Display, class: &str) {
+        self.write(format_args!(r#"<path d="{data}" class="{class}"/>"#));
+    }
+
+    /// Straight lines through the points.
+    pub(super) fn line(&mut self, points: &[Point], class: &str) {
+        let pieces: Vec<String> = points.iter().map(Point::to_string).collect();
+        self.path(&format_args!("M{}", pieces.join("L")), class);
+    }
+
+    /// A drawing that is made for a box of 24 units around the origin, at another place and size.
+    pub(super) fn icon(&mut self, markup: &str, center: Point, size: f32, class: &str) {
+        let scale = Fine(size / 24.0);
+        self.write(format_args!(
+            r#"<g transform="translate({center}) scale({scale})" class="{class}">{markup}</g>"#
+        ));
+    }
+
+    /// A line of text whose middle is at the height of `at`.
+    pub(super) fn text(&mut self, at: Point, anchor: Anchor, text: &str, font: Font, class: &str) {
+        if text.is_empty() {
+            return;
+        }
+        let width = font.width(text);
+        let (word, left) = match anchor {
+            Anchor::Start => ("start", at.x),
+            Anchor::Middle => ("middle", at.x - width / 2.0),
+            Anchor::End => ("end", at.x - width),
+        };
+        let [x, y, size] = [at.x, at.y + font.size * 0.35, font.size].map(Coarse);
+        let weight = if font.is_bold { "text-bold " } else { "" };
+        self.write(format_args!(
+            r#"<text x="{x}" y="{y}" font-size="{size}" text-anchor="{word}" class="{weight}{class}">{}</text>"#,
+            Escaped(text)
+        ));
+        self.labels.push(Label {
+            text: text.to_owned(),
+            area: area(left, at.y - font.size / 2.0, width, font.size),
+            size: font.size,
+        });
+    }
+
+    pub(super) fn centered(&mut self, at: Point, text: &str, font: Font, class: &str) {
+        self.text(at, Anchor::Middle, text, font, class);
+    }
+
+    /// A line of text that is read from below.
+    pub(super) fn upright(&mut self, center: Point, text: &str, font: Font, class: &str) {
+        self.write(format_args!(r#"<g transform="rotate(-90 {center})">"#));
+        self.centered(center, text, font, class);
+        self.write(format_args!("</g>"));
+        if let Some(label) = self.labels.last_mut().filter(|_| !text.is_empty()) {
+            label.area = Area::around(center, label.area.height, label.area.width);
+        }
+    }
+}
+
+/// Text of users is text, also inside of an attribute. Control characters are not allowed in XML.
+struct Escaped<'a>(&'a str);
+
+impl fmt::Display for Escaped<'_> {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.0.chars().try_for_each(|c| match c {
+            '&' => f.write_str("&amp;"),
+            '<' => f.write_str("&lt;"),
+            '>' => f.write_str("&gt;"),
+            '"' => f.write_str("&quot;"),
+            _ if c.is_control() || c == '\u{fffe}' || c == '\u{ffff}' => f.write_char('\u{fffd}'),
+            _ => f.write_char(c),
+        })
+    }
+}

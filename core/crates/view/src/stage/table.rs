@@ -1,0 +1,96 @@
+//! The picture in words: a table with a row for each server and client.
+
+use super::marks::{Pile, client_status, role_words};
+use super::rows::{ROWS_MAX, Rows};
+use super::shot::Shot;
+use super::words;
+use crate::Lang;
+
+/// The text alternative of the stage. The first cell of a row names it.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Table {
+    /// The heads of the columns.
+    pub head: Vec<String>,
+    /// Servers from left to right, then clients.
+    pub rows: Vec<Vec<String>>,
+}
+
+pub(super) fn of(shot: &Shot, lang: Lang) -> Table {
+    let (scene, outline) = (&*shot.after, &*shot.outline);
+    let rows = Rows::of(scene, outline, ROWS_MAX);
+    let list = |all: Vec<String>| outline.numbered(&all.join(lang.pick("; ", "；")));
+    let mut table = Table {
+        head: [
+            ("Who", "谁"),
+            ("State", "状态"),
+            ("Memory", "内存"),
+            ("Disk", "磁盘"),
+        ]
+        .map(|(en, zh)| lang.pick(en, zh).to_owned())
+        .to_vec(),
+        rows: Vec::new(),
+    };
+    for (server, activity) in outline
+        .order
+        .iter()
+        .flat_map(|id| scene.servers().find(|(it, _)| it.id == *id))
+    {
+        let (mut memory, mut disk) = (Vec::new(), Vec::new());
+        for count in activity.counts.iter().filter(|_| !outline.story.is_bare) {
+            let have: Vec<String> = count.have.iter().map(ToString::to_string).collect();
+            memory.push(format!(
+                "{}: {}",
+                words::counted(count.of, lang)[0],
+                have.join(", ")
+            ));
+        }
+        let znodes = activity
+            .znodes
+            .iter()
+            .filter(|it| !it.is_gone && !outline.story.is_bare && !shot.overlay.is_quiet);
+        memory.extend(znodes.map(|it| format!("{} {}", it.path, it.value)));
+        for stack in Pile::of(server, activity, &rows).stacks {
+            let look = words::look(stack.look, stack.is_durable, outline.story.is_bare, lang)[0];
+            let said = format!(
+                "{} {}",
+                stack.number()[0],
+                if shot.overlay.is_quiet { "" } else { look }
+            );
+            if stack.is_durable {
+                &mut disk
+            } else {
+                &mut memory
+            }
+            .push(said);
+        }
+        let snapshot = server
+            .snapshot
+            .filter(|it| outline.has_snapshots && it.0 > 0);
+        disk.extend(
+            snapshot
+                .map(|it| say!(lang, "snapshot up to {it}", "到 {it} 的快照"; it = it.on_page())),
+        );
+        let role = role_words(&scene.state, server, lang)[0].to_owned();
+        table
+            .rows
+            .push(vec![server.id.to_string(), role, list(memory), list(disk)]);
+    }
+    for person in outline
+        .clients
+        .iter()
+        .flat_map(|(id, _)| scene.people.iter().find(|it| it.id == *id))
+    {
+        let (status, _) = client_status(person, &shot.overlay);
+        let said = [person.does.first(), status.first()].into_iter().flatten();
+        let at = person.server.filter(|_| person.is_connected);
+        let at = at.map(|it| say!(lang, "connected to {it}", "连着 {it}"; it));
+        let said = said.map(|it| it.get(lang).to_owned()).chain(at).collect();
+        table.rows.push(vec![
+            person.name.get(lang).to_owned(),
+            list(said),
+            String::new(),
+            String::new(),
+        ]);
+    }
+    table
+}

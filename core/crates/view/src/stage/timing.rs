@@ -1,0 +1,92 @@
+//! When things happen within a move, in milliseconds. No time depends on the size of the picture, so that a player can plan
+//! without one.
+
+use super::columns::{partings, wide};
+use super::outline::Outline;
+use super::scene::Scene;
+use super::sends::{Course, Send};
+use zablab_sim::world::End;
+
+/// Columns change their widths, first and alone.
+pub(super) const PAN: f32 = 520.0;
+/// The sender changes, and its messages wait.
+const LEAD: f32 = 300.0;
+/// A mark changes when its cause arrives.
+pub(super) const CHANGE: f32 = 460.0;
+/// Records that arrive together appear so far apart.
+pub(super) const STAGGER: f32 = 130.0;
+/// A record is thrown away, or a line is drawn.
+pub(super) const LOSS: f32 = 900.0;
+/// One field of two ballots is compared.
+pub(super) const FIELD: f32 = 300.0;
+/// A timeout runs down.
+pub(super) const TIMEOUT: f32 = 1_900.0;
+/// Between two phases.
+pub(super) const REST: f32 = 260.0;
+const FSYNC: f32 = CHANGE + 120.0;
+/// The shortest and the longest flight, and what each further column adds.
+const FLIGHT: (f32, f32, f32) = (750.0, 1_300.0, 150.0);
+
+/// The phases of one move, counted from the end of the pan.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Timing {
+    /// When each phase begins, and how long its longest flight takes.
+    pub(super) phases: [(f32, f32); 2],
+    /// When the records have fallen into the disk.
+    pub(super) forced: f32,
+    /// When the last message has arrived.
+    pub(super) arrived: f32,
+}
+
+impl Timing {
+    pub(super) fn of(scene: &Scene, outline: &Outline) -> Self {
+        let place = |end: End| outline.order.iter().position(|it| End::Server(*it) == end);
+        let flight = |send: &Send| {
+            let across = place(send.from)
+                .zip(place(send.to))
+                .map_or(2, |(from, to)| from.abs_diff(to));
+            (FLIGHT.0 + FLIGHT.2 * across.saturating_sub(1) as f32).min(FLIGHT.1)
+        };
+        let longest = |phase: usize| {
+            let moves =
+                |it: &&Send| it.phase == phase && !(it.resumes && it.course == Course::UnderWay);
+            scene
+                .sends
+                .iter()
+                .filter(moves)
+                .map(flight)
+                .fold(0.0, f32::max)
+        };
+        let forcing = if scene.activities.iter().any(|it| it.forces) {
+            FSYNC
+        } else {
+            0.0
+        };
+        let first_end = LEAD + longest(0).max(forcing);
+        Self {
+            phases: [(LEAD, longest(0)), (first_end + REST, longest(1))],
+            forced: LEAD + FSYNC,
+            arrived: if longest(1) > 0.0 {
+                first_end + REST + longest(1)
+            } else {
+                first_end
+            },
+        }
+    }
+
+    /// A time by which the move is at rest in every box.
+    pub(super) fn longest(before: &Scene, after: &Scene, outline: &Outline) -> f32 {
+        let pans = wide(before, outline) != wide(after, outline)
+            || partings(before, outline) != partings(after, outline);
+        let is_timed = after
+            .servers()
+            .any(|(server, it)| it.times_out || server.ballot.as_ref().is_some_and(|it| it.waits));
+        let compares = after.activities.iter().any(|it| it.comparison.is_some());
+        let last = match () {
+            () if is_timed => TIMEOUT,
+            () if compares => 3.0 * FIELD + CHANGE,
+            () => LOSS + STAGGER,
+        };
+        Self::of(after, outline).arrived + last + if pans { PAN } else { 0.0 }
+    }
+}

@@ -1,0 +1,537 @@
+//! Messages on their wires. A tag is filled while it travels. Afterwards the arrow stays with its name in outline, so that
+//! every pause is a figure.
+//!
+//! Like messages form a bundle, which shares one lane as a bus line does. At rest each wire wears its name if there is room,
+//! and otherwise the bundle wears it once.
+
+use std::rc::Rc;
+
+use super::columns::Columns;
+use super::draw::Icon;
+use super::geometry::{Area, Coarse, Fine, Point, Route, area, mix, point, within};
+use super::outline::Outline;
+use super::plan::{Metrics, Plan};
+use super::sends::{Course, Send};
+use super::svg::{Anchor, Canvas, Group, Label};
+use super::timing::{REST, Timing};
+use super::width::bold;
+use zablab_sim::world::End;
+use zablab_store::base::ServerId;
+
+/// The share of its wire at which a message stands that is under way.
+const HALFWAY: f32 = 0.5;
+
+/// One message, or several like ones, on a wire.
+#[derive(Clone, Debug)]
+pub(super) struct Wire {
+    pub(super) send: Send,
+    route: Route,
+    /// How far along the route it begins and ends, and when.
+    distances: (f32, f32),
+    pub(super) times: (f32, f32),
+    /// When the last of its bundle has arrived.
+    rests_from: f32,
+    line: Rc<str>,
+    /// The arrowhead, the cross, or the dots ahead.
+    end: Rc<str>,
+    /// The travelling tag around the origin, and its width.
+    flying: (Rc<str>, f32),
+    resting: Option<(Rc<str>, Label)>,
+}
+
+/// Like messages that share a lane.
+struct Bundle<'a> {
+    sends: Vec<&'a Send>,
+    /// The places of its leftmost and rightmost server; none if a client is one end.
+    span: Option<(usize, usize)>,
+    lane: usize,
+    /// Its messages are about different things, so its name leaves that out.
+    is_mixed: bool,
+}
+
+pub(super) fn lanes_needed(sends: &[Send], order: &[ServerId]) -> usize {
+    let bundles = bundles(sends, order, usize::MAX).into_iter();
+    bundles.map(|it| it.lane + 1).max().unwrap_or(0)
+}
+
+fn bundles<'a>(sends: &'a [Send], order: &[ServerId], lanes: usize) -> Vec<Bundle<'a>> {
+    let place = |end: End| order.iter().position(|it| End::Server(*it) == end);
+    let kind = |it: &Send| {
+        (
+            it.word,
+            it.phase,
+            it.course == Course::UnderWay,
+            place(it.from).and(place(it.to)).is_some(),
+        )
+    };
+    let mut all: Vec<Bundle<'a>> = Vec::new();
+    for send in sends {
+        let is_same =
+            |it: &Send| (&it.name, &it.about, &it.cargo) == (&send.name, &send.about, &send.cargo);
+        let span = place(send.from)
+            .zip(place(send.to))
+            .map(|(a, b)| (a.min(b), a.max(b)));
+        let like: Vec<usize> = (0..all.len())
+            .filter(|at| kind(all[*at].sends[0]) == kind(send))
+            .collect();
+        let same = like.iter().find(|at| is_same(all[**at].sends[0]));
+        match same.or(like.get(1)).map(|at| &mut all[*at]) {
+            Some(bundle) => {
+                bundle.is_mixed |= same.is_none();
+                bundle.span = bundle
+                    .span
+                    .zip(span)
+                    .map(|(old, new)| (old.0.min(new.0), old.1.max(new.1)));
+                bundle.sends.push(send);
+            }
+            None => all.push(Bundle {
+                sends: vec![send],
+                span,
+                lane: 0,
+                is_mixed: false,
+            }),
+        }
+    }
+    let mut placed: Vec<Bundle<'a>> = Vec::new();
+    for mut bundle in all {
+        let crosses = |it: &Bundle<'_>| {
+            it.span
+                .zip(bundle.span)
+                .is_some_and(|(a, b)| a.0 < b.1 && b.0 < a.1)
+        };
+        let is_free = |lane: &usize| !placed.iter().any(|it| it.lane == *lane && crosses(it));
+        match (0..lanes).find(is_free) {
+            Some(lane) => bundle.lane = lane,
+            // What is only under way gives way to what the line tells of.
+            None if bundle.sends[0].course == Course::UnderWay => continue,
+            None => bundle.lane = placed.len() % lanes,
+        }
+        placed.push(bundle);
+    }
+    placed
+}
+
+/// The wires of a move. `taken` are the labels that the tags must not cover.
+pub(super) fn of(
+    sends: &[Send],
+    (plan, columns): (&Plan, &Columns),
+    (outline, timing): (&Outline, &Timing),
+    taken: &[Label],
+) -> Vec<Wire> {
+    let mut wires: Vec<Wire> = Vec::new();
+    let mut taken: Vec<Area> = taken.iter().map(|it| it.area).collect();
+    let bundles = bundles(sends, &outline.order, plan.lanes);
+    let mut members: Vec<std::ops::Range<usize>> = Vec::new();
+    for bundle in &bundles {
+        let first = wires.len();
+        let routed = bundle
+            .sends
+            .iter()
+            .filter_map(|it| Some((*it, columns.route(plan, (it.from, it.to), bundle.lane)?)));
+        wires.extend(routed.map(|(send, route)| Wire::new(send, route, (plan, columns), outline)));
+        members.push(first..wires.len());
+    }
+    for (phase, (start, flight)) in timing.phases.into_iter().enumerate() {
+        let own = wires.iter().filter(|it| it.send.phase == phase);
+        let farthest = own
+            .map(|it| it.distances.1 - it.distances.0)
+            .fold(1.0, f32::max);
+        for wire in wires.iter_mut().filter(|it| it.send.phase == phase) {
+            let share = (wire.distances.1 - wire.distances.0) / farthest;
+            wire.times = (
+                start,
+                start + flight * if share > 0.0 { share.max(0.4) } else { 0.0 },
+            );
+        }
+    }
+    let lost = wires.iter().filter(|it| it.send.course == Course::Lost);
+    let size = plan.metrics.tag * 0.8;
+    let crosses: Vec<Area> = lost
+        .map(|it| Area::around(it.route.at(it.distances.1), size, size))
+        .collect();
+    taken.extend(crosses);
+    for (bundle, members) in bundles.iter().zip(members) {
+        name(
+            &mut wires[members],
+            bundle.is_mixed,
+            (plan, outline),
+            &mut taken,
+        );
+    }
+    wires
+}
+
+/// Puts the resting tags of a bundle where they cover nothing.
+fn name(
+    wires: &mut [Wire],
+    is_mixed: bool,
+    (plan, outline): (&Plan, &Outline),
+    taken: &mut Vec<Area>,
+) {
+    let (m, rests_from) = (
+        &plan.metrics,
+        wires.iter().map(|it| it.times.1).fold(0.0, f32::max),
+    );
+    wires.iter_mut().for_each(|it| it.rests_from = rests_from);
+    let Some(first) = wires.first() else {
+        return;
+    };
+    let ends = |it: &Wire| match it.send.course {
+        Course::Lost => [it.route.from.x, it.route.at(it.distances.1).x],
+        _ => [it.route.from.x, it.route.to.x],
+    };
+    let mut legs: Vec<f32> = Vec::new();
+    for x in wires.iter().flat_map(ends) {
+        if legs.iter().all(|it| (it - x).abs() > m.token) {
+            legs.insert(legs.partition_point(|it| *it < x), x);
+        }
+    }
+    let is_under_way = first.send.course == Course::UnderWay;
+    let fans_in = wires.iter().any(|it| it.send.from != first.send.from);
+    let is_star = !fans_in || wires.iter().all(|it| it.send.to == first.send.to);
+    let need = Tag::of(&first.send, false, (plan, outline)).width(m) + m.lane * 1.2;
+    let has_room = is_star
+        && wires.len() <= 4
+        && legs.len() > wires.len()
+        && legs.windows(2).all(|it| it[1] - it[0] > need);
+    let widest = legs.windows(2).fold((0.0, legs[0]), |best, it| {
+        match it[1] - it[0] > best.0 + 1.0 {
+            true => (it[1] - it[0], (it[0] + it[1]) / 2.0),
+            false => best,
+        }
+    });
+    let for_all = if widest.0 > need * 0.7 {
+        widest.1
+    } else {
+        (legs[0] + legs[legs.len() - 1]) / 2.0
+    };
+    let tagged = if has_room || is_under_way {
+        wires.len()
+    } else {
+        1
+    };
+    for (nth, wire) in wires.iter_mut().take(tagged).enumerate() {
+        let [from, to] = ends(wire);
+        let (own, hub) = if fans_in { (from, to) } else { (to, from) };
+        let beside = legs
+            .iter()
+            .filter(|it| (*it - own) * (hub - own) > 0.0 && (*it - own).abs() > m.token);
+        let next = beside.fold(hub, |best, it| {
+            if (it - own).abs() < (best - own).abs() {
+                *it
+            } else {
+                best
+            }
+        });
+        let wanted = match () {
+            () if is_under_way => wire.route.at(wire.distances.1).x,
+            () if has_room => (own + next) / 2.0,
+            // A tag on a wire that is shorter than itself would hide it.
+            () if legs.len() == 1 => {
+                legs[0] + within(plan.width / 2.0 - legs[0], -1.0, 1.0) * need / 2.0
+            }
+            () => for_all,
+        };
+        for is_short in [is_mixed && !has_room, true] {
+            let tag = Tag::of(&wire.send, is_short, (plan, outline));
+            let reach = if nth == 0 { plan.width } else { m.tag };
+            if let Some(place) = free_place(
+                point(wanted, wire.route.lane),
+                (tag.width(m), reach),
+                plan,
+                taken,
+            ) {
+                taken.push(place);
+                let label = Label {
+                    text: tag.text.clone(),
+                    area: place,
+                    size: m.font,
+                };
+                wire.resting = Some((tag.draw(place, is_under_way, m), label));
+                break;
+            }
+        }
+    }
+}
+
+/// The place in the lane that is nearest to the wanted one, at most `reach` away.
+fn free_place(
+    wanted: Point,
+    (width, reach): (f32, f32),
+    plan: &Plan,
+    taken: &[Area],
+) -> Option<Area> {
+    let shifts = (0..=(reach / 3.0) as u32).flat_map(|it| [it as f32 * 3.0, it as f32 * -3.0]);
+    let at = |shift: f32| {
+        let x = within(
+            wanted.x + shift,
+            width / 2.0 + 1.0,
+            plan.width - width / 2.0 - 1.0,
+        );
+        Area::around(point(x, wanted.y), width, plan.metrics.tag)
+    };
+    let is_free = |place: &Area| {
+        place.right() <= plan.width && !taken.iter().any(|it| it.overlaps(place.inset(-3.0, 0.0)))
+    };
+    shifts.map(at).find(is_free)
+}
+
+/// The pill with the name of a message.
+struct Tag {
+    hue: &'static str,
+    icon: Icon,
+    text: String,
+    cargo: String,
+}
+
+impl Tag {
+    fn of(send: &Send, is_short: bool, (plan, outline): (&Plan, &Outline)) -> Self {
+        let (hue, icon) = match send.word {
+            _ if send.is_bad_news => ("hue-loss", Icon::Cross),
+            "proposal" => ("hue-volatile", Icon::Square),
+            "ack" => ("hue-durable", Icon::Triangle),
+            "commit" | "inform" => ("hue-committed", Icon::Diamond),
+            "notification" | "followerinfo" | "observerinfo" | "leaderinfo" | "ackepoch"
+            | "newleader" | "uptodate" => ("hue-lead", Icon::Hexagon),
+            "diff" => ("hue-copy", Icon::Plus),
+            "snap" => ("hue-copy", Icon::Tree),
+            "trunc" => ("hue-loss", Icon::Scissors),
+            "reply" | "connected" => ("hue-committed", Icon::Tick),
+            "event" => ("hue-slate", Icon::Bell),
+            _ => ("hue-slate", Icon::Request),
+        };
+        let (name, about) = (send.name.get(plan.lang), send.about.get(plan.lang));
+        let text = match () {
+            () if is_short || about.is_empty() => name.to_owned(),
+            // In Chinese the verb says that it is a vote.
+            () if send.word == "notification" && plan.lang == crate::Lang::Zh => about.to_owned(),
+            () => format!("{name} {about}"),
+        };
+        let cargo = if is_short {
+            String::new()
+        } else {
+            outline.numbered(&send.cargo)
+        };
+        Self {
+            hue,
+            icon,
+            text: outline.numbered(&text),
+            cargo,
+        }
+    }
+
+    fn cargo_width(&self, m: &Metrics) -> f32 {
+        if self.cargo.is_empty() {
+            0.0
+        } else {
+            bold(m.small).width(&self.cargo) + 14.0
+        }
+    }
+
+    fn width(&self, m: &Metrics) -> f32 {
+        m.tag * 1.25 + bold(m.font).width(&self.text) + self.cargo_width(m) + 2.0
+    }
+
+    fn draw(&self, place: Area, is_filled: bool, m: &Metrics) -> Rc<str> {
+        let mut c = Canvas::default();
+        let (y, left) = (place.center().y, place.x + m.tag * 0.95);
+        let (body, inside) = if is_filled {
+            ("pill-filled", "hue-paper")
+        } else {
+            ("", self.hue)
+        };
+        c.rect(place, m.tag / 2.0, &format!("pill {body} {}", self.hue));
+        c.icon(
+            self.icon.markup(),
+            point(place.x + m.tag * 0.55, y),
+            m.tag * 0.62,
+            inside,
+        );
+        let width = bold(m.font).width(&self.text);
+        c.centered(
+            point(left + width / 2.0, y),
+            &self.text,
+            bold(m.font),
+            &format!("text-hue {inside}"),
+        );
+        if !self.cargo.is_empty() {
+            let cargo = area(
+                left + width + 4.0,
+                place.y + 3.0,
+                self.cargo_width(m) - 6.0,
+                m.tag - 6.0,
+            );
+            c.rect(cargo, 3.0, "record record-committed");
+            c.text(
+                cargo.center(),
+                Anchor::Middle,
+                &self.cargo,
+                bold(m.small),
+                "",
+            );
+        }
+        c.content()
+    }
+}
+
+impl Wire {
+    fn new(
+        send: &Send,
+        route: Route,
+        (plan, columns): (&Plan, &Columns),
+        outline: &Outline,
+    ) -> Self {
+        let (m, length) = (&plan.metrics, route.length());
+        let start = if send.resumes { length * HALFWAY } else { 0.0 };
+        let crossed = columns
+            .gaps
+            .iter()
+            .filter(|x| (route.from.x - **x) * (route.to.x - **x) < 0.0);
+        let at_gap = crossed.map(|x| route.distance_to(*x)).reduce(f32::min);
+        let stop = match send.course {
+            Course::Arrives => length,
+            Course::UnderWay => length * HALFWAY,
+            Course::Lost => at_gap.unwrap_or(length - m.lane * 0.55),
+        };
+        let tag = Tag::of(send, false, (plan, outline));
+        let (mut line, mut end, tip) = (Canvas::default(), Canvas::default(), route.at(stop));
+        let thick = if send.word == "snap" {
+            "flow-thick"
+        } else {
+            ""
+        };
+        line.write(format_args!(
+            r#"<path d="{route}" pathLength="{}" class="flow {thick} {}"/>"#,
+            Coarse(length),
+            tag.hue
+        ));
+        match send.course {
+            Course::Arrives => {
+                let (size, back) = (m.either(12.0, 8.0), route.at(length - m.either(12.0, 8.0)));
+                let (dx, dy) = ((tip.x - back.x) * 0.55, (tip.y - back.y) * 0.55);
+                let tip = point(tip.x + dx / size * 4.0, tip.y + dy / size * 4.0);
+                end.line(
+                    &[
+                        tip,
+                        point(back.x - dy, back.y + dx),
+                        point(back.x + dy, back.y - dx),
+                    ],
+                    &format!("fill-hue {}", tag.hue),
+                );
+            }
+            Course::Lost => {
+                end.circle(tip, m.tag * 0.42, "fill-paper");
+                end.icon(Icon::Cross.markup(), tip, m.tag * 0.72, "hue-loss");
+            }
+            Course::UnderWay => end.path(&route, &format!("flow flow-ahead {}", tag.hue)),
+        }
+        let width = tag.width(m);
+        Self {
+            send: send.clone(),
+            route,
+            distances: (start.min(stop), stop),
+            times: (0.0, 0.0),
+            rests_from: 0.0,
+            line: line.content(),
+            end: end.content(),
+            flying: (
+                tag.draw(Area::around(Point::default(), width, m.tag), true, m),
+                width,
+            ),
+            resting: None,
+        }
+    }
+
+    /// Puts it at rest from the start.
+    pub(super) const fn hurry(&mut self) {
+        (self.times, self.rests_from) = ((-REST, -REST), -REST);
+    }
+
+    pub(super) fn label(&self) -> Option<&Label> {
+        self.resting.as_ref().map(|(_, label)| label)
+    }
+
+    /// When nothing of it changes any more.
+    pub(super) fn end_time(&self) -> f32 {
+        self.rests_from + REST
+    }
+
+    /// Its line, its end and its tag at some time. They are painted in three layers.
+    pub(super) fn at(&self, ms: f32, width: f32) -> [Option<Group>; 3] {
+        let (send, (start, stop)) = (&self.send, self.distances);
+        let share = if ms >= self.times.1 {
+            1.0
+        } else {
+            within(
+                (ms - self.times.0) / (self.times.1 - self.times.0),
+                0.0,
+                1.0,
+            )
+        };
+        let (distance, is_done) = (mix(start, stop, share), share >= 1.0);
+        let group = |part: &str, content: &Rc<str>| Group {
+            key: format!("message{}/{part}", send.id).into(),
+            attributes: Vec::new(),
+            content: Rc::clone(content),
+        };
+        let named = |group: Group| {
+            let state = match send.course {
+                Course::Arrives if is_done => "arrived",
+                Course::Lost if is_done => "lost",
+                _ => "flies",
+            };
+            group
+                .with("data-kind", "message")
+                .with("data-id", send.id)
+                .with("data-name", send.word)
+                .with("data-state", state)
+        };
+        let drawn = if is_done && send.course == Course::Arrives {
+            distance - 5.0
+        } else {
+            distance
+        };
+        let line =
+            group("line", &self.line).with("stroke-dasharray", format!("{} 9999", Coarse(drawn)));
+        let line = line.faded(if distance > 0.0 { 1.0 } else { 0.0 });
+        let end = (is_done || send.course == Course::UnderWay && distance > 0.0)
+            .then(|| group("end", &self.end));
+        if !is_done {
+            let arriving = if send.course == Course::UnderWay {
+                1.0
+            } else {
+                0.35 + (stop - distance) / 50.0
+            };
+            let (size, at) = (
+                within(0.35 + distance / 50.0, 0.0, 1.0).min(arriving),
+                self.route.at(distance),
+            );
+            let half = self.flying.1 * size / 2.0 + 1.0;
+            let at = point(within(at.x, half, width - half), at.y);
+            let tag = group("tag", &self.flying.0).with(
+                "transform",
+                format!("translate({at}) scale({})", Fine(size)),
+            );
+            return [
+                Some(line),
+                end,
+                Some(named(tag.faded(if distance > 0.0 { 1.0 } else { 0.0 }))),
+            ];
+        }
+        match &self.resting {
+            Some((content, _)) => {
+                let shown = if send.course == Course::UnderWay {
+                    1.0
+                } else {
+                    (ms - self.rests_from) / REST
+                };
+                [
+                    Some(line),
+                    end,
+                    Some(named(group("tag", content).faded(shown))),
+                ]
+            }
+            None => [Some(named(line)), end, None],
+        }
+    }
+}

@@ -1,0 +1,251 @@
+//! The stage's own words. Where there are several, the longest comes first.
+
+use super::scene::Counted;
+use super::state::{DiskFault, Look, Role};
+use crate::Text;
+use zablab_sim::protocol::zab::election::Criterion;
+use zablab_sim::protocol::zab::{Packet, state};
+use zablab_sim::protocol::{ClientPacket, ServerPacket};
+use zablab_sim::world::Payload;
+use zablab_store::base::Lang;
+use zablab_store::model::txn::TxnBody;
+use zablab_store::model::{ErrorCode, Record, Zxid};
+
+/// `e1·6`, `e1·2–5` or `e1·5–e2·2`.
+pub(super) fn range((first, last): (Zxid, Zxid)) -> String {
+    match first.epoch() == last.epoch() {
+        _ if first == last => first.on_page().to_string(),
+        true => format!("{}–{}", first.on_page(), last.counter()),
+        false => format!("{}–{}", first.on_page(), last.on_page()),
+    }
+}
+
+/// The name of a message, and what it is about unless that is a range of writes.
+pub(super) fn message(payload: &Payload) -> (Text, Text) {
+    let wire = || Text::same(payload.word().to_ascii_uppercase());
+    let epoch = |epoch| Text::same(format!("e{epoch}"));
+    let packet = match payload {
+        Payload::Peer(packet) => packet,
+        Payload::ToServer(ClientPacket::Request { request, .. }) => {
+            return (Text::same(request.word()), Text::default());
+        }
+        Payload::ToClient(ServerPacket::Reply { reply, txn, .. }) => {
+            let name = match (reply.outcome(), txn) {
+                (ErrorCode::Ok, Some(_)) => Text::same("OK"),
+                (ErrorCode::Ok, None) => text!("answer", "响应"),
+                (error, _) => Text::same(error.name()),
+            };
+            return (name, Text::default());
+        }
+        Payload::ToClient(ServerPacket::Connected { timeout_ms, .. }) => {
+            let name = match *timeout_ms > 0 {
+                true => text!("session", "会话"),
+                false => text!("expired", "已过期"),
+            };
+            return (name, Text::default());
+        }
+        Payload::ToClient(ServerPacket::Event(event)) => {
+            return (Text::same(event.kind.name()), Text::default());
+        }
+        Payload::ToServer(ClientPacket::Connect { .. }) => return (wire(), Text::default()),
+    };
+    let about = match packet {
+        Packet::Notification { vote, state, .. } => {
+            let about = match state {
+                state::Role::Looking if vote.leader.0 == 0 => text!("for nobody", "不投给任何人"),
+                state::Role::Looking => text!("for {it}", "投给 {it}"; it = vote.leader),
+                _ => {
+                    return (
+                        text!("{it} leads", "{it} 已当选"; it = vote.leader),
+                        Text::default(),
+                    );
+                }
+            };
+            return (text!("vote", "选票"), about);
+        }
+        Packet::FollowerInfo { accepted } | Packet::ObserverInfo { accepted } => epoch(*accepted),
+        Packet::LeaderInfo { epoch: new } | Packet::NewLeader { epoch: new } => epoch(*new),
+        Packet::Ack { zxid } if zxid.is_epoch_start() => epoch(zxid.epoch()),
+        Packet::AckEpoch { last_zxid, .. } if last_zxid.counter() > 0 => {
+            text!("has {it}", "已有 {it}"; it = last_zxid.on_page())
+        }
+        Packet::Trunc { zxid } => text!("to {it}", "到 {it}"; it = zxid.on_page()),
+        _ => Text::default(),
+    };
+    (wire(), about)
+}
+
+pub(super) const fn role(role: Role, lang: Lang) -> [&'static str; 2] {
+    let long = match role {
+        Role::Leader => lang.pick("leader", "领导者"),
+        Role::Follower => lang.pick("follower", "跟随者"),
+        Role::Observer => lang.pick("observer", "观察者"),
+        Role::Looking => lang.pick("looking", "选举中"),
+        Role::Elected => lang.pick("elected", "已当选"),
+        Role::Joining => lang.pick("catching up", "正在同步"),
+        Role::Starting => lang.pick("starting", "正在启动"),
+        Role::Peer => lang.pick("running", "运行中"),
+        Role::NoPower => lang.pick("no power", "断电"),
+        Role::Stopped => lang.pick("stopped", "已停止"),
+        Role::Refuses => lang.pick("refuses to start", "拒绝启动"),
+    };
+    let short = match role {
+        Role::Joining => lang.pick("joining", "同步"),
+        Role::NoPower => lang.pick("off", "断电"),
+        Role::Stopped => lang.pick("down", "停止"),
+        Role::Refuses => lang.pick("refuses", "拒绝"),
+        _ => long,
+    };
+    [long, short]
+}
+
+/// The state of a record. A bare picture does not tell a commit from its application.
+pub(super) const fn look(
+    look: Look,
+    is_durable: bool,
+    is_bare: bool,
+    lang: Lang,
+) -> [&'static str; 2] {
+    let (long, short) = match look {
+        Look::Volatile => (
+            lang.pick("not on disk yet", "尚未落盘"),
+            lang.pick("in memory", "未落盘"),
+        ),
+        Look::Durable => (lang.pick("on disk", "已落盘"), ""),
+        Look::Committed | Look::Applied if !is_durable => (
+            lang.pick("committed, not on disk", "已提交，未落盘"),
+            lang.pick("committed", "已提交"),
+        ),
+        Look::Committed | Look::Applied if is_bare => (lang.pick("final", "已生效"), ""),
+        Look::Committed => (lang.pick("committed", "已提交"), ""),
+        Look::Applied => (lang.pick("applied", "已应用"), ""),
+        Look::InSnapshot => (
+            lang.pick("in the snapshot", "在快照里"),
+            lang.pick("snapshot", "快照"),
+        ),
+        Look::Stray => (
+            lang.pick("only in this tree", "只在这棵树里"),
+            lang.pick("stray", "残留"),
+        ),
+        Look::Displaced => (lang.pick("overwritten", "已被覆盖"), ""),
+        Look::Torn => (
+            lang.pick("half written", "只写了一半"),
+            lang.pick("torn", "残缺"),
+        ),
+        Look::Corrupt => (
+            lang.pick("wrong checksum", "校验和错误"),
+            lang.pick("damaged", "已损坏"),
+        ),
+        Look::Lost => (lang.pick("lost", "已丢失"), ""),
+        Look::Dropped => (lang.pick("dropped", "已丢弃"), ""),
+    };
+    [long, short]
+}
+
+/// What a record does: `/orders/3: paid`, `delete /orders/3`, `session`.
+pub(super) fn operation(record: &Record, lang: Lang) -> Vec<String> {
+    let body = &record.txn.body;
+    let Some(path) = body.path() else {
+        return match body {
+            TxnBody::CreateSession { .. } => vec![
+                lang.pick("new session", "新会话"),
+                lang.pick("session", "会话"),
+            ],
+            TxnBody::CloseSession { .. } => vec![
+                lang.pick("session ends", "会话结束"),
+                lang.pick("end", "结束"),
+            ],
+            TxnBody::Error { .. } => vec![lang.pick("refused", "被拒绝")],
+            _ => vec![body.word()],
+        }
+        .into_iter()
+        .map(str::to_owned)
+        .collect();
+    };
+    let name = path.rsplit('/').next().unwrap_or(path);
+    let value = body
+        .data()
+        .and_then(|data| std::str::from_utf8(data.as_deref()?).ok());
+    match (body, value.filter(|it| !it.is_empty() && it.len() < 80)) {
+        (TxnBody::Delete { .. } | TxnBody::DeleteContainer { .. }, _) => {
+            let word = lang.pick("delete", "删除");
+            vec![
+                format!("{word} {path}"),
+                format!("{word} {name}"),
+                word.to_owned(),
+            ]
+        }
+        (_, Some(value)) => vec![
+            format!("{path}: {value}"),
+            format!("{name}: {value}"),
+            name.to_owned(),
+        ],
+        (_, None) => vec![path.to_owned(), name.to_owned()],
+    }
+}
+
+/// The title of a count, except for the zxid of one of ACKs.
+pub(super) fn counted(of: Counted, lang: Lang) -> [String; 2] {
+    match of {
+        Counted::Votes(vote) => [
+            say!(lang, "votes for {it}", "{it} 的票数"; it = vote.leader),
+            String::new(),
+        ],
+        Counted::Reports => [
+            lang.pick("have reported", "已报到"),
+            lang.pick("reports", "报到"),
+        ]
+        .map(str::to_owned),
+        Counted::Promises(epoch) => [
+            say!(lang, "have accepted e{epoch}", "已接受 e{epoch}"; epoch),
+            format!("e{epoch}"),
+        ],
+        Counted::Logs => [
+            lang.pick("have my log", "已有我的日志"),
+            lang.pick("synced", "已同步"),
+        ]
+        .map(str::to_owned),
+        Counted::Acks(zxid) => [
+            say!(lang, "ACKs for {it}", "{it} 的 ACK"; it = zxid.on_page()),
+            "ACK".to_owned(),
+        ],
+    }
+}
+
+pub(super) fn verdict(have: usize, voters: usize, need: usize, lang: Lang) -> [String; 3] {
+    let long = match have >= need {
+        true => {
+            say!(lang, "{have} of {voters}: enough", "{voters} 台中 {have} 台：够了"; have, voters)
+        }
+        false => {
+            say!(lang, "{have} of {voters}, needs {need}", "{voters} 台中 {have} 台，需 {need} 台"; have, voters, need)
+        }
+    };
+    [
+        long,
+        say!(lang, "{have} of {voters}", "{voters} 台中 {have} 台"; have, voters),
+        format!("{have}/{voters}"),
+    ]
+}
+
+pub(super) const fn criterion(criterion: Criterion, lang: Lang) -> &'static str {
+    match criterion {
+        Criterion::Epoch => lang.pick("epoch", "纪元"),
+        Criterion::Zxid => "zxid",
+        Criterion::Id => lang.pick("id", "编号"),
+    }
+}
+
+pub(super) const fn disk_fault(fault: DiskFault, lang: Lang) -> [&'static str; 2] {
+    match fault {
+        DiskFault::Full => [
+            lang.pick("disk full", "磁盘已满"),
+            lang.pick("full", "已满"),
+        ],
+        DiskFault::Lying => [
+            lang.pick("lying disk", "磁盘谎报落盘"),
+            lang.pick("lying", "谎报"),
+        ],
+        DiskFault::Slow => [lang.pick("slow disk", "慢盘"), lang.pick("slow", "慢")],
+    }
+}
