@@ -18,6 +18,7 @@ mod recipes;
 mod recorder;
 mod replay;
 mod restores;
+mod stage;
 mod swarm;
 mod tidy;
 mod vault;

@@ -37,9 +37,19 @@ pub enum Action {
     /// history, or in which it lost the connection on which it had asked.
     SeekTold(ClientId, u32),
     /// Goes on to the next chapter of the story, or to the next event that matters. With `watch` the run plays up
-    /// to there; asked for again meanwhile, it is there at once.
+    /// to there; asked for again meanwhile, it is there at once. A view that tells a story plays the moves, and there it
+    /// ends only the motion or the wait of the present one.
     Next {
         /// Somebody wants to see the way.
+        watch: bool,
+    },
+    /// Is at the next chapter, or the next event that matters, at once.
+    NextChapter,
+    /// In a view that tells a story: one move forward or back.
+    Move {
+        /// Which way.
+        direction: Direction,
+        /// Somebody wants to see the motion of a move forward.
         watch: bool,
     },
     /// Shows the way to the present chapter again.

@@ -5,6 +5,7 @@
 //!   commit:1.3  e1·3     behind the step that committed a transaction; 0x100000003 does too
 //!   crash:S1#2           the second death of S1; without a number the first
 //!   t=14  14             after so many steps
+//!   t=14.2               in a story: the second move on the way from there to the next step
 //!   3.2s  500ms          after all events of that instant
 //! ```
 //! One grammar, for the address and for the field. A name means what it says: it leads to the same
@@ -17,6 +18,7 @@ use super::transport::{Mark, NoticeKind};
 use zablab_script::scenario::parse_zxid;
 use zablab_store::base::{Instant, ServerId, Text};
 use zablab_store::model::Zxid;
+use zablab_view::moves::Position;
 
 /// Moments that are offered.
 const OFFERED: usize = 24;
@@ -32,6 +34,8 @@ pub enum Anchor {
     Crash(ServerId, u32),
     /// So many steps have happened.
     Step(u64),
+    /// So many steps have happened, and a story has shown so many moves of the way to the next.
+    Part(u64, u32),
     /// All events of that instant have happened.
     Time(Instant),
 }
@@ -44,6 +48,9 @@ impl Anchor {
             Some(("beat", name)) if !name.is_empty() => return Some(Self::Beat(name.to_owned())),
             Some(("commit", zxid)) => return entry(zxid).map(Self::Commit),
             Some(("crash", which)) => return crash(which),
+            Some(("t", place)) if let Some((steps, part)) = place.split_once('.') => {
+                return Some(Self::Part(steps.parse().ok()?, part.parse().ok()?));
+            }
             Some(("t", steps)) => return steps.parse().ok().map(Self::Step),
             Some(_) => return None,
             None => {}
@@ -105,6 +112,7 @@ impl fmt::Display for Anchor {
             Self::Commit(zxid) => write!(f, "commit:{zxid}"),
             Self::Crash(server, time) => write!(f, "crash:{server}#{time}"),
             Self::Step(steps) => write!(f, "t={steps}"),
+            Self::Part(steps, part) => write!(f, "t={steps}.{part}"),
             Self::Time(at) => write!(f, "{}us", at.0),
         }
     }
@@ -156,8 +164,8 @@ impl Lab {
                     )
                 })
             }
-            Anchor::Step(step) if *step <= len => Ok(*step),
-            Anchor::Step(step) => Err(text!(
+            Anchor::Step(step) | Anchor::Part(step, _) if *step <= len => Ok(*step),
+            Anchor::Step(step) | Anchor::Part(step, _) => Err(text!(
                 "There is no step {step}. This run has {len} steps so far.",
                 "没有第 {step} 步，这次运行目前共 {len} 步。";
                 step, len
@@ -203,9 +211,16 @@ impl Lab {
     /// is the end.
     pub(super) fn go(&mut self, text: &str) {
         match self.place_of(text) {
-            Ok(step) => self.jump(step),
+            Ok(step) => {
+                self.jump(step);
+                if let Some(Anchor::Part(steps, part)) = Anchor::parse(text) {
+                    self.stage_at(Position { steps, part });
+                }
+            }
             Err(why) => {
-                if let Some(Anchor::Step(_) | Anchor::Time(_)) = Anchor::parse(text) {
+                if let Some(Anchor::Step(_) | Anchor::Part(..) | Anchor::Time(_)) =
+                    Anchor::parse(text)
+                {
                     self.jump(u64::MAX);
                 }
                 self.say(NoticeKind::Refused, why);
@@ -216,6 +231,9 @@ impl Lab {
     /// What the moment that is shown is called best: by its meaning if it has one.
     pub fn anchor(&self) -> Anchor {
         let (branch, at) = (self.run.branch(), self.run.at());
+        if let part @ 1.. = self.position().part {
+            return Anchor::Part(at, part);
+        }
         let mut beats = branch.timeline.recording().beats.iter();
         if let Some(beat) = beats.find(|beat| beat.at_step == at) {
             return Anchor::Beat(beat.name.clone());

@@ -26,6 +26,7 @@ use zablab_sim::world::Actor;
 use zablab_store::base::{Instant, ServerId, StepLog, Text};
 use zablab_view::Frame;
 use zablab_view::ledger::has_won;
+use zablab_view::stage::Shot;
 
 /// What is shown of the other run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -38,6 +39,8 @@ pub struct Beside {
     pub frame: Arc<Frame>,
     /// What a lesson shows there beside the servers.
     pub picture: Picture,
+    /// The move that its stage shows, in a view that tells a story.
+    pub shot: Option<Arc<Shot>>,
     /// Where the write that is told about has gone two ways.
     pub parting: Option<Parting>,
 }
@@ -96,10 +99,28 @@ impl OtherRun {
         }
     }
 
+    pub(super) const fn names(&self) -> &[Text; 2] {
+        &self.names
+    }
+
+    pub(super) fn branch(&self) -> Option<&BranchState> {
+        self.lab.as_ref().map(|lab| lab.run.branch())
+    }
+
     /// Shows of the other run what belongs to the moment that the run shows.
     pub(super) fn follow(&mut self, first: &Lab) {
+        let place = self.place(first, first.run.at(), Instant(first.frame.now_us));
+        if let Some((lab, place)) = self.lab.as_mut().zip(place) {
+            lab.show(place);
+        }
+    }
+
+    /// The place in the other run that belongs to one of the run. It is played so far if need be.
+    fn place(&mut self, first: &Lab, at: u64, now: Instant) -> Option<u64> {
         match &mut self.way {
-            Way::Rules(rules, done) => follow_by_rules(&mut self.lab, (rules, done), first),
+            Way::Rules(rules, done) => {
+                play_by_rules(&mut self.lab, (rules, done), first, (at, now))
+            }
             Way::Script(scenario) => {
                 let lab = self.lab.get_or_insert_with(|| {
                     let mut lab =
@@ -107,25 +128,24 @@ impl OtherRun {
                     lab.set_scenario(Some(scenario));
                     Box::new(lab)
                 });
-                lab.show(same_place(first, lab));
+                Some(same_place(first, lab, (at, now.0)))
             }
         }
     }
 }
 
-/// Plays the run by other rules to the moment that the run shows.
-fn follow_by_rules(
+/// Plays the run by other rules to a moment of the run, and gives its place.
+fn play_by_rules(
     lab: &mut Option<Box<Lab>>,
     (rules, done): (&str, &mut Vec<Recorded>),
     first: &Lab,
-) {
+    (at, now): (u64, Instant),
+) -> Option<u64> {
     let branch = first.run.branch();
     let recording = branch.timeline.recording();
     let goes_on = recording.commands.starts_with(done);
     if !goes_on || lab.is_none() {
-        let Ok(config) = with_rules(&recording.config, rules) else {
-            return;
-        };
+        let config = with_rules(&recording.config, rules).ok()?;
         let timeline = Timeline::new(Arc::new(config), Keep::Everything);
         let mut new = Lab::around(BranchState::main(timeline, BranchIndex::default()));
         new.set_scenario(first.run.scenario());
@@ -133,13 +153,10 @@ fn follow_by_rules(
         *lab = Some(Box::new(new));
         done.clear();
     }
-    let Some(lab) = lab else {
-        return;
-    };
-    let other = lab.run.branch_mut();
+    let other = lab.as_mut()?.run.branch_mut();
     let named = other.timeline.recording().beats.len();
     let mut beats = recording.beats.iter().skip(named).peekable();
-    let seen = recording.commands_before(first.run.at()).max(done.len());
+    let seen = recording.commands_before(at).max(done.len());
     for recorded in &recording.commands[done.len()..seen] {
         while let Some(beat) = beats.next_if(|beat| beat.at_step <= recorded.at_step) {
             other.go_with(branch, beat.at_step, None);
@@ -150,22 +167,20 @@ fn follow_by_rules(
         let _ = other.perform((*recorded.command).clone());
         done.push(recorded.clone());
     }
-    while let Some(beat) = beats.next_if(|beat| beat.at_step <= first.run.at()) {
+    while let Some(beat) = beats.next_if(|beat| beat.at_step <= at) {
         other.go_with(branch, beat.at_step, None);
         other.timeline.beat(&beat.name);
     }
-    let now = Instant(first.frame.now_us);
-    other.go_with(branch, first.run.at(), Some(now));
-    let shown = match other.is_as(branch, first.run.at()) {
-        true => first.run.at(),
+    other.go_with(branch, at, Some(now));
+    Some(match other.is_as(branch, at) {
+        true => at,
         false => other.timeline.briefs().first_at(Instant(now.0 + 1)),
-    };
-    lab.show(shown);
+    })
 }
 
 /// The place in a run with the same chapters: as long after the last one that both have, and before the next.
-fn same_place(first: &Lab, other: &Lab) -> u64 {
-    let (run, at, now) = (first.run.branch(), first.run.at(), first.frame.now_us);
+fn same_place(first: &Lab, other: &Lab, (at, now): (u64, u64)) -> u64 {
+    let run = first.run.branch();
     let other = other.run.branch();
     let beats = run.timeline.recording().beats.iter();
     let theirs = &other.timeline.recording().beats;
@@ -193,7 +208,7 @@ pub(super) fn corrected(scenario: &'static Scenario) -> Option<(&'static Scenari
 
 impl BranchState {
     /// When the last of so many steps happened.
-    fn time_after(&self, steps: u64) -> Instant {
+    pub(super) fn time_after(&self, steps: u64) -> Instant {
         let last = steps.checked_sub(1).and_then(|at| self.timeline.index(at));
         last.map(|last| last.at).unwrap_or_default()
     }
@@ -250,6 +265,20 @@ impl Lab {
         }
     }
 
+    /// The places in the other run that belong to these ascending ones; none if there is no other run.
+    pub(super) fn places_beside(&mut self, stops: &[u64]) -> Vec<u64> {
+        let Some(mut other) = self.beside.take() else {
+            return Vec::new();
+        };
+        let mut places: Vec<u64> = Vec::new();
+        for at in stops {
+            let place = other.place(self, *at, self.run.branch().time_after(*at));
+            places.extend(place.max(places.last().copied()));
+        }
+        self.beside = Some(other);
+        places
+    }
+
     /// The same run by other rules at the same time, if the scenario has it stand beside this one.
     pub fn beside(&self) -> Option<Beside> {
         let other = self.beside.as_ref()?;
@@ -260,6 +289,7 @@ impl Lab {
             there,
             frame: lab.frame(),
             picture: lab.picture(),
+            shot: self.other_shot(),
             parting: self.parting(lab),
         })
     }

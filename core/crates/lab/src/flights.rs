@@ -184,8 +184,9 @@ impl Lab {
 
     /// Wall time until [`Lab::advance`] shows something else; none while nothing plays.
     pub fn wait_us(&self) -> Option<u64> {
-        let playback = self.playback.as_ref().filter(|_| self.playing)?;
-        let wait_us = playback.wait_us().unwrap_or(0);
+        let playback = self.playback.as_ref().filter(|_| self.playing);
+        let wait_us = playback.map(|it| it.wait_us().unwrap_or(0));
+        let wait_us = self.wait_for_move_us().or(wait_us)?;
         Some((wait_us * 1_000).div_ceil(self.pace()))
     }
 

@@ -25,6 +25,7 @@ use super::run::Run;
 use super::scenarios::{Beat, Scenario};
 use super::share_link::Arrival;
 use super::space_time::SpaceTimes;
+use super::staging::Staging;
 use super::transport::{EventLine, Notice, NoticeKind, Transport};
 use super::unit::Unit;
 use super::work::Job;
@@ -60,6 +61,8 @@ pub struct Lab {
     pub(super) given: BTreeMap<String, Given>,
     /// The run plays up to there and no further.
     pub(super) tour: Option<u64>,
+    /// The moves, while a view tells a story.
+    pub(super) staging: Option<Staging>,
     /// The same run by other rules, when the scenario compares them.
     pub(super) beside: Option<OtherRun>,
     /// The corrected run of a scenario with a defect, and whether the reader wants it beside this one.
@@ -236,6 +239,8 @@ impl Lab {
             Action::StepHit(direction) => self.step_hit(direction),
             Action::StepBookmark(direction) => self.step_bookmark(direction),
             Action::Next { watch } => self.next(watch),
+            Action::NextChapter => self.next_chapter(),
+            Action::Move { direction, watch } => self.step_move(direction, watch),
             Action::Again { watch } => self.again(watch),
             Action::Give(given) => self.give(given),
             Action::FreePlay => self.begin_free_play(),
@@ -311,11 +316,12 @@ impl Lab {
 
     /// The run stands still: now there is time to write down what it came to.
     pub(super) fn stand_still(&mut self) {
+        self.follow_with_stage();
         if !self.playing {
             self.tour = None;
             self.consequence = self
                 .own_consequence()
-                .filter(|_| self.run.branch().source.is_none());
+                .filter(|_| self.run.branch().source.is_none() && !self.is_on_the_way());
         }
         self.note_script();
     }
@@ -416,7 +422,10 @@ impl Lab {
         let steps = steps.min(self.run.branch().timeline.len());
         self.playback = None;
         self.show(steps);
-        if self.playing {
+        if let Some(staging) = &mut self.staging {
+            staging.leave();
+            self.playing = false;
+        } else if self.playing {
             self.play();
         }
     }

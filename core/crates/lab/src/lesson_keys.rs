@@ -9,7 +9,7 @@ use super::toml::Entries;
 
 /// Every key, as a pattern.
 const KEYS: &str = "
-    title.@ about.@ group order minutes words start read.@
+    title.@ about.@ group order minutes words start bare read.@
     write.client write.path write.data write.name.@ write.head.@ write.label.@
     write.#.client write.#.path write.#.data write.#.name.@ write.#.head.@ write.#.label.@
     write.#.after write.#.with

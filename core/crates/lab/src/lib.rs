@@ -6,6 +6,7 @@
 //!   explain, offers  ──► what is looked at closely, and what can be done about it
 //!   risks, drill      ──► what a restore endangers, and a restore tried on copies of the run
 //!   telling()         ──► a story: chapters, one text, one question, one thing to do
+//!   shot, motion_ms  ──► the move that the stage of a story shows, and how far its motion is
 //!   tree, ledger, …  ──► what a panel pulls while it is open
 //!   space_time       ──► a window of the picture of the run, with its causes and effects
 //!   disk, file, outlook ─► the bytes of a server, field by field, and what recovery makes of them
@@ -65,6 +66,7 @@ mod search_words;
 mod service;
 pub mod share_link;
 mod space_time;
+mod staging;
 mod stops;
 mod story;
 mod telling;
@@ -105,6 +107,7 @@ pub use picture::{Column, Does, Kept, Person, Picture};
 pub use search_words::Search;
 pub use service::Shown;
 pub use share_link::{LINK_MAX, Shared};
+pub use staging::MoveProgress;
 pub use story::Story;
 pub use telling::{Chapter, Telling};
 pub use terminal::{ConsoleLine, LineKind};

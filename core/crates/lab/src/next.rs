@@ -26,7 +26,7 @@ const AHEAD: u64 = 4_000;
 impl BranchState {
     /// The next step that the ensemble or a client notices: a quorum is lost or back, a client hears what became of
     /// its write, or that it never will.
-    fn next_news(&self, at: u64) -> Option<u64> {
+    pub(super) fn next_news(&self, at: u64) -> Option<u64> {
         let news = |milestone| self.index.milestones.places(milestone, at).next();
         let news = [
             news(Milestone::QuorumLost),
@@ -44,9 +44,30 @@ impl Lab {
             self.playing = false;
             return self.jump(end);
         }
+        if self.hurry_move(watch) {
+            return;
+        }
         if self.is_asking() {
             return self.say_answer_first();
         }
+        self.go_to_next_stop(watch);
+    }
+
+    /// Is at the end of the way that plays, or else at the next chapter.
+    pub(super) fn next_chapter(&mut self) {
+        match self.end_of_way() {
+            Some(end) => self.tour_to(end, false),
+            None => {
+                self.playing &= self.tour.is_some();
+                match self.tour.is_some() || self.is_asking() {
+                    true => self.next(false),
+                    false => self.go_to_next_stop(false),
+                }
+            }
+        }
+    }
+
+    pub(super) fn go_to_next_stop(&mut self, watch: bool) {
         match self.run.branch().next_stop(Unit::Beat, self.run.at()) {
             Some(chapter) => self.tour_to(chapter, watch),
             None => self.go_to_next_news(watch),
@@ -59,7 +80,9 @@ impl Lab {
             .run
             .branch()
             .previous_stop(Unit::Beat, self.run.at() + 1);
-        let end = self.tour.take().unwrap_or(chapter);
+        let ahead = self.run.branch().next_stop(Unit::Beat, self.run.at());
+        let ahead = self.end_of_way().or(ahead.filter(|_| self.is_on_the_way()));
+        let end = self.tour.take().or(ahead).unwrap_or(chapter);
         let start = self.run.branch().previous_stop(Unit::Beat, end);
         self.playing = false;
         self.jump(start);
@@ -69,13 +92,20 @@ impl Lab {
     /// Does what the reader asks, and lets the run go on to what comes of it.
     pub(super) fn try_out(&mut self, commands: Vec<Command>, watch: bool) {
         self.tour = None;
+        let before = self.position();
         self.perform(commands);
         if self
             .notice
             .as_ref()
-            .is_none_or(|notice| notice.kind == NoticeKind::Branched)
-            && let Some(news) = self.look_ahead(BranchState::next_news)
+            .is_some_and(|notice| notice.kind != NoticeKind::Branched)
         {
+            return;
+        }
+        let news = self.look_ahead(BranchState::next_news);
+        if watch && self.staging.is_some() {
+            // What the reader did is a move too.
+            self.play_moves(before, news.unwrap_or(self.run.at()));
+        } else if let Some(news) = news {
             self.tour_to(news, watch);
         }
     }
@@ -108,8 +138,13 @@ impl Lab {
                 .iter()
                 .filter(|row| row.phase == Some(Phase::Broadcast));
             if let Some(row) = serving.next() {
+                let before = self.position();
                 self.write(row.id);
-                self.go_to_next_news(watch);
+                match self.look_ahead(BranchState::next_news) {
+                    Some(news) if watch && self.staging.is_some() => self.play_moves(before, news),
+                    Some(news) => self.tour_to(news, watch),
+                    None => self.say_quiet(),
+                }
             }
             return;
         };
@@ -164,6 +199,9 @@ impl Lab {
         if !watch {
             self.playing = false;
             return self.jump(end);
+        }
+        if self.staging.is_some() {
+            return self.play_moves(self.position(), end);
         }
         let older = self.playback.take();
         self.plan(older.as_ref());

@@ -49,7 +49,10 @@ impl BranchState {
 impl Lab {
     /// The question that is asked at the moment shown, or explained there.
     pub(super) fn question_here(&self) -> Option<&Question> {
-        let lesson = self.lesson.as_ref().filter(|_| self.run.shown() == 0)?;
+        let lesson = self
+            .lesson
+            .as_ref()
+            .filter(|_| self.run.shown() == 0 && !self.is_on_the_way())?;
         let beats = &self.run.branch().timeline.recording().beats;
         let here = beats.iter().filter(|beat| beat.at_step == self.run.at());
         let is_at = |question: &&Question, beat: &str| {
@@ -109,13 +112,15 @@ impl Lab {
         if std::mem::replace(&mut self.asks, asks) == asks {
             return;
         }
+        // The two kinds of views play in different ways, so neither takes over the other's playback.
+        (self.playing, self.playback, self.tour) = (false, None, None);
         let lesson = self.run.scenario().and_then(Lesson::of);
-        let Some(lesson) = lesson.filter(|lesson| !lesson.has_write()) else {
-            return;
-        };
-        self.lesson = asks.then_some(lesson);
-        self.skip_before(self.run.at());
-        self.jump(self.run.at());
+        if let Some(lesson) = lesson.filter(|lesson| !lesson.has_write()) {
+            self.lesson = asks.then_some(lesson);
+            self.skip_before(self.run.at());
+            self.jump(self.run.at());
+        }
+        self.stand_still();
     }
 
     /// A reader answers the question that is open, or skips it.

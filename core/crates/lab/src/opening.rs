@@ -45,6 +45,7 @@ impl Lab {
         lab.set_scenario(Some(scenario));
         lab.hold_back();
         lab.go_to_opening();
+        lab.follow_with_stage();
         lab
     }
 
@@ -75,6 +76,7 @@ impl Lab {
             asks: false,
             given: BTreeMap::new(),
             tour: None,
+            staging: None,
             beside: None,
             corrected: None,
             consequence: None,

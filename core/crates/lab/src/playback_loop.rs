@@ -19,6 +19,10 @@ impl Lab {
             return false;
         }
         let mut time_us = wall_us * self.pace() / 1_000;
+        if self.staging.is_some() {
+            self.pass_in_move(time_us);
+            return self.playing;
+        }
         let mut shown = self.run.at();
         for _ in 0..SHOWN_AT_ONCE {
             let branch = self.run.branch();
@@ -61,6 +65,9 @@ impl Lab {
     }
 
     pub(super) fn play(&mut self) {
+        if self.staging.is_some() {
+            return self.resume_moves();
+        }
         self.tour = None;
         if self.playback.is_none() {
             self.plan(None);
@@ -84,7 +91,7 @@ impl Lab {
     /// Pauses, and says why, when nothing but heartbeats has been seen for long: for a page, whose reader waits.
     pub fn rest_when_quiet(&mut self) {
         let branch = self.run.branch();
-        if !self.playing || self.run.at() < branch.timeline.len() {
+        if !self.playing || self.staging.is_some() || self.run.at() < branch.timeline.len() {
             return;
         }
         let last = branch

@@ -85,7 +85,7 @@ impl Lab {
 }
 
 /// The writes among the words of a spotlight, each once.
-fn writes(spotlight: &str) -> Vec<Zxid> {
+pub(super) fn writes(spotlight: &str) -> Vec<Zxid> {
     let mut all: Vec<Zxid> = Vec::new();
     for word in spotlight.split_whitespace() {
         let zxid = word.rsplit('/').next().and_then(Zx::named).map(Zxid::from);

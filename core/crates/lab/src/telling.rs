@@ -1,6 +1,7 @@
 //! What a story says at the moment shown: its chapters, one text, one thing to do.
 //!
 //! It tells any run. A lesson has its own words; elsewhere the author's captions are said, else the engine's.
+//! On the way between two chapters the text is the line of the move.
 
 use super::Lab;
 use super::consequence::Consequence;
@@ -10,6 +11,7 @@ use super::lesson::{Choice, Question, Write};
 use super::open_question::Given;
 use super::picture::Picture;
 use super::scenarios::Scenario;
+use super::staging::MoveProgress;
 use super::tools::ToolButton;
 use super::unit::Unit;
 use zablab_sim::history::Beat;
@@ -35,6 +37,8 @@ pub struct Telling {
     pub number: usize,
     /// The moment shown is the chapter's own.
     pub here: bool,
+    /// Where the reader is among the moves, in a view that tells a story.
+    pub moves: MoveProgress,
     /// The reader has done something in this run: it is his own.
     pub own: bool,
     /// What is to be read. `{word}` and `[S1]` are marks, see [`glossary`].
@@ -108,12 +112,12 @@ impl Lab {
             false => Chapter::default(),
         };
         let chapters: Vec<Chapter> = beats.iter().map(chapter).collect();
-        let number = beats
-            .iter()
-            .filter(|beat| beat.at_step <= self.run.at())
-            .count();
+        // A chapter is reached only when the line of the last move to it has been read.
+        let is_passed =
+            |beat: &&Beat| beat.at_step <= self.run.at() && Some(beat.at_step) != self.end_of_way();
+        let number = beats.iter().filter(is_passed).count();
         let beat = number.checked_sub(1).map(|at| &beats[at]);
-        let here = beat.is_some_and(|beat| beat.at_step == self.run.at());
+        let here = beat.is_some_and(|beat| beat.at_step == self.run.at()) && !self.is_on_the_way();
         let told = beat
             .and_then(|beat| self.beats.get(&beat.name))
             .filter(|_| here);
@@ -135,6 +139,7 @@ impl Lab {
             title: self.title(),
             number,
             here,
+            moves: self.move_progress(),
             own,
             plays,
             picture: self.picture(),
@@ -143,7 +148,7 @@ impl Lab {
             } else {
                 Vec::new()
             },
-            text: text.unwrap_or_else(|| self.said_by_engine()),
+            text: (text.or_else(|| self.move_line())).unwrap_or_else(|| self.said_by_engine()),
             next: told.map(|told| told.next.clone()).unwrap_or_default(),
             lesson: lesson.is_some(),
             sends: own && lesson.is_some() && !self.has_sent(),

@@ -1,0 +1,126 @@
+//! What a lesson or scenario says about its picture, in the terms of the stage.
+
+use crate::Lab;
+use crate::gallery::Group;
+use crate::lesson::Lesson;
+use crate::story::writes as pointed_writes;
+use zablab_sim::history::Timeline;
+use zablab_store::base::Text;
+use zablab_view::stage::{NamedWrite, Story, Which};
+
+impl Lab {
+    /// The story for this run, or for the one beside it.
+    pub(super) fn stage_story(&self, timeline: &Timeline) -> Story {
+        let mut story = Story::default();
+        let Some(scenario) = self.run.scenario() else {
+            return story;
+        };
+        let entries = scenario.entries();
+        let lesson = self.lesson.as_ref().filter(|it| it.has_write());
+        story.writes = match lesson {
+            Some(lesson) => named(lesson, timeline),
+            None if self.run.shown() == 0 => self.pointed_at(timeline),
+            None => Vec::new(),
+        };
+        if let Some(lesson) = lesson {
+            let called = |(id, name): &(String, Text)| match name.is_empty() {
+                true => (id.clone(), text!("You", "你")),
+                false => (id.clone(), name.clone()),
+            };
+            story.people = lesson.people.iter().map(called).collect();
+            (story.values, story.read) = (lesson.values.clone(), lesson.read.clone());
+            let mut texts = entries
+                .keys()
+                .filter(|key| key.ends_with(".en"))
+                .filter_map(|key| entries.get(key));
+            story.hides_epoch = !texts.any(|text| text.contains("epoch") || text.contains('·'));
+        }
+        let mut questions = self.lesson.iter().flat_map(|it| &it.questions);
+        story.has_brackets = questions.any(|it| !it.joins.is_empty());
+        story.is_bare = entries.get("bare") == Some("true");
+
+        let is_of_backups = lesson.is_some_and(|it| !it.backups.is_empty());
+        let group = if is_of_backups {
+            Some(Group::Backup)
+        } else {
+            self.group
+        };
+        let zxids: Vec<_> = story.records(timeline).iter().map(|it| it.zxid()).collect();
+        let focus = &mut story.focus;
+        focus.writes = match group {
+            Some(Group::Backup | Group::Recipes | Group::Sync) => Some(Vec::new()),
+            Some(Group::Commit | Group::Sandbox) | None => None,
+            Some(_) => Some(zxids).filter(|it| !it.is_empty()),
+        };
+        let is_of_data = matches!(
+            group,
+            Some(Group::Backup | Group::Recipes | Group::Disks | Group::Reads)
+        );
+        focus.elections = !is_of_data && !matches!(group, Some(Group::Sync | Group::Museum));
+        focus.catch_ups = !is_of_data && group != Some(Group::Start);
+        focus.sessions = group == Some(Group::Reads);
+        story
+    }
+
+    /// The writes that chapters point at. Each is highlighted on the way to its chapter, and until another takes over.
+    fn pointed_at(&self, timeline: &Timeline) -> Vec<NamedWrite> {
+        let (mut writes, mut way_begins): (Vec<NamedWrite>, u64) = (Vec::new(), 0);
+        for chapter in &timeline.recording().beats {
+            let zxids = self
+                .beats
+                .get(&chapter.name)
+                .map(|it| pointed_writes(&it.spotlight))
+                .unwrap_or_default();
+            for earlier in writes.iter_mut().filter(|_| !zxids.is_empty()) {
+                earlier.highlighted.end = earlier.highlighted.end.min(way_begins);
+            }
+            writes.extend(zxids.into_iter().map(|zxid| NamedWrite {
+                which: Which::Zxid(zxid),
+                name: Text::default(),
+                head: Text::default(),
+                label: Text::default(),
+                highlighted: way_begins..u64::MAX,
+            }));
+            way_begins = chapter.at_step + 1;
+        }
+        writes
+    }
+}
+
+/// A lesson is about its first write until it turns to another after some chapter.
+fn named(lesson: &Lesson, timeline: &Timeline) -> Vec<NamedWrite> {
+    let chapters = &timeline.recording().beats;
+    let begins = |after: &str| {
+        chapters
+            .iter()
+            .find(|it| it.name == after)
+            .map(|it| it.at_step + 1)
+    };
+    let mut highlighted = 0..0;
+    let mut writes = Vec::new();
+    for (at, write) in lesson.writes.iter().enumerate() {
+        if !write.with {
+            let start = if at == 0 {
+                Some(0)
+            } else {
+                begins(&write.after)
+            };
+            let end = lesson.writes[at + 1..]
+                .iter()
+                .find_map(|it| begins(&it.after));
+            highlighted = start.map_or(0..0, |start| start..end.unwrap_or(u64::MAX));
+        }
+        writes.push(NamedWrite {
+            which: Which::Request(write.follow.clone()),
+            name: write.name.clone(),
+            head: if write.head.is_empty() {
+                text!("your write", "你的写入")
+            } else {
+                write.head.clone()
+            },
+            label: write.label.clone(),
+            highlighted: highlighted.clone(),
+        });
+    }
+    writes
+}

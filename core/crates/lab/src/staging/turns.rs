@@ -1,0 +1,292 @@
+//! The turns of a story: the moves of its run, and those of a run beside it, on one clock.
+//!
+//! Both runs stop at the same chapters. Between two of them the move that happened earlier comes first, and moves of about
+//! the same time are shown together.
+
+use std::ops::Range;
+use std::sync::Arc;
+
+use crate::Lab;
+use zablab_store::base::{Instant, Order, Text};
+use zablab_view::moves::Position;
+use zablab_view::stage::{Overlay, Shot, Stage};
+
+/// A long run is staged in stretches of so many steps, so that no press waits for all of it.
+const STRETCH: u64 = 20_000;
+/// Moves of two runs that are no further apart are shown together.
+const TOGETHER_US: u64 = 12_000;
+
+/// The turns of one stretch of a run.
+#[derive(Clone, Debug)]
+pub(super) struct Turns {
+    source: Source,
+    stage: Stage,
+    other: Option<Stage>,
+    /// The steps at which a move ends: chapters, and wherever the reader has stood without one.
+    stops: Vec<u64>,
+    /// The first is the beginning, before any move.
+    pub(super) all: Vec<Turn>,
+    /// Another stretch comes before this one.
+    pub(super) continues_earlier: bool,
+}
+
+/// What the turns were made from.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Source {
+    scenario: Option<&'static str>,
+    branch: usize,
+    digest: u64,
+    /// With a run beside it: the steps that no question hides. That run is played no further.
+    beside: Option<u64>,
+}
+
+/// What is shown at once.
+#[derive(Clone, Debug)]
+pub(super) struct Turn {
+    /// The moves so far in the run, and in the one beside it.
+    moves: (usize, usize),
+    pub(super) position: Position,
+    pub(super) line: Text,
+}
+
+impl Source {
+    fn of(lab: &Lab) -> Self {
+        let branch = lab.run.branch();
+        Self {
+            scenario: lab.run.scenario().map(|it| it.id),
+            branch: lab.run.shown(),
+            digest: branch.whole().timeline.world().digest(),
+            beside: lab.beside.as_ref().map(|_| branch.timeline.len()),
+        }
+    }
+}
+
+impl Turns {
+    /// Turns that have one at this position, and which one that is. `kept` are the last ones that were made.
+    pub(super) fn around(
+        lab: &mut Lab,
+        kept: Option<Arc<Self>>,
+        position: Position,
+    ) -> (Arc<Self>, usize) {
+        let (source, span) = (Source::of(lab), stretch(lab, position.steps));
+        let mut stops = Vec::new();
+        // A run that has grown keeps the moves that the reader has seen.
+        if let Some(kept) = kept
+            .as_ref()
+            .filter(|it| source.branch > 0 || it.source.branch == 0)
+        {
+            let is_own =
+                lab.run.branch().source.is_none() && kept.source.scenario == source.scenario;
+            stops.extend(
+                kept.stops
+                    .iter()
+                    .filter(|it| is_own && **it <= position.steps),
+            );
+        }
+        let is_usable = |it: &Arc<Self>| it.source == source && it.stage.span() == span;
+        let turns = kept
+            .filter(is_usable)
+            .unwrap_or_else(|| Arc::new(Self::new(lab, span.clone(), stops)));
+        let whole = Position::after(position.steps);
+        if let Some(at) = turns.find(position).or_else(|| turns.find(whole)) {
+            return (turns, at);
+        }
+        let turns = Self::new(lab, span, [&turns.stops[..], &[position.steps]].concat());
+        let at = turns.find(whole).unwrap_or(0);
+        (Arc::new(turns), at)
+    }
+
+    /// The same with a move that ends after so many steps, if they lie in this stretch.
+    pub(super) fn with_stop(self: Arc<Self>, lab: &mut Lab, steps: u64) -> Arc<Self> {
+        let span = self.stage.span();
+        match self.stops.contains(&steps) || !span.contains(&steps) {
+            true => self,
+            false => Arc::new(Self::new(lab, span, [&self.stops[..], &[steps]].concat())),
+        }
+    }
+
+    fn new(lab: &mut Lab, span: Range<u64>, mut stops: Vec<u64>) -> Self {
+        let whole = lab.run.branch().whole();
+        let chapters = &whole.timeline.recording().beats;
+        let first_chapter = chapters.first().map_or(0, |it| it.at_step);
+        stops.extend(
+            chapters
+                .iter()
+                .map(|it| it.at_step)
+                .chain([span.start, span.end]),
+        );
+        stops.retain(|it| (span.start..=span.end).contains(it));
+        stops.order();
+        stops.dedup();
+        let story = lab.stage_story(&whole.timeline);
+        let stage = Stage::of(
+            &whole.timeline,
+            &whole.index.notes,
+            span.clone(),
+            &stops,
+            story,
+        );
+        let mut turns = Self {
+            source: Source::of(lab),
+            continues_earlier: span.start != 0 && span.start != first_chapter,
+            all: Vec::new(),
+            other: None,
+            stage,
+            stops,
+        };
+        turns.all = turns.merged(lab);
+        turns
+    }
+
+    pub(super) fn is_of(&self, lab: &Lab) -> bool {
+        self.source == Source::of(lab)
+    }
+
+    pub(super) fn find(&self, position: Position) -> Option<usize> {
+        self.all
+            .binary_search_by_key(&position, |it| it.position)
+            .ok()
+    }
+
+    pub(super) fn is_stop(&self, at: usize) -> bool {
+        let position = self.all[at].position;
+        position.part == 0 && self.stops.contains(&position.steps)
+    }
+
+    /// What the stages show in a turn. A run that does not move in it stands still.
+    pub(super) fn shots(&self, at: usize, overlay: Overlay) -> (Shot, Option<Shot>) {
+        let (before, now) = (self.all[at.saturating_sub(1)].moves, self.all[at].moves);
+        let shot = |stage: &Stage, before: usize, now: usize, overlay: Overlay| match before == now
+        {
+            true => stage.still(now, overlay),
+            false => stage.shot(now, overlay),
+        };
+        let other = Overlay {
+            bracket: None,
+            ..overlay.clone()
+        };
+        let other = self
+            .other
+            .as_ref()
+            .map(|it| shot(it, before.1, now.1, other));
+        (shot(&self.stage, before.0, now.0, overlay), other)
+    }
+
+    /// Stages the run beside this one, if there is one, and puts the moves of both in order.
+    fn merged(&mut self, lab: &mut Lab) -> Vec<Turn> {
+        let seen = lab.run.branch().timeline.len();
+        let stops: Vec<u64> = self
+            .stops
+            .iter()
+            .copied()
+            .filter(|it| *it <= seen)
+            .collect();
+        let places = lab.places_beside(&stops);
+        let beside = lab
+            .beside
+            .as_ref()
+            .and_then(|it| Some((it.branch()?, it.names())))
+            .filter(|_| !places.is_empty());
+        if let Some((branch, _)) = beside {
+            let (span, story) = (
+                places[0]..places[places.len() - 1],
+                lab.stage_story(&branch.timeline),
+            );
+            self.other = Some(Stage::of(
+                &branch.timeline,
+                &branch.index.notes,
+                span,
+                &places,
+                story,
+            ));
+        }
+        let (own, others) = (
+            self.stage.moves(),
+            self.other.as_ref().map_or(&[][..], Stage::moves),
+        );
+        let mut turns = vec![Turn {
+            moves: (0, 0),
+            position: self.stage.position(0),
+            line: Text::default(),
+        }];
+        let (mut here, mut there) = (0, 0);
+        for (way, ends) in self.stops.windows(2).enumerate() {
+            let up_to = |stop: u64| {
+                move |it: &zablab_view::moves::Move| it.position <= Position::after(stop)
+            };
+            let last_here = own.partition_point(up_to(ends[1]));
+            let last_there = places
+                .get(way + 1)
+                .map_or(there, |it| others.partition_point(up_to(*it)));
+            let begins = lab.run.branch().whole().time_after(ends[0]);
+            let other_begins = beside
+                .zip(places.get(way))
+                .map_or(Instant::ZERO, |((it, _), at)| it.time_after(*at));
+            while here < last_here {
+                let own_us = own[here].at.0.saturating_sub(begins.0);
+                let other_us = others[..last_there]
+                    .get(there)
+                    .map(|it| it.at.0.saturating_sub(other_begins.0));
+                // Both runs reach the stop in the same turn.
+                let (is_last, is_other_last) = (here + 1 == last_here, there + 1 == last_there);
+                let (moves_here, moves_there) = match other_us {
+                    None => (true, false),
+                    Some(_) if is_last => (is_other_last, true),
+                    Some(other_us) => (
+                        own_us <= other_us + TOGETHER_US,
+                        other_us <= own_us + TOGETHER_US,
+                    ),
+                };
+                (here, there) = (
+                    here + usize::from(moves_here),
+                    there + usize::from(moves_there),
+                );
+                let lines = (
+                    moves_here.then(|| &own[here - 1].line),
+                    moves_there.then(|| &others[there - 1].line),
+                );
+                let last = turns[turns.len() - 1].position;
+                let position = Some(self.stage.position(here)).filter(|it| *it > last);
+                turns.push(Turn {
+                    moves: (here, there),
+                    position: position.unwrap_or(Position {
+                        part: last.part + 1,
+                        ..last
+                    }),
+                    line: line(lines, beside.map(|(_, names)| names)),
+                });
+            }
+        }
+        turns
+    }
+}
+
+/// Where two runs go different ways, the line says which one it is about.
+fn line(lines: (Option<&Text>, Option<&Text>), names: Option<&[Text; 2]>) -> Text {
+    match (lines, names) {
+        ((Some(own), other), Some([name, _])) if other != Some(own) => {
+            text!("{name}: {own}", "{name}：{own}"; name, own)
+        }
+        ((None, Some(other)), Some([_, name])) => {
+            text!("{name}: {other}", "{name}：{other}"; name, other)
+        }
+        ((own, _), _) => own.cloned().unwrap_or_default(),
+    }
+}
+
+/// The stretch that holds a step. Stretches are counted from the first chapter, where a story begins.
+fn stretch(lab: &Lab, steps: u64) -> Range<u64> {
+    let timeline = &lab.run.branch().whole().timeline;
+    let first = timeline
+        .recording()
+        .beats
+        .first()
+        .map_or(0, |it| it.at_step);
+    let (origin, end) = if steps < first {
+        (0, first)
+    } else {
+        (first, timeline.len())
+    };
+    let start = origin + (steps - origin) / STRETCH * STRETCH;
+    start..end.min(start + STRETCH)
+}

@@ -1,0 +1,240 @@
+//! The stage: what must hold for the scenes and pictures of any run.
+
+use std::collections::BTreeSet;
+
+use zablab_core::base::{Lang, ServerId, StepId};
+use zablab_core::history::Timeline;
+use zablab_core::lab::{Action, Direction, Given, Lab};
+use zablab_core::protocol::zab::state::{self, Phase};
+use zablab_core::scenario::generate::{self, Class};
+use zablab_core::view::moves::Kind;
+use zablab_core::view::stage::{Look, Overlay, Role, Server, Shot, Stage, Story};
+use zablab_core::view::writes::Notes;
+use zablab_core::world::{Actor, Host};
+
+/// The boxes that the three designs are drawn for, and the least that a page leaves them.
+const BOXES: [(u32, u32); 5] = [(1220, 600), (374, 400), (696, 316), (374, 290), (696, 230)];
+/// Seeds of each class, unless `ZABLAB_SEEDS` asks for more.
+const SEEDS: u64 = 12;
+
+#[test]
+fn the_stage_of_random_runs_is_the_engines_state_and_can_be_read() {
+    let seeds = std::env::var("ZABLAB_SEEDS").map_or(SEEDS, |it| it.parse().expect("a number"));
+    let mut wrong = Vec::new();
+    for (seed, class) in (1..=seeds).flat_map(|seed| [(seed, Class::A), (seed, Class::B)]) {
+        let (runner, _) = generate::play(seed, class);
+        let timeline = runner.timeline();
+        let mut story = Story::default();
+        if seed % 2 == 0 {
+            story.focus = zablab_core::view::moves::Focus::EVERYTHING;
+        }
+        let stage = Stage::of(
+            timeline,
+            &Notes::of(timeline),
+            0..timeline.len(),
+            &[],
+            story,
+        );
+        let readable = (0..=stage.moves().len()).try_for_each(|moves| {
+            let lang = [Lang::En, Lang::Zh][(moves + seed as usize) % 2];
+            let shot = stage.shot(moves, Overlay::default());
+            BOXES[..3]
+                .iter()
+                .try_for_each(|size| can_be_read(&shot, *size, lang))
+        });
+        if let Err(why) = equals_engine(&stage, timeline).and(readable) {
+            wrong.push(format!("seed {seed} {class:?}: {why}"));
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn every_move_of_every_scenario_can_be_read_in_every_size() {
+    let mut wrong = Vec::new();
+    for (id, _) in Lab::scenarios() {
+        let mut lab = Lab::open_story(Some(&id));
+        let mut shots = Vec::from_iter(lab.shot());
+        while forward(&mut lab) {
+            shots.extend(lab.shot());
+        }
+        let sizes = || {
+            BOXES
+                .into_iter()
+                .flat_map(|size| [(size, Lang::En), (size, Lang::Zh)])
+        };
+        let readable = shots.iter().try_for_each(|shot| {
+            sizes().try_for_each(|(size, lang)| can_be_read(shot, size, lang))
+        });
+        wrong.extend(readable.err().map(|why| format!("{id}: {why}")));
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn what_users_write_stays_text() {
+    let script = "zablab 1\nensemble servers=3\nuntil quiet\nclient a\na create /p \"<b a='&'>\"\nuntil quiet\nbeat end\n";
+    let mut lab = Lab::new(script).expect("it is valid");
+    lab.ask_questions(true);
+    lab.dispatch(Action::NextChapter);
+    let animation = lab
+        .shot()
+        .expect("it tells a story")
+        .animation(1220, 600, Lang::En);
+    let svg = animation.at(u32::MAX).to_svg("\"<>");
+    assert!(
+        svg.contains("p: &lt;b a='&amp;'&gt;") && svg.contains(r#"aria-label="&quot;&lt;&gt;""#),
+        "{svg}"
+    );
+    assert!(!svg.contains("<b "));
+}
+
+/// One move on, or the answer to a question. False at the last chapter.
+fn forward(lab: &mut Lab) -> bool {
+    let told = lab.telling();
+    let goes_on = lab.is_asking() || told.number < told.chapters.len();
+    match lab.is_asking() {
+        true => lab.dispatch(Action::Give(Given::Answer(0))),
+        false if goes_on => lab.dispatch(Action::Move {
+            direction: Direction::Forward,
+            watch: false,
+        }),
+        false => {}
+    }
+    goes_on
+}
+
+/// No label covers another or leaves the picture, keys are unique, and the motion ends when the player expects it to.
+fn can_be_read(shot: &Shot, (width, height): (u32, u32), lang: Lang) -> Result<(), String> {
+    let animation = shot.animation(width, height, lang);
+    let (whole, labels) = (animation.area(), animation.labels());
+    let fail = |what: String| {
+        Err(format!(
+            "{width}x{height} {lang:?}, {:?}: {what}",
+            shot.line.en
+        ))
+    };
+    for (at, label) in labels.iter().enumerate() {
+        let area = label.area;
+        if area.x < -0.5
+            || area.y < -0.5
+            || area.right() > whole.width + 0.5
+            || area.bottom() > whole.height + 0.5
+        {
+            return fail(format!("{label:?} is cut"));
+        }
+        if let Some(other) = labels[..at].iter().find(|it| it.area.overlaps(area)) {
+            return fail(format!("{label:?} covers {other:?}"));
+        }
+        if label.size * width as f32 / whole.width < 11.9 && height >= 316 {
+            return fail(format!("{label:?} is too small in {whole:?}"));
+        }
+    }
+    if animation.duration_ms() > shot.motion_ms() {
+        return fail(format!(
+            "it moves for {} ms, not {}",
+            animation.duration_ms(),
+            shot.motion_ms()
+        ));
+    }
+    let picture = animation.at(animation.duration_ms() / 2);
+    let mut keys = BTreeSet::new();
+    match picture.groups.iter().find(|it| !keys.insert(&it.key)) {
+        Some(twice) => fail(format!("the key {} is there twice", twice.key)),
+        None => Ok(()),
+    }
+}
+
+/// After each move, each server is as the engine has it after the last step shown of that server, or of a fault.
+fn equals_engine(stage: &Stage, timeline: &Timeline) -> Result<(), String> {
+    let mut actors = Vec::new();
+    timeline.replay_from(0, &mut |step| {
+        actors.push(step.actor);
+        true
+    });
+    let mut last_of: Vec<u64> = vec![0; timeline.world().hosts().len()];
+    let mut wanted: Vec<(u64, usize, ServerId)> = Vec::new();
+    for (moves, it) in (1..).zip(stage.moves()) {
+        for StepId(step) in &it.steps {
+            match actors[*step as usize] {
+                _ if it.kind == Kind::Fault => last_of.fill(step + 1),
+                Actor::Server(id) => last_of[usize::from(id.0) - 1] = step + 1,
+                _ => {}
+            }
+        }
+        // In the middle of a step the engine has no state to compare with.
+        if it.kind != Kind::BeforeFault {
+            wanted.extend(
+                (1..)
+                    .zip(&last_of)
+                    .map(|(id, steps)| (*steps, moves, ServerId(id))),
+            );
+        }
+    }
+    wanted.sort_unstable();
+    let mut walk = timeline.walk(0);
+    for (steps, moves, id) in wanted {
+        while walk.at() < steps && walk.next(timeline).is_some() {}
+        let shown = stage
+            .scene(moves)
+            .state
+            .server(id)
+            .expect("every server is there");
+        let unforced = walk.world().unforced(id);
+        is_as(shown, walk.world().host(id), unforced.is_some()).map_err(|what| {
+            format!(
+                "move {moves}, {:?}: {what} of {id} differs",
+                stage.moves()[moves - 1].line.en
+            )
+        })?;
+    }
+    Ok(())
+}
+
+fn is_as(shown: &Server, host: &Host, has_unforced: bool) -> Result<(), &'static str> {
+    let same = |holds: bool, what| if holds { Ok(()) } else { Err(what) };
+    same(shown.role.is_down() == host.process.is_none(), "the power")?;
+    same(shown.is_frozen == host.paused, "the pause")?;
+    let Some(peer) = &host.process else {
+        return same(shown.tree.is_none(), "the memory");
+    };
+    let status = peer.status();
+    let serves = status.phase == Phase::Broadcast;
+    let has_role = match shown.role {
+        Role::Leader | Role::Peer => status.role == state::Role::Leading && serves,
+        Role::Elected => status.role == state::Role::Leading && !serves,
+        Role::Follower => status.role == state::Role::Following && serves,
+        Role::Observer => status.role == state::Role::Observing && serves,
+        Role::Joining => {
+            status.role != state::Role::Leading && status.leader == shown.follows && !serves
+        }
+        _ => status.role == state::Role::Looking,
+    };
+    same(has_role, "the role")?;
+    let tree = shown.tree.as_ref().ok_or("the memory")?;
+    same(tree.difference(&peer.db().tree).is_none(), "the tree")?;
+    if shown.role == Role::Starting {
+        return Ok(());
+    }
+    same(
+        (shown.accepted, shown.current) == (status.accepted, status.current),
+        "an epoch",
+    )?;
+    let mut applied = shown.records.iter().filter(|it| it.look == Look::Applied);
+    same(
+        applied.all(|it| it.zxid <= status.applied),
+        "what is applied",
+    )?;
+    let newest = shown.records.last().map(|it| it.zxid).max(shown.snapshot);
+    same(
+        !serves || status.logged.counter() == 0 || newest >= Some(status.logged),
+        "the end of the log",
+    )?;
+    same(
+        !has_unforced
+            || !serves
+            || shown.records.iter().any(|it| !it.is_durable)
+            || shown.snapshot >= Some(status.logged),
+        "what is forced",
+    )
+}
