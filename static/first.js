@@ -32,7 +32,7 @@
     const name = document.createElement('h1');
     const id = asked ?? (bare ? first : behind.has('run') ? '' : 'happy-path');
     name.textContent = Object.hasOwn(titles, id) ? titles[id][zh ? 1 : 0] : 'ZabLab';
-    name.className = 'svt';
+    name.className = 'story-title';
     const loads = document.createElement('p');
     loads.className = 'loads';
     place.append(name, loads);

@@ -33,7 +33,7 @@ const rest = (() => {
 
   // What `xtask/src/first_lesson.js` uses.
   const CONTROLS = '.tell *, .stops *, .keys *, [data-id=lang]';
-  const KEYS = /^(Arrow.*|Page.*|Home|End|Tab|Shift|Control|Alt|Meta|Enter|Escape|F\d+|[ a-dlw1-9])$/i;
+  const KEYS = /^(Arrow.*|Page.*|Home|End|Tab|Shift|Control|Alt|Meta|Enter|Escape|F\d+|[ ,.a-dklw1-9])$/i;
   const leavesLesson = ({ key, target, ctrlKey, metaKey, altKey }) => {
     if (key) return !(ctrlKey || metaKey || altKey || KEYS.test(key));
     const control = target.closest?.('button');

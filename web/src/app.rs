@@ -4,7 +4,7 @@
 //!   click, key ──► Msg::Act ──► lab.dispatch, a slice of lab.work ──► render
 //!   clock ──► lab.advance ──► Msg::Stepped ──► render, when a step was shown
 //!         ──► a slice of lab.work, while a job is under way
-//!   render ──► marks follow the lab (see `motion`)
+//!   render ──► marks and stages follow the lab (see `motion` and `stage`)
 //! ```
 
 mod deferred_render;
@@ -273,6 +273,7 @@ impl Component for App {
             }
             Msg::Stepped => {
                 self.lab.borrow_mut().rest_when_quiet();
+                self.story.stepped(&self.lab.borrow());
                 self.keep_edits();
                 self.show_red_lamp();
             }
@@ -366,11 +367,13 @@ impl Component for App {
         self.time.drawn(&lab, root.as_ref(), ctx, first);
         let (frame, playing) = (lab.frame(), lab.is_playing());
         let told = lab.telling();
+        self.time.show_wait(&lab, root.as_ref(), told.moves.hold_ms);
         if let Some(lesson) = lab.scenario().filter(|_| told.challenge.is_some()) {
             note_done(&lesson);
         }
         promise("data-playback", if playing { "playing" } else { "paused" });
         promise("data-step", &frame.step.to_string());
+        promise("data-move", &told.moves.count.to_string());
         promise("data-digest", &frame.digest);
         promise("data-view", self.place.ui.view());
         promise(
@@ -384,7 +387,7 @@ impl Component for App {
         if host::window().is_some() && lab.working().is_none() {
             self.host.borrow_mut().tell(&lab, &told);
         }
-        self.story.give_back_focus(&told);
+        self.story.drawn(&told, playing);
     }
 }
 

@@ -21,7 +21,7 @@
 //! lab_handle the lab, as a panel asks it         focus      who has the keyboard
 //! still      the story as plain HTML           single     the page as one file
 //! scorm      that file for a learning platform     callback   closures with clones of what they use
-//! own_files  the served files that go into it
+//! own_files  the served files that go into it     stage      the picture of a story, mounted
 //! ```
 
 #[macro_use]
@@ -63,6 +63,7 @@ mod sheet;
 mod shortcuts;
 mod single;
 mod space_time;
+mod stage;
 mod still;
 mod story;
 #[cfg(all(test, target_arch = "wasm32"))]

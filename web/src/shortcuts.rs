@@ -156,8 +156,11 @@ keys! {
 keys! {
     /// Of the story.
     STORY:
-    Plain ["ArrowRight", " "], "→, Space" => Shortcut::Tell(Tell::Next), "next", "下一步";
-    Plain ["ArrowLeft"], "←" => Shortcut::Tell(Tell::Back), "one chapter back", "后退一章";
+    Plain ["ArrowRight", " ", "PageDown"], "→, Space, PageDown" => Shortcut::Tell(Tell::Next), "next", "继续";
+    Plain ["ArrowLeft", "PageUp"], "←, PageUp" => Shortcut::Tell(Tell::Back), "one chapter back", "后退一章";
+    Any ["."], "." => Shortcut::Tell(Tell::Move(FORWARD)), "one step forward", "前进一步";
+    Any [","], "," => Shortcut::Tell(Tell::Move(BACK)), "one step back", "后退一步";
+    Plain ["k", "K"], "K" => Shortcut::Tell(Tell::PlayOrPause), "pause or play", "暂停或播放";
     Plain ["1"], "1–9" => Shortcut::Chapter(1), "the chapter of that number", "跳到第几章";
     Plain ["a", "A"], "A" => Shortcut::Tell(Tell::Choose(0)), "the first answer", "第一个答案";
     Plain ["b", "B"], "B" => Shortcut::Tell(Tell::Choose(1)), "the second answer", "第二个答案";
@@ -165,7 +168,7 @@ keys! {
     Plain ["d", "D"], "D" => Shortcut::Tell(Tell::Choose(3)), "the fourth answer, if there is one", "第四个答案（如有）";
     Plain ["Enter"], "Enter" => Shortcut::Tell(Tell::Answer), "answer", "作答";
     Plain ["w", "W"], "W" => Shortcut::Tell(Tell::Again), "watch the last steps again", "重看刚才的几步";
-    Plain ["m", "M"], "M" => Shortcut::Tell(Tell::More), "show more", "显示更多";
+    Plain ["m", "M"], "M" => Shortcut::Tell(Tell::More), "show more: the timeline", "显示更多：时间线";
     Shift ["M", "m"], "Shift + M" => Shortcut::Tell(Tell::Less), "show less", "收起";
     Plain ["v", "V"], "V" => Shortcut::Tell(Tell::View(Ui::Full)), "full view", "完整视图";
     Plain ["p", "P"], "P" => Shortcut::Tell(Tell::View(Ui::Present)), "for a lecture hall: Space shows the answer", "课堂投影：按空格显示答案";

@@ -72,8 +72,9 @@ impl Saved {
         let title = escaped(&self.title);
         let mut still = if self.still { still() } else { String::new() };
         if still.is_empty() {
-            still =
-                format!("<main class=\"coming\"><h1 class=\"svt\">{title}</h1>{LOADS}</p></main>");
+            still = format!(
+                "<main class=\"coming\"><h1 class=\"story-title\">{title}</h1>{LOADS}</p></main>"
+            );
         }
         let mut says = Word::NeedsScripts.get(self.lang).to_owned();
         let own_machine = ["//localhost", "//127.", "//[::1]"];

@@ -8,7 +8,8 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::Element;
 
 /// What needs the code of the page, or is there for a screen reader while it runs.
-const GONE: &str = "dialog, .tools, .more, .sr, [data-way], [data-kind=story], [role=status]";
+const GONE: &str =
+    "dialog, .tools, .more, .keys, .stage-tools, .sr, [data-way], [data-kind=story], [role=status]";
 
 /// The picture that is shown; nothing in the full view.
 #[wasm_bindgen]
@@ -40,7 +41,7 @@ fn taken() -> Result<String, JsValue> {
             }
         }
     }
-    for picture in all(&copy, ".bench, .stops")? {
+    for picture in all(&copy, ".pictures, .stops")? {
         picture.set_attribute("hidden", "")?;
         picture.set_attribute("aria-hidden", "true")?;
     }

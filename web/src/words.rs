@@ -59,7 +59,6 @@ words! {
     LinksBroken: "links broken", "连接已断开";
     CutOff: "cut off", "网络隔离";
     Pending: "not yet", "未落盘";
-    Writing: "writing", "正在写";
     NoLog: "no log on disk", "磁盘上没有日志";
     // legend
     Proposed: "proposed", "提案";

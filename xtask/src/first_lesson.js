@@ -34,7 +34,9 @@ const click = async item => {
   await pause(50);
 };
 const stands = async () => {
-  for (let turn = 0; turn < 100 && document.documentElement.dataset.playback === 'playing'; turn += 1) await pause(200);
+  for (let turn = 0; turn < 600 && document.documentElement.dataset.playback === 'playing'; turn += 1) await pause(200);
+  // The main button ignores a press that comes right after the story has stopped.
+  await pause(500);
 };
 const type = async keys => {
   for (const key of keys) {
@@ -61,15 +63,25 @@ for (let turn = 1; turn < 40 && !ended(); turn += 1) {
   await lookAround();
   if (seen('[data-kind=answer]').length) {
     await type(['ArrowRight', 'Enter']);
+    await click(seen('[data-id=hint]')[0]);
+    await type(['Escape']);
     if (reply === 'skip') await click(seen('[data-kind=skip]')[0]);
     await click(seen('[data-kind=answer]')[0]);
     await type([reply]);
     await click(seen('[data-kind=sure]').at(-1));
   }
+  // Who wants no motion jumps from chapter to chapter, or else goes move by move, as this reader does.
+  if (reply === 'skip' && !ended()) {
+    await click(seen('[data-id=steps]')[0] ?? seen('[data-kind=move][data-id=next]')[0]);
+    for (let move = 0; move < 60 && seen('.ticks').length; move += 1) await type([',', '.', '.']);
+    continue;
+  }
   await click(seen('[data-kind=next]')[0]);
   // Now and then without waiting, and back.
   if (turn === 2) {
-    await type([' ', 'ArrowLeft', 'w']);
+    await type(['k', 'k', '.', ',', 'PageDown', 'PageUp', 'k']);
+    for (const id of ['pause', 'play']) await click(seen(`[data-id=${id}]`)[0]);
+    await type([' ', ' ', 'ArrowLeft', 'w']);
     for (const id of ['back', 'again']) await click(seen(`[data-id=${id}]`)[0]);
   }
   await stands();

@@ -29,7 +29,7 @@ const PLAYED: [(&str, &str); 4] = [
     ),
 ];
 /// More than the lesson takes. It is the page's own time, which Chromium makes fly.
-const BUDGET_MS: u32 = 180_000;
+const BUDGET_MS: u32 = 600_000;
 const TRIES: u32 = 3;
 
 const IN_ONE_PIECE: &str = "the page's wasm stays in one piece, which takes longer to load";

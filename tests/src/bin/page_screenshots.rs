@@ -67,7 +67,7 @@ const MOMENTS: [Moment; 20] = [
     ),
     story("story-end", "at=beat:returned", &[]),
     story(
-        "story-more",
+        "story-timeline",
         "at=beat:new-leader",
         &["[data-kind=story][data-id=more]"],
     ),

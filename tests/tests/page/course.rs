@@ -141,7 +141,8 @@ fn a_deck_keeps_its_keys_whatever_it_shows() {
 
         // Somebody presses the main button of the first frame; Esc gives the keys back.
         let chapter = "frames[0].document.documentElement.dataset.chapter";
-        let before = page.value(chapter).await;
+        let moves = "frames[0].document.documentElement.dataset.move";
+        let before = page.value(moves).await;
         let next = "(() => { const own = document.querySelector('iframe').getBoundingClientRect();
             const next = frames[0].document.querySelector('[data-kind=next]').getBoundingClientRect();
             return [own.left + next.left + next.width / 2, own.top + next.top + next.height / 2]; })()";
@@ -152,7 +153,7 @@ fn a_deck_keeps_its_keys_whatever_it_shows() {
             at[1].as_f64().expect("y"),
         )
         .await;
-        page.wait_until(&format!("{chapter} !== {before}")).await;
+        page.wait_until(&format!("{moves} !== {before}")).await;
         key(&page, "ArrowRight", 39).await;
         assert_eq!(page.value("pressed").await, 2, "the frame has the keys");
         key(&page, "Escape", 27).await;

@@ -8,6 +8,8 @@ use zablab_tests::browser::{Browser, Site, View, in_browser, skip};
 use zablab_tests::stills::{FILE, SIZES, stills};
 
 use super::lessons::play;
+use super::stage::PLAY_TO_REST;
+use super::story::{RIGHT, without_motion};
 
 #[test]
 fn the_first_picture_is_the_one_that_the_page_draws() {
@@ -150,6 +152,13 @@ fn the_rest_of_the_code_comes_with_the_end_of_the_first_lesson() {
         for (lang, width, height) in [("en", 1440, 900), ("zh-CN", 390, 844)] {
             let view = View::sized(width, height).lang(lang);
             let page = browser.open(&site.page(), "", "", &view).await;
+            // The first way is played with motion, whose code must be in the first part too.
+            page.take_clock().await;
+            page.keys(RIGHT).await;
+            page.value(PLAY_TO_REST).await;
+            page.value("(testClock.stall(1000), testClock.release())")
+                .await;
+            page.look(&without_motion(view)).await;
             let note_the_end = "new MutationObserver(() => document.querySelector('[data-kind=end]') && performance.mark('end'))
                 .observe(document.body, { subtree: true, attributes: true })";
             page.value(note_the_end).await;

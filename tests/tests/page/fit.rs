@@ -89,7 +89,7 @@ const HIDDEN: &str = r#"(() => {
     return [...cut.map(e => 'cut: ' + name(e)), ...covered.map(e => 'covered: ' + name(e))].slice(0, 4).join('; ');
 })()"#;
 
-const OVERPRINTED: &str = include_str!("overprinted.js");
+pub(super) const OVERPRINTED: &str = include_str!("overprinted.js");
 
 /// What cannot be read or pressed at the named moments of the script that the page shows.
 async fn flaws(page: &Page, script: &str, place: &str) -> Vec<String> {

@@ -1,11 +1,8 @@
 //! The page in a frame of another page: a small article or deck of our own shows it.
 
-use std::collections::BTreeSet;
-
-use zablab_core::lab::scenarios::SCENARIOS;
 use zablab_tests::browser::{Browser, Page, Site, View, in_browser};
 
-use super::{at_each_chapter, of};
+use super::of;
 
 const ESCAPE: &str = "\u{e00c}";
 
@@ -130,48 +127,6 @@ fn a_frame_takes_nothing_from_its_host_and_does_what_it_is_told() {
         let mut said = page.console().await;
         said.retain(|line| !line.contains("favicon.ico"));
         assert_eq!(said, Vec::<String>::new());
-    });
-}
-
-/// Everything is seen at once: a finger on it moves the page around the frame.
-const ALL_FITS: &str = "(() => {
-    const page = document.querySelector('.page');
-    return page.scrollHeight <= page.clientHeight && document.querySelector('[data-kind=caption] p').offsetHeight > 0;
-})()";
-
-/// Is the whole text of the moment in the visible part?
-const TEXT_FITS: &str = "(() => {
-    const box = document.querySelector('[data-kind=caption] p').getBoundingClientRect();
-    const bar = document.querySelector('.stopbar').getBoundingClientRect();
-    return box.height > 0 && box.top >= 0 && box.bottom <= bar.top + 1 && box.right <= innerWidth;
-})()";
-
-#[test]
-fn the_whole_sentence_fits_at_every_named_moment() {
-    in_browser(async |site, browser| {
-        let mut cut = BTreeSet::new();
-        let mut seen = 0;
-        for (lang, (width, height), fits) in [
-            ("en", (684, 450), TEXT_FITS),
-            ("zh-CN", (720, 450), TEXT_FITS),
-            ("en", (354, 450), ALL_FITS),
-        ] {
-            let mut view = View::sized(width, height).lang(lang);
-            view.reduced_motion = true;
-            for scenario in SCENARIOS {
-                let id = scenario.id;
-                let query = format!("s={id}&ui=embed");
-                let page = browser.switch(&site.page(), &query, "", &view).await;
-                for (beat, fits) in at_each_chapter(&page, scenario.script(), fits).await {
-                    seen += 1;
-                    if fits != true {
-                        cut.insert(format!("{width} {lang} {id} {beat}"));
-                    }
-                }
-            }
-        }
-        assert!(seen > 600, "{seen} moments");
-        assert!(cut.is_empty(), "{} are cut: {cut:#?}", cut.len());
     });
 }
 

@@ -2,7 +2,8 @@
 
 use zablab_tests::browser::{Page, View, in_browser};
 
-use super::story::{COVERS, PAUSED, RIGHT, answer, chapter};
+use super::fit::OVERPRINTED;
+use super::story::{PAUSED, RIGHT, answer, chapter};
 use super::{assert_sound, of};
 
 /// What is wrong with the page as it stands.
@@ -12,8 +13,9 @@ async fn flaws(page: &Page) -> Vec<String> {
     if page.value(wide).await != 0 {
         wrong.push("it scrolls sideways".to_owned());
     }
-    if page.value(COVERS).await != false {
-        wrong.push("a client covers a server".to_owned());
+    let overprinted = page.value(OVERPRINTED).await;
+    if overprinted != "" {
+        wrong.push(overprinted.to_string());
     }
     wrong
 }

@@ -1,7 +1,7 @@
 /* Pairs of texts of which one is printed over the other, and texts of a story that leave the window. */
 (() => {
-  // Marks pass each other, a list scrolls under its head, a stamp lies on what it cancels, and a notice on anything.
-  const LIES_ON_TOP = '.gl, thead, .crossed, .hint, .toast, .sr, defs';
+  // Marks pass each other, a list scrolls under its head, and a notice lies on anything.
+  const LIES_ON_TOP = '.gl, thead, .hint, .toast, .sr, defs';
   const both = (a, b) => ({
     left: Math.max(a.left, b.left), right: Math.min(a.right, b.right),
     top: Math.max(a.top, b.top), bottom: Math.min(a.bottom, b.bottom),
@@ -28,7 +28,7 @@
       // The same words twice at one place are their own halo.
       const print = `${left} ${top} ${text.data}`;
       const under = lines.find(line => line.element !== element && line.print !== print && isSeen(both(line.box, box)));
-      if (right > innerWidth + 1 && box.right >= innerWidth - 1 && element.closest('.tale')) found.push(`${name} leaves the window`);
+      if (right > innerWidth + 1 && box.right >= innerWidth - 1 && element.closest('.stage')) found.push(`${name} leaves the window`);
       if (under) found.push(`${name} over ${under.name}`);
       lines.push({ element, box, name, print });
     }

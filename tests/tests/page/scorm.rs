@@ -204,7 +204,7 @@ fn first_question(lesson: &str) -> (String, String) {
     use zablab_core::lab::{Action, Lab};
     let mut lab = Lab::open_story(Some(lesson));
     while !lab.is_asking() {
-        lab.dispatch(Action::Next { watch: false });
+        lab.dispatch(Action::NextChapter);
     }
     let question = lab.telling().question.expect("it asks");
     let right = question.answers.iter().position(|answer| answer.right);
@@ -219,7 +219,11 @@ fn a_package_of_an_own_script_is_completed_only_by_going_through_it() {
         let learner = Learner::with_package(&browser, &site, "ui=story", hash).await;
         learner.wait_kept("lesson_location", "t=0").await;
         assert_eq!(learner.kept("lesson_status").await, "incomplete");
-        learner.press("next", "story").await;
+        // Each press skips a motion or a wait.
+        let on = format!(
+            "({LESSON}.querySelector('[data-kind=next]').click(), {LESSON}.documentElement.dataset.chapter === '1/1')"
+        );
+        learner.page.wait_until(&on).await;
         learner.wait_kept("lesson_status", "completed").await;
         assert_eq!(learner.kept("score.raw").await, "");
     });

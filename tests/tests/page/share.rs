@@ -132,7 +132,7 @@ fn the_page_as_one_file_opens_without_a_network_at_its_own_moment() {
         // Where no script runs there is a picture and the whole sentence.
         let body = &first[first.find("<body>").expect("it has a body")..];
         assert!(
-            body.contains("class=\"bench") && body.contains("画面会动起来"),
+            body.contains("class=\"stage") && body.contains("画面会动起来"),
             "{body}"
         );
 

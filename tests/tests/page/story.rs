@@ -1,9 +1,8 @@
 //! The story view: the first minute of somebody who knows nothing of ZooKeeper.
 
-use std::time::Instant;
-
 use zablab_tests::browser::{Browser, Page, Site, View, in_browser};
 
+use super::fit::OVERPRINTED;
 use super::{assert_sound, digest, focused, of, reload, step};
 
 const SIZES: [(u32, u32); 3] = [(1440, 900), (800, 500), (390, 844)];
@@ -11,10 +10,14 @@ pub(super) const PAUSED: &str = "document.documentElement.dataset.playback === '
 pub(super) const RIGHT: &str = "\u{e014}";
 const ENTER: &str = "\u{e007}";
 const TAB: &str = "\u{e004}";
-/// A press of a finger or a key, in seconds.
-const PRESS: f64 = 3.0;
-/// What can be read of the picture and its story.
-const TEXT: &str = "document.querySelector('main').innerText";
+
+/// A window whose reader wants no motion, so that a press leads to the next chapter at once.
+pub(super) fn without_motion(view: View) -> View {
+    View {
+        reduced_motion: true,
+        ..view
+    }
+}
 
 /// The bare address, as `view` sees it.
 async fn open(browser: &Browser, site: &Site, view: &View) -> Page {
@@ -45,53 +48,6 @@ pub(super) async fn answer(page: &Page) {
         .await;
 }
 
-/// Seconds to read a text: 200 words or 300 Chinese characters a minute.
-async fn reading(page: &Page) -> f64 {
-    let text = page.value(TEXT).await;
-    let text = text.as_str().expect("a text");
-    let chinese = text
-        .chars()
-        .filter(|c| ('\u{4e00}'..='\u{9fff}').contains(c))
-        .count() as f64;
-    let words = text
-        .split_whitespace()
-        .filter(|word| word.is_ascii())
-        .count() as f64;
-    chinese / 5.0 + words * 0.3
-}
-
-#[test]
-fn the_first_question_comes_within_a_minute_and_the_end_within_four() {
-    in_browser(async |site, browser| {
-        for lang in ["en", "zh-CN"] {
-            let page = open(&browser, &site, &View::default().lang(lang)).await;
-            assert_eq!(chapter(&page).await, "1/6");
-            let mut seconds = 0.0;
-            let mut to_question = None;
-            for number in 2..=6 {
-                seconds += reading(&page).await + PRESS;
-                let start = Instant::now();
-                page.keys(RIGHT).await;
-                wait_for_chapter(&page, number).await;
-                seconds += start.elapsed().as_secs_f64();
-                if number == 3 {
-                    to_question = Some(seconds);
-                    seconds += reading(&page).await + 2.0 * PRESS;
-                    answer(&page).await;
-                }
-            }
-            seconds += reading(&page).await;
-            let to_question = to_question.expect("there is a question");
-            assert!(
-                to_question < 60.0,
-                "{lang}: the question after {to_question} s"
-            );
-            assert!(seconds < 240.0, "{lang}: the end after {seconds} s");
-            assert_sound(&page, &site).await;
-        }
-    });
-}
-
 /// Places that scroll, things that are pale, and stops of the Tab key.
 const SCROLLS: &str =
     "[document.documentElement, ...document.querySelectorAll('body *')].filter(e => {
@@ -104,11 +60,6 @@ const PALE: &str = "[...document.querySelectorAll('main *')].filter(e =>
 ).map(e => e.className).join('; ')";
 const STOPS: &str = "[...document.querySelectorAll('button, input, select, textarea, a[href], summary, [tabindex]')].filter(e =>
     e.getClientRects().length && e.tabIndex >= 0 && !e.disabled && getComputedStyle(e).visibility !== 'hidden').length";
-/// Does the client stand on a server's name or token?
-pub(super) const COVERS: &str = "(() => { const box = e => e.getBoundingClientRect();
-    const words = document.querySelector('.you .ct');
-    return !!words && [...document.querySelectorAll('.tale .tok, .tale .pt b')].map(box).some(r => { const w = box(words);
-        return r.width && r.left < w.right && w.left < r.right && r.top < w.bottom && w.top < r.bottom; }); })()";
 /// Terms that a beginner does not know, unless they are explained where they stand.
 const TERMS: &str = "(() => { const main = document.querySelector('main').cloneNode(true);
     main.querySelectorAll('.term').forEach(e => e.remove());
@@ -147,7 +98,7 @@ fn while_a_question_is_open_no_part_of_the_page_shows_the_future() {
             ("en", ["new leader", "S3 returns"]),
             ("zh-CN", ["新领导者", "S3 恢复"]),
         ] {
-            let view = View::default().lang(lang);
+            let view = without_motion(View::default().lang(lang));
             let page = browser
                 .open(&site.page(), "s=leader-dies", "at=beat:copies", &view)
                 .await;
@@ -269,10 +220,12 @@ fn a_fault_of_ones_own_has_its_verdict_and_the_lesson_is_kept() {
         page.press("next", "story").await;
         page.wait_until(&format!("{} !== null", of("power", "S3")))
             .await;
+        // The write has only just left the client.
+        page.take_clock().await;
         page.press("next", "story").await;
-        // The write is on its way for more than a second.
         page.press("power", "S3").await;
-        page.wait_until(PAUSED).await;
+        page.value(super::stage::PLAY_TO_REST).await;
+        page.value("testClock.release()").await;
         let said = page.text("[data-kind=caption]").await;
         assert!(said.starts_with("Your write is lost."), "{said}");
         assert_sound(&page, &site).await;
@@ -289,7 +242,7 @@ fn a_fault_of_ones_own_has_its_verdict_and_the_lesson_is_kept() {
 #[test]
 fn a_word_is_explained_where_it_stands_and_the_focus_stays() {
     in_browser(async |site, browser| {
-        let page = open(&browser, &site, &View::default()).await;
+        let page = open(&browser, &site, &without_motion(View::default())).await;
         page.press("next", "story").await;
         wait_for_chapter(&page, 2).await;
         assert_eq!(focused(&page).await, "next story");
@@ -330,9 +283,9 @@ fn no_rule_is_broken_in_any_state_of_the_lesson() {
                     let wide = page
                         .value("document.documentElement.scrollWidth - innerWidth")
                         .await;
-                    let covers = page.value(COVERS).await;
-                    if covers != false {
-                        wrong.push(format!("{where_}, {state}: the client covers a server"));
+                    let overprinted = page.value(OVERPRINTED).await;
+                    if overprinted != "" {
+                        wrong.push(format!("{where_}, {state}: {overprinted}"));
                     }
                     if wide != 0 || page.count("[style]").await > 0 {
                         wrong.push(format!(
@@ -353,19 +306,20 @@ fn no_rule_is_broken_in_any_state_of_the_lesson() {
                             .await;
                         judge("answered").await;
                     }
+                    if number == 4 {
+                        page.press("move", "next").await;
+                        judge("on the way").await;
+                        page.press("move", "back").await;
+                    }
                     page.press("next", "story").await;
                 }
                 page.wait_until(&format!("{} !== null", of("power", "S1")))
                     .await;
                 judge("free play").await;
-                for more in ["messages", "disks", "timeline"] {
-                    page.press("story", "more").await;
-                    judge(more).await;
-                }
+                page.press("story", "more").await;
+                judge("timeline").await;
                 // What was asked for is remembered, for the next page, too.
-                for _ in 0..if width == 390 { 1 } else { 3 } {
-                    page.press("story", "less").await;
-                }
+                page.press("story", "less").await;
                 page.wait_until(&format!("{} === null", of("story", "less")))
                     .await;
             }

@@ -18,7 +18,7 @@ impl App {
         }
         for _ in 0..asked.step.unsigned_abs() {
             match (self.place.ui.view(), asked.step > 0) {
-                ("story", true) => self.act(Action::Next { watch: false }),
+                ("story", true) => self.act(Action::NextChapter),
                 ("story", false) => {
                     self.tell(Tell::Back);
                 }

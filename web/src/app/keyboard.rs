@@ -13,7 +13,7 @@ use super::{App, Msg, Tell};
 use crate::focus::focus_on;
 use crate::place::Ui;
 use crate::shortcuts::{self, Shortcut};
-use crate::story::asks;
+use crate::story::{asks, is_on_the_way};
 use crate::top;
 
 impl App {
@@ -75,7 +75,7 @@ impl App {
             Shortcut::Tell(Tell::Next) => {
                 !told.own && !asks(&told) && told.here && told.number == told.chapters.len()
             }
-            Shortcut::Tell(Tell::Back) => !told.own && told.number <= 1,
+            Shortcut::Tell(Tell::Back) => !told.own && told.number <= 1 && !is_on_the_way(&told),
             _ => false,
         }
     }
@@ -142,7 +142,9 @@ fn give_keys_back() {
 /// The server on whose row a key is pressed.
 fn server_at(event: &KeyboardEvent) -> Option<ServerId> {
     let target: Element = event.target_dyn_into()?;
-    let row = target.closest("[data-kind='server']").ok()??;
+    let row = target
+        .closest("[data-kind='server'], .server-tools")
+        .ok()??;
     let id = row.get_attribute("data-id")?;
     id.strip_prefix('S')?.parse().ok().map(ServerId)
 }

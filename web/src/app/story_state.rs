@@ -4,18 +4,21 @@ use std::cell::Cell;
 use std::sync::Arc;
 
 use yew::prelude::*;
-use zablab_lab::{Action, Given, Lab, ServerId, Telling, Tool};
+use zablab_lab::{Action, Direction, Given, Lab, ServerId, Telling, Tool};
 use zablab_view::Frame;
 
 use super::App;
-use crate::desk::Layout;
 use crate::focus::focus_on;
 use crate::live_region::LiveRegion;
 use crate::motion::{grow, is_still};
 use crate::panels::Panel;
 use crate::place::{self, Ui};
+use crate::progress::now_ms;
 use crate::share::{self, Wanted};
-use crate::story::{self, More, Present, Size, Story, Top, asks};
+use crate::story::{self, Present, Size, Stops, Story, Top, asks, is_on_the_way};
+
+/// A press this soon after the story has stopped by itself was meant for the move before, in milliseconds.
+const LATE_PRESS_MS: f64 = 400.0;
 
 /// What a reader does in the story.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -24,6 +27,12 @@ pub enum Tell {
     Next,
     /// One chapter back.
     Back,
+    /// One move forward or back.
+    Move(Direction),
+    /// Begins the way to the next chapter, and waits after its first move.
+    StepByStep,
+    /// Pauses, or plays on.
+    PlayOrPause,
     /// Sees the last chapter's way again.
     Again,
     /// Goes to a chapter, from 1.
@@ -36,9 +45,9 @@ pub enum Tell {
     Answer,
     /// Wants no question.
     Skip,
-    /// Shows one part more.
+    /// Shows the timeline; after that, the full view.
     More,
-    /// Shows one part less.
+    /// Hides the timeline.
     Less,
     /// Changes to the story or the full view.
     View(Ui),
@@ -65,7 +74,7 @@ pub enum Tell {
 /// What the story view remembers.
 #[derive(Default)]
 pub(super) struct StoryState {
-    more: More,
+    timeline: bool,
     chosen: Option<usize>,
     sure: Option<usize>,
     /// The reader has left the moment that he was sent to.
@@ -74,13 +83,16 @@ pub(super) struct StoryState {
     refocus: Cell<bool>,
     /// The room is getting larger: the next press that changes it is to be carried out.
     grows: Cell<bool>,
+    /// What was drawn last was going on by itself.
+    was_playing: Cell<bool>,
+    /// The page's time at which the story last stopped by itself.
+    arrived_ms: Option<f64>,
 }
 
 impl StoryState {
     pub(super) fn remembered() -> Self {
-        let more = place::remembered("more").and_then(|more| More::from_word(&more));
         Self {
-            more: more.unwrap_or_default(),
+            timeline: place::remembered("more").as_deref() == Some("timeline"),
             ..Self::default()
         }
     }
@@ -90,13 +102,27 @@ impl StoryState {
         (self.chosen, self.sure)
     }
 
-    fn show(&mut self, more: More) {
-        self.more = more;
-        place::remember("more", more.word());
+    fn show_timeline(&mut self, shown: bool) {
+        self.timeline = shown;
+        place::remember("more", if shown { "timeline" } else { "nothing" });
+    }
+
+    /// The clock has changed what is shown.
+    pub(super) fn stepped(&mut self, lab: &Lab) {
+        if self.was_playing.get() && !lab.is_playing() {
+            self.arrived_ms = Some(now_ms());
+        }
+    }
+
+    fn has_just_arrived(&self) -> bool {
+        let since_ms = self.arrived_ms.map(|arrived_ms| now_ms() - arrived_ms);
+        since_ms.is_some_and(|ms| (0.0..LATE_PRESS_MS).contains(&ms))
     }
 
     /// After an answer the focus is on the next thing to do.
-    pub(super) fn give_back_focus(&self, told: &Telling) {
+    pub(super) fn drawn(&self, told: &Telling, playing: bool) {
+        self.was_playing
+            .set(playing && told.moves.hold_ms.is_some());
         if !asks(told) && self.refocus.take() {
             focus_on("[data-kind='next']");
         }
@@ -120,6 +146,12 @@ impl App {
         }
         let asks = self.lab.borrow().is_asking();
         match tell {
+            // These are what the main button does at a chapter.
+            Tell::Next | Tell::NextLesson | Tell::Challenge | Tell::FreePlay
+                if self.story.has_just_arrived() =>
+            {
+                return false;
+            }
             // In a hall nobody types an answer: the speaker shows the right one.
             Tell::Next if asks && self.place.ui == Ui::Present => {
                 let question = self.lab.borrow().telling().question;
@@ -135,17 +167,8 @@ impl App {
                 let same = self.story.sure == Some(sure);
                 self.story.sure = Some(sure).filter(|_| !same);
             }
-            Tell::More => match self.story.more.next() {
-                Some(more) => self.story.show(more),
-                None => return self.tell(Tell::View(Ui::Full)),
-            },
-            Tell::Less => {
-                // A phone has room for one of the two buttons: the last part is followed by none.
-                self.story.show(match self.room.layout {
-                    Layout::Phone => More::Nothing,
-                    _ => self.story.more.previous(),
-                });
-            }
+            Tell::More if self.story.timeline => return self.tell(Tell::View(Ui::Full)),
+            Tell::More | Tell::Less => self.story.show_timeline(tell == Tell::More),
             Tell::View(ui) => {
                 self.place.ui = ui;
                 self.time.clock.catch_up();
@@ -166,18 +189,19 @@ impl App {
     /// Does what is up to the lab.
     fn carry_out(&mut self, tell: Tell) -> bool {
         let told = self.lab.borrow().telling();
-        let watch = !is_still();
-        let Some(action) = action(tell, &told, self.story.chosen, watch) else {
+        let (watch, playing) = (!is_still(), self.lab.borrow().is_playing());
+        let Some(action) = action(tell, &told, self.story.chosen, watch, playing) else {
             return false;
         };
         if matches!(
             tell,
-            Tell::Answer | Tell::Skip | Tell::FreePlay | Tell::Send
+            Tell::Answer | Tell::Skip | Tell::FreePlay | Tell::Send | Tell::StepByStep
         ) {
             self.story.refocus.set(true);
         }
         (self.story.chosen, self.story.sure) = (None, None);
         self.story.moved = true;
+        self.story.arrived_ms = None;
         self.act(action);
         if tell == Tell::Answer && told.question.is_some_and(|it| !it.then.is_empty()) {
             // The run itself gives the answer.
@@ -198,17 +222,22 @@ impl App {
         };
         // The smallest frame has room for one run only.
         let beside = lab.beside().filter(|_| size != Size::Card);
-        // Two runs side by side leave no room for more of each.
-        let more = if embedded || beside.is_some() {
-            More::Nothing
-        } else {
-            self.story.more
-        };
-        let timeline = match more {
-            More::Timeline => self.panel(Panel::Time, lab, frame),
-            _ => Html::default(),
-        };
-        let chosen = self.story.chosen();
+        let pictures = story::pictures(lab, &told, beside.as_ref(), lang, &self.time.stages, &tell);
+        let (chosen, playing) = (self.story.chosen(), lab.is_playing());
+        // A line stays for as long as it takes to read, so each one is said.
+        let spoken = html! { <LiveRegion text={told.plain().get(lang).to_owned()} {lang} playing=false turning=false /> };
+        let class = classes!("app", "storied", size.class(), story::state(&told));
+        if self.place.ui == Ui::Present {
+            return html! {
+                <div class={classes!(class, "presents")} ref={self.root.clone()}>
+                    <Present {told} {pictures} {playing} chosen={chosen.0} {tell} />
+                    { spoken }
+                </div>
+            };
+        }
+        // Two runs side by side leave no room for the timeline.
+        let shows_timeline = (!embedded && beside.is_none()).then_some(self.story.timeline);
+        let timeline = (shows_timeline == Some(true)).then(|| self.panel(Panel::Time, lab, frame));
         let whole = embedded.then(|| {
             let wanted = Wanted {
                 lang: Some(lang),
@@ -216,35 +245,39 @@ impl App {
             };
             share::address(lab, wanted)
         });
-        if self.place.ui == Ui::Present {
-            return html! {
-                <div class={classes!("app", "storied", "presents", size.class(), story::state(&told))} ref={self.root.clone()}>
-                    <Present told={told.clone()} frame={Arc::clone(frame)} beside={beside.clone()} {size} chosen={chosen.0} {tell} />
-                    <LiveRegion text={told.plain().get(lang).to_owned()} {lang} playing={lab.is_playing()} turning=false />
-                </div>
-            };
-        }
-        // From here on there is room for a column at the side.
-        let aside = more == More::Timeline && self.room.width >= 1_200 && self.room.height >= 640;
+        let footer = html! { <Stops told={told.clone()} timeline={shows_timeline} home={embedded.then_some(self.story.moved)} tell={tell.clone()} /> };
         html! {
-            <div class={classes!("app", "storied", embedded.then_some("reader"), size.class(), more.class(), aside.then_some("aside"), story::state(&told))} ref={self.root.clone()}>
+            <div class={classes!(class, embedded.then_some("reader"))} ref={self.root.clone()}>
                 if !embedded { <Top scenario={lab.scenario()} {size} help={self.notes.help} title={told.title.clone()} address={self.callbacks.address.clone()}
                     on_lang={self.callbacks.lang.clone()} on_theme={self.callbacks.theme.clone()}
                     on_present={tell.reform(|_: MouseEvent| Tell::View(Ui::Present))} /> }
-                <Story told={told.clone()} frame={Arc::clone(frame)} {beside} {size} {more} {aside} {chosen} playing={lab.is_playing()} tell={tell.clone()} {timeline} {whole} />
+                <Story {told} {size} {chosen} {playing} {tell} {pictures} {timeline} {footer} {whole} />
                 { self.notice(lab) }
-                <LiveRegion text={told.plain().get(lang).to_owned()} {lang} playing={lab.is_playing()} turning=false />
-                <story::Stops {told} {more} home={embedded.then_some(self.story.moved)} playing={lab.is_playing()} {tell} />
+                { spoken }
             </div>
         }
     }
 }
 
 /// What is asked of the lab; nothing when there is nothing of the kind at this moment.
-fn action(tell: Tell, told: &Telling, chosen: Option<usize>, watch: bool) -> Option<Action> {
+fn action(
+    tell: Tell,
+    told: &Telling,
+    chosen: Option<usize>,
+    watch: bool,
+    playing: bool,
+) -> Option<Action> {
     let step = |chapter: usize| told.chapters.get(chapter)?.step;
     Some(match tell {
         Tell::Next => Action::Next { watch },
+        Tell::Move(direction) => Action::Move { direction, watch },
+        Tell::StepByStep => Action::Move {
+            direction: Direction::Forward,
+            watch,
+        },
+        Tell::PlayOrPause if playing => Action::Pause,
+        Tell::PlayOrPause if is_on_the_way(told) => Action::Play,
+        Tell::PlayOrPause if !asks(told) && told.challenge.is_none() => Action::Next { watch },
         Tell::Again => Action::Again { watch },
         Tell::Back => {
             let passed = if told.here { 2 } else { 1 };

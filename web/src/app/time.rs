@@ -9,13 +9,16 @@ use zablab_lab::Lab;
 
 use super::deferred_render::DeferredRender;
 use super::{App, Msg};
-use crate::motion::{Clock, Marks, Next, Sight};
+use crate::motion::{Clock, Marks, Next, Sight, WaitLine, is_still};
 use crate::progress;
+use crate::stage::Stages;
 
 /// The page's time, and what follows it.
 pub(super) struct Time {
     pub(super) clock: Clock,
     marks: Rc<RefCell<Marks>>,
+    pub(super) stages: Stages,
+    wait_line: WaitLine,
     /// Panes that take their time.
     pub(super) deferred: Rc<DeferredRender>,
     /// Something else than a step is new since the last drawing.
@@ -30,9 +33,12 @@ impl Time {
         let marks = Rc::new(RefCell::new(Marks::default()));
         let seen = Rc::new(Cell::new(true));
         let deferred = Rc::new(DeferredRender::default());
+        let stages = Stages::default();
         Self {
-            clock: clock(ctx, lab, &marks, &seen, &deferred),
+            clock: clock(ctx, lab, &marks, &stages, &seen, &deferred),
             marks,
+            stages,
+            wait_line: WaitLine::default(),
             deferred,
             hurries: Cell::new(true),
             seen,
@@ -48,6 +54,7 @@ impl Time {
     pub(super) fn begin_drawing(&self, lab: &Lab) {
         self.deferred
             .begin(!self.hurries.take() && lab.is_playing());
+        self.stages.prepare(lab, is_still());
     }
 
     /// The page was drawn: its marks are collected, and follow the lab.
@@ -67,7 +74,15 @@ impl Time {
         }
         let stands_ms = self.clock.stands_ms().filter(|_| self.seen.get());
         self.marks.borrow_mut().follow(lab, stands_ms);
+        self.stages.rendered(lab);
         self.deferred.end();
+    }
+
+    /// Lets the line in the main button show how much of `hold_ms` has passed.
+    pub(super) fn show_wait(&mut self, lab: &Lab, root: Option<&Element>, hold_ms: Option<u32>) {
+        let hold_ms = hold_ms.filter(|_| self.seen.get() && !is_still());
+        let wait = hold_ms.map(|hold_ms| (lab.held_ms(), hold_ms));
+        self.wait_line.follow(root, wait);
     }
 }
 
@@ -88,6 +103,8 @@ impl App {
             time.clock.rest();
         }
         time.marks.borrow_mut().follow(&lab, None);
+        let (root, hold_ms) = (self.root.cast::<Element>(), lab.telling().moves.hold_ms);
+        self.time.show_wait(&lab, root.as_ref(), hold_ms);
     }
 }
 
@@ -97,6 +114,7 @@ fn clock(
     ctx: &Context<App>,
     lab: &Rc<RefCell<Lab>>,
     marks: &Rc<RefCell<Marks>>,
+    stages: &Stages,
     seen: &Rc<Cell<bool>>,
     deferred: &Rc<DeferredRender>,
 ) -> Clock {
@@ -104,7 +122,7 @@ fn clock(
     let (marks, seen, watching) = (Rc::clone(marks), Rc::clone(seen), Rc::clone(seen));
     let (passing, planning) = (Rc::clone(lab), Rc::clone(lab));
     let tell = ctx.link().callback(|()| Msg::Stepped);
-    let told = tell.clone();
+    let (told, stages) = (tell.clone(), stages.clone());
     let pass = move |passed_us, now_ms| {
         let mut lab = passing.borrow_mut();
         let before = lab.version();
@@ -113,6 +131,7 @@ fn clock(
             marks
                 .borrow_mut()
                 .follow(&lab, seen.get().then_some(now_ms));
+            stages.follow(&lab);
         } else {
             tell.emit(());
         }
@@ -131,6 +150,8 @@ fn clock(
         }
         match lab.wait_us() {
             _ if works => Next::Frame,
+            // A frame of the stage costs no render, so it needs no rest after one.
+            Some(0) if watching.get() && lab.motion_ms().is_some() => Next::Frame,
             Some(wait_us) if watching.get() => {
                 let due_us = wait_us.min(waiting.due_us().unwrap_or(u64::MAX));
                 Next::After(due_us.max(waiting.rest_us()))

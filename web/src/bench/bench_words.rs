@@ -16,8 +16,6 @@ words! {
     Displaced: "overwritten unseen", "被不知情的写入覆盖";
     Stray: "only in the data", "只在数据里";
     Purged: "in snapshot only", "仅在快照中";
-    Lost: "lost", "已丢失";
-    Gone: "gone", "已作废";
     Log: "Log columns", "日志列";
     LostWrite: "lost", "丢失";
     Coverage: "Backup coverage", "备份覆盖";

@@ -91,23 +91,6 @@ pub(super) fn is_long(number: &str) -> Option<&'static str> {
     }
 }
 
-/// A record of which only a part reached the disk, as a story draws it: the rest is not there.
-pub(super) fn half(shape: Shape, label: &str) -> Html {
-    let Shape { x, w, h } = shape;
-    let (half, mid, q) = (h as i32 / 2, x + w / 2, h / 4);
-    let torn = format!(
-        "M{} {}H{x}V{half}H{}l4 -{q}l-7 -{q}l7 -{q}Z",
-        mid + 2,
-        -half,
-        mid - 1
-    );
-    html! {<>
-        <rect class="e miss" x={x.to_string()} y={(-half).to_string()} width={w.to_string()} height={h.to_string()} rx="2" />
-        <path class="e dur" d={torn} />
-        <text class="en-n n-dur" x={(x + w / 4).to_string()} y="0.5">{ label.to_owned() }</text>
-    </>}
-}
-
 /// A node that a later write deleted again, or displaced.
 pub(super) fn undone(shape: Shape, label: &str) -> Html {
     let Shape { x, w, h } = shape;

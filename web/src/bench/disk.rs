@@ -13,13 +13,10 @@ use crate::words::{self, Word};
 
 /// Properties of [`DiskCell`].
 #[derive(Properties)]
-pub(crate) struct Props {
-    pub(crate) frame: Arc<Frame>,
+pub(super) struct Props {
+    pub(super) frame: Arc<Frame>,
     /// Which of its rows.
-    pub(crate) at: usize,
-    /// It is only to be seen.
-    #[prop_or_default]
-    pub(crate) plain: bool,
+    pub(super) at: usize,
 }
 
 /// Equal as long as nothing else would be drawn: most of a frame is no matter of a disk.
@@ -40,7 +37,7 @@ impl Props {
 
 /// The disk column of one row.
 #[component]
-pub(crate) fn DiskCell(props: &Props) -> Html {
+pub(super) fn DiskCell(props: &Props) -> Html {
     let desk = use_desk();
     let Some(row) = props.row() else {
         return Html::default();
@@ -54,15 +51,6 @@ pub(crate) fn DiskCell(props: &Props) -> Html {
         DiskRow { replaced: true, .. } => Some(desk.word(Word::LogReplaced).to_owned()),
         _ => None,
     };
-    if props.plain {
-        let number = |word: Word, bytes: u64| html! { <span>{ desk.word(word) }{ " " }<b>{ bytes }</b>{ " B" }</span> };
-        return html! {
-            <div class="dk" data-kind="disk" data-id={row.id.to_string()}>
-                <span class="dl">{ number(Word::OnDisk, disk.durable) }if disk.pending > 0 { { number(Word::Writing, disk.pending) } }</span>
-                { bar(disk, scale) }
-            </div>
-        };
-    }
     let (accepted, current) = words::epochs(desk.lang);
     let own_file = disk.file.as_ref().filter(|_| scale.file.is_none());
     let (id, file) = (row.id, disk.file.clone());

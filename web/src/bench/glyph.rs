@@ -32,7 +32,7 @@ pub(crate) fn Definitions() -> Html {
             { crate::space_time::small_marks() }
             <marker id="ah" viewBox="0 0 8 8" refX="7" refY="4" markerWidth="7" markerHeight="7"
                 orient="auto-start-reverse"><path class="ah" d="M0 .5 8 4 0 7.5" /></marker>
-        </defs></svg>
+        </defs>{ Html::from_html_unchecked(zablab_view::stage::definitions().into()) }</svg>
     }
 }
 
@@ -83,38 +83,6 @@ pub(super) fn flight(desk: &Desk, message: &MessageView, way: Way, words: Html) 
             <button type="button" class="mb" tabindex="-1" title={title.clone()} aria-label={title} aria-pressed={pressed}
                 {onclick} data-kind="message" data-id={id} data-state={state}></button>
         </div>
-    }
-}
-
-/// A message as a dot that passes, and tells nothing. Without motion there is nothing that passes.
-pub(super) fn dot(desk: &Desk, message: &MessageView, way: Way) -> Html {
-    if desk.still {
-        return Html::default();
-    }
-    html! {
-        <div key={message.id} class="flight dot" data-id={message.id.to_string()} data-way={way.to_string()} aria-hidden="true">
-            <svg class="ov" width="1" height="1">{ mark(Glyph::Ping) }</svg>
-        </div>
-    }
-}
-
-/// What a message is called on the wire; wire words are the same in both languages.
-pub(super) const fn wire_word(glyph: Glyph) -> &'static str {
-    match glyph {
-        Glyph::Proposal => "PROPOSAL",
-        Glyph::Ack => "ACK",
-        Glyph::Commit => "COMMIT",
-        Glyph::Inform => "INFORM",
-        Glyph::Vote => "VOTE",
-        Glyph::Epoch => "EPOCH",
-        Glyph::NewLeader => "NEWLEADER",
-        Glyph::UpToDate => "UPTODATE",
-        Glyph::Diff => "DIFF",
-        Glyph::Trunc => "TRUNC",
-        Glyph::Snap => "SNAP",
-        Glyph::Request => "REQUEST",
-        Glyph::Reply => "REPLY",
-        Glyph::Ping => "PING",
     }
 }
 

@@ -342,12 +342,7 @@ impl Line<'_> {
 }
 
 /// What a server holds of a range, the range that is written into it, and the drawing.
-pub(super) fn fold_cell(
-    shape: Shape,
-    fold: Fold,
-    cell: Cell,
-    part: Option<Part>,
-) -> (Cell, String, Html) {
+fn fold_cell(shape: Shape, fold: Fold, cell: Cell, part: Option<Part>) -> (Cell, String, Html) {
     // Of a part without the rest, its own range is written.
     let alone = part.filter(|part| !part.rest.state.is_held());
     let written = older_name(alone.map_or(fold, |part| part_of(fold, part.last)));
@@ -397,7 +392,7 @@ fn older_name(fold: Fold) -> String {
 }
 
 /// The part of a range up to `last`.
-pub(super) fn part_of(fold: Fold, last: Zx) -> Fold {
+fn part_of(fold: Fold, last: Zx) -> Fold {
     Fold {
         last,
         count: 1 + u64::from(last > fold.first),

@@ -10,7 +10,6 @@ use zablab_view::{Lang, Target};
 use super::bench_words as say;
 use super::{Metrics, token};
 use crate::desk::{Layout, use_desk};
-use crate::story::plain_role;
 use crate::words::{self, Word};
 
 /// Properties of [`Plate`].
@@ -20,9 +19,6 @@ pub(super) struct Props {
     /// Which of its rows.
     pub(super) at: usize,
     pub(super) metrics: Metrics,
-    /// What stands below its role in a story.
-    #[prop_or_default]
-    pub(super) children: Html,
 }
 
 /// Equal as long as nothing else would be drawn: what a server holds is no matter of its plate.
@@ -38,24 +34,13 @@ impl PartialEq for Props {
             is(a) == is(b) && a.power == b.power && a.ballot == b.ballot && a.sync == b.sync
         };
         let rows = self.row().zip(other.row());
-        let plain = self.metrics.plain;
-        self.metrics == other.metrics
-            && self.children == other.children
-            && (!plain || self.is_led(false) == other.is_led(false))
-            && rows.is_some_and(|(a, b)| same(a, b))
+        self.metrics == other.metrics && rows.is_some_and(|(a, b)| same(a, b))
     }
 }
 
 impl Props {
     fn row(&self) -> Option<&ServerRow> {
         self.frame.servers.get(self.at)
-    }
-
-    /// Does a leader with a majority run? While a question is open, one who only claims to lead counts, too.
-    fn is_led(&self, asks: bool) -> bool {
-        let leads = |row: &ServerRow| row.role == Some(Role::Leading) && (asks || !row.claims);
-        let mut rows = self.frame.servers.iter();
-        rows.any(|row| row.power == Power::Up && leads(row))
     }
 }
 
@@ -73,14 +58,6 @@ pub(super) fn Plate(props: &Props) -> Html {
         claims: row.claims && !desk.asks,
         ..row.clone()
     };
-    if metrics.plain {
-        return html! {
-            <div class="plate" data-kind="server" data-id={id.to_string()} data-state={state_word(row)} data-phase={row.phase.map(|phase| phase.word())}>
-                { token(row, metrics.token) }
-                <span class="pt"><b><span class="sr">{ id.to_string() }{ " " }</span>{ plain_role(desk.lang, row, props.is_led(desk.asks)) }</b>{ props.children.clone() }</span>
-            </div>
-        };
-    }
     let mut lines = lines(row, desk.lang);
     if let (1, Some(short)) = (metrics.lines, short(row)) {
         lines[0] = short;

@@ -30,12 +30,6 @@ impl Spot {
         Self(chosen.filter(|target| drawn(target)).cloned().collect())
     }
 
-    /// What an explanation joins: one write on some servers.
-    pub(super) fn joins(servers: &[ServerId], write: Option<Zx>) -> Self {
-        let entries = |zx| servers.iter().map(move |id| Target::Entry(*id, zx));
-        Self(write.into_iter().flat_map(entries).collect())
-    }
-
     /// The class of the bench.
     pub(super) fn class(&self) -> Option<&'static str> {
         (!self.0.is_empty()).then_some("spot")

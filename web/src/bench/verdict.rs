@@ -27,7 +27,7 @@ pub(super) fn VerdictLine(props: &Props) -> Html {
         <div class="verdict" data-kind="verdict" data-id={zx.to_string()}>
             <button type="button" class="vz" title={zx.hex()} data-kind="transaction" data-id={format!("lens/{zx}")} {onclick}>{ zx.to_string() }</button>
             if *full { <span>{ desk.word(if verdict.slots.iter().any(|it| it.state.is_held()) { Word::IsOn } else { Word::IsNotOn }) }</span> }
-            { bar(&desk, verdict, false) }
+            { bar(&desk, verdict) }
             <span class="vt">
                 <b title={verdict.fact.get(desk.lang).to_owned()}>{ verdict.fact.get(desk.lang) }</b>
                 if *full { <span title={verdict.reason.get(desk.lang).to_owned()}>{ verdict.reason.get(desk.lang) }</span> }
@@ -36,15 +36,8 @@ pub(super) fn VerdictLine(props: &Props) -> Html {
     }
 }
 
-/// The line of a story: plain words in place of the fact, and nothing can be pressed.
-pub(crate) fn plain_verdict(desk: &Desk, verdict: &Verdict, words: String) -> Html {
-    html! {
-        <div class="verdict" data-kind="verdict" data-id={verdict.zxid.to_string()}>{ bar(desk, verdict, true) }<b>{ words }</b></div>
-    }
-}
-
 /// One slot per voter, and a tick where a majority begins.
-fn bar(desk: &Desk, verdict: &Verdict, plain: bool) -> Html {
+fn bar(desk: &Desk, verdict: &Verdict) -> Html {
     let many = verdict.slots.len() > 5;
     let pitch: u32 = if many { 28 } else { 34 };
     let width = pitch * verdict.slots.len() as u32 + 8;
@@ -66,7 +59,7 @@ fn bar(desk: &Desk, verdict: &Verdict, plain: bool) -> Html {
                 <path class="qt" d={format!("M{tick} -7V27")} />
                 <path class="qtt" d={format!("M{} -7h8l-4 5Z", tick as i32 - 4)} />
             </svg>
-            if !plain { <div class="qbtns">{ for verdict.slots.iter().map(button) }</div> }
+            <div class="qbtns">{ for verdict.slots.iter().map(button) }</div>
         </div>
     }
 }

@@ -15,7 +15,6 @@ use zablab_view::Target;
 use zablab_view::frame::{EndView, Fate, Frame, Glyph, MessageView, ServerRow};
 use zablab_view::lanes::{self, Bracket, Lanes, ROW};
 
-use super::plan::apart;
 use super::roving::use_roving;
 use super::{Metrics, bench_words as say, glyph, log};
 use crate::desk::{Desk, use_desk};
@@ -51,11 +50,7 @@ impl PartialEq for Props {
 pub(super) fn Wires(props: &Props) -> Html {
     let desk = use_desk();
     let frame = &*props.frame;
-    let mut messages = [frame.messages.as_slice(), &frame.lost].concat();
-    if props.metrics.plain {
-        // Heartbeats are no part of a story.
-        messages.retain(|message| message.glyph != Glyph::Ping);
-    }
+    let messages = [frame.messages.as_slice(), &frame.lost].concat();
     let ids: Vec<ServerId> = frame.servers.iter().map(|row| row.id).collect();
     let lanes = lanes::lay_out(&messages, &ids);
     let roving = use_roving(1, Callback::noop());
@@ -68,15 +63,15 @@ pub(super) fn Wires(props: &Props) -> Html {
     };
     html! {
         <div class="wires" role="group" aria-label={desk.word(Word::OnTheWire)}
-            tabindex={(!lanes.brackets.is_empty() && !props.metrics.plain).then_some("0")}
+            tabindex={(!lanes.brackets.is_empty()).then_some("0")}
             ref={roving.node.clone()} onkeydown={roving.onkeydown()} onfocusin={roving.onfocusin()}>
             <svg width="100%" height="100%" aria-hidden="true">
                 { list((1..ids.len()).map(|at| log::rule(drawing.y(at as u32 * ROW)))) }
                 { keyed(lanes.brackets.iter().map(|b| (drawing.key(b), drawing.bracket(b)))) }
-                if !props.metrics.plain { { list((1..ids.len()).map(|at| drawing.wall(at))) } }
+                { list((1..ids.len()).map(|at| drawing.wall(at))) }
             </svg>
             { list(lanes.brackets.iter().flat_map(|b| drawing.flights(b))) }
-            if !props.metrics.plain { <div class="stubs">{ for (0..ids.len()).map(|at| drawing.stub(at)) }</div> }
+            <div class="stubs">{ for (0..ids.len()).map(|at| drawing.stub(at)) }</div>
         </div>
     }
 }
@@ -94,19 +89,7 @@ impl Drawing<'_> {
     /// Height in thousandths of a percent of the column.
     fn y(&self, height: u32) -> u32 {
         let rows = self.frame.servers.len().max(1);
-        let Metrics { row, gap, .. } = self.props.metrics;
-        // A story parts the rows where the network is cut.
-        let gaps = |to: usize| {
-            (1..=to.min(rows - 1))
-                .filter(|at| apart(self.frame, *at))
-                .count()
-        };
-        if gap == 0 || gaps(rows) == 0 {
-            return height * 100_000 / (ROW * rows as u32);
-        }
-        let whole = row * rows as u32 + gap * gaps(rows) as u32;
-        let above = gap * gaps((height / ROW) as usize) as u32;
-        (height * row / ROW + above) * 100_000 / whole
+        height * 100_000 / (ROW * rows as u32)
     }
 
     fn x(&self, lane: usize) -> u32 {
@@ -162,9 +145,6 @@ impl Drawing<'_> {
             let aside = self.aside(bracket, flight);
             let [leaves, enters] = ends.map(|at| self.y(at.saturating_add_signed(aside)));
             let way = Way::vertical(x, leaves, enters);
-            if self.props.metrics.plain && !self.props.metrics.labels {
-                return glyph::dot(self.desk, message(flight), way);
-            }
             let mut later = bracket.flights[at + 1..].iter();
             let last = !later.any(|it| said(it) == said(flight) || times(it) == times(flight));
             let words = (labels && last).then(|| self.words(message(flight)));
@@ -202,10 +182,6 @@ impl Drawing<'_> {
 
     fn words(&self, message: &MessageView) -> Html {
         let x = if message.glyph.is_wide() { "30" } else { "16" };
-        if self.props.metrics.plain {
-            // A number says nothing to who follows one write.
-            return html! { <text class="wl num" {x} y="0.5">{ glyph::wire_word(message.glyph) }</text> };
-        }
         let label = self.label(message).to_owned();
         let zxid = message.zxid.map(|zx| zx.to_string());
         let two = !label.is_empty() && zxid.is_some();
@@ -302,4 +278,13 @@ impl Drawing<'_> {
             Some(("fenced", text, first))
         }
     }
+}
+
+/// Can the server of a row not reach the one above it?
+fn apart(frame: &Frame, at: usize) -> bool {
+    let group = |at: usize| {
+        let id = frame.servers[at].id;
+        frame.groups.iter().position(|group| group.contains(&id))
+    };
+    frame.groups.len() > 1 && at > 0 && group(at - 1) != group(at)
 }

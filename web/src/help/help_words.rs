@@ -9,6 +9,18 @@ crate::words::words! {
     KeysNote: "They work when the focus is on this page and not in a text field.", "焦点在本页面上、且不在输入框中时有效。";
     About: "What this is, and what it is not", "它是什么，不是什么";
     Glossary: "Words", "术语";
+    Stage: "The picture of a story", "故事中的画面";
+    MemoryHead: "Upper part of a server", "服务器的上半部分";
+    Memory: "Its memory, which a power loss erases. It shows the vote, or the count of answers up to the line at “enough”.",
+        "内存，断电后清空。这里显示选票，或已收到的回复数；到达竖线就够了。";
+    DiskHead: "Lower part", "下半部分";
+    Disk: "Its disk. A write is safe once an fsync has moved it down there. The same write has the same height on every server.",
+        "磁盘。写入经 fsync 落到这里才算保存。同一个写入在各台服务器上的高度相同。";
+    RowHead: "Highlighted row", "高亮的一行";
+    Row: "The write that the story is about.", "故事所讲的那个写入。";
+    WiresHead: "Lines above the servers", "服务器上方的连线";
+    Wires: "The network. A message carries its name, and a cross shows where one was lost.",
+        "网络。每条消息都标有名称，叉号表示消息在此丢失。";
     Servers: "Servers: the shape is the role", "服务器：形状表示角色";
     Leader: "leader", "领导者";
     Follower: "follower", "跟随者";
@@ -69,4 +81,12 @@ pub(super) const ABOUT: [[Word; 2]; 6] = [
     [Word::NotHead, Word::Not],
     [Word::HallHead, Word::Hall],
     [Word::LimitsHead, Word::Limits],
+];
+
+/// The parts of the stage: heads and texts.
+pub(super) const STAGE: [[Word; 2]; 4] = [
+    [Word::MemoryHead, Word::Memory],
+    [Word::DiskHead, Word::Disk],
+    [Word::RowHead, Word::Row],
+    [Word::WiresHead, Word::Wires],
 ];

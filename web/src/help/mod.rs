@@ -12,7 +12,7 @@ use crate::desk::{set_to, use_desk};
 use crate::icon::Icon;
 use crate::sheet::{Sheet, use_sheet};
 use crate::shortcuts::keys;
-use help_words::{ABOUT, Word};
+use help_words::{ABOUT, STAGE, Word};
 
 /// Properties of [`Help`].
 #[derive(PartialEq, Properties)]
@@ -30,6 +30,13 @@ pub(crate) fn Help(props: &Props) -> Html {
     let calls = *opened + props.summons;
     let node = use_sheet(calls);
     let onclick = set_to(&opened, *opened + 1);
+    let explained = |parts: &[[Word; 2]]| {
+        html! {
+            <dl class="about">{ for parts.iter().map(|[head, text]| html! {<>
+                <dt>{ head.get(lang) }</dt><dd>{ text.get(lang) }</dd>
+            </>}) }</dl>
+        }
+    };
     html! {
         <>
             <button type="button" class="tool i" {onclick} aria-haspopup="dialog" title={Word::Help.get(lang)}
@@ -37,7 +44,10 @@ pub(crate) fn Help(props: &Props) -> Html {
             <Sheet {node} id="help" title={Word::Help.get(lang)}>
                 if calls > 0 {
                     <div class="hbody" tabindex="0" role="region" aria-label={Word::Help.get(lang)}>
-                        <section><h3>{ Word::Marks.get(lang) }</h3>{ legend::legend(lang) }</section>
+                        <section><h3>{ Word::Marks.get(lang) }</h3>
+                            if desk.ui.view() == "story" { <h4>{ Word::Stage.get(lang) }</h4>{ explained(&STAGE) } }
+                            { legend::legend(lang) }
+                        </section>
                         <section class="keysof"><h3>{ Word::Keys.get(lang) }</h3>
                             <p class="hnote">{ Word::KeysNote.get(lang) }</p>
                             <table><tbody>
@@ -47,9 +57,7 @@ pub(crate) fn Help(props: &Props) -> Html {
                             </tbody></table>
                         </section>
                         <section><h3>{ Word::About.get(lang) }</h3>
-                            <dl class="about">{ for ABOUT.iter().map(|[head, text]| html! {<>
-                                <dt>{ head.get(lang) }</dt><dd>{ text.get(lang) }</dd>
-                            </>}) }</dl>
+                            { explained(&ABOUT) }
                         </section>
                         <section class="glossary"><h3>{ Word::Glossary.get(lang) }</h3>
                             <ul data-kind="glossary" data-id="help">{ for glossary::lines(lang).map(|line| html! { <li>{ line }</li> }) }</ul>

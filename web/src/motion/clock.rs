@@ -17,6 +17,8 @@ use wasm_bindgen::prelude::Closure;
 
 /// A computer that slept has not played meanwhile. No frame is so slow.
 const SLEPT_MS: f64 = 3_000.0;
+/// A longer wait is made of several, so that it is not taken for sleep.
+const LONGEST_US: u64 = 2_000_000;
 /// What comes sooner is waited for in frames: a timer would cost more than it saves.
 const SOON_US: u64 = 20_000;
 
@@ -125,7 +127,7 @@ impl Inner {
                 self.forget_frame();
                 self.stands_ms.set(None);
             }
-            Next::After(us) if us > SOON_US => self.ask_timer(us.div_ceil(1_000)),
+            Next::After(us) if us > SOON_US => self.ask_timer(us.min(LONGEST_US).div_ceil(1_000)),
             Next::Frame | Next::After(_) => self.ask_frame(),
         }
     }

@@ -13,7 +13,7 @@ use zablab_lab::{Flight, Lab};
 use super::{is_still, way};
 
 /// An animation's own time from end to end: thousandths of the way.
-const WHOLE: f64 = 1_000.0;
+pub(super) const WHOLE: f64 = 1_000.0;
 /// Times that differ by less are the same: less than two pixels at the highest speed.
 const SAME_MS: f64 = 0.5;
 
@@ -186,7 +186,7 @@ impl Shift {
 }
 
 /// An animation from place to place, at rest.
-fn transforming(element: &Element, places: &Array) -> Result<Animation, JsValue> {
+pub(super) fn transforming(element: &Element, places: &Array) -> Result<Animation, JsValue> {
     let keyframes = Object::new();
     Reflect::set(&keyframes, &"transform".into(), places)?;
     let timing = KeyframeEffectOptions::new();

@@ -19,6 +19,7 @@ mod grow;
 mod mark;
 mod sight;
 mod size;
+mod wait_line;
 mod way;
 
 pub(crate) use clock::{Clock, Next};
@@ -26,6 +27,7 @@ pub(crate) use grow::grow;
 pub(crate) use mark::{Marks, Shift};
 pub(crate) use sight::Sight;
 pub(crate) use size::Size;
+pub(crate) use wait_line::WaitLine;
 pub(crate) use way::{Thousandths, Way, percent};
 
 /// The reader asked for less motion.

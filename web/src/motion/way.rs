@@ -52,15 +52,6 @@ impl Way {
         }
     }
 
-    /// From one end of its box to the other, in the middle of the height; or back.
-    pub(crate) const fn along(back: bool) -> Self {
-        let (from, to) = if back { (100_000, 0) } else { (0, 100_000) };
-        Self {
-            across: Leg::percent(from, to),
-            down: Leg::percent(50_000, 50_000),
-        }
-    }
-
     /// Across, in the middle of the height.
     pub(crate) const fn horizontal(from: u32, to: u32) -> Self {
         Self {

@@ -1,143 +1,196 @@
-//! What is to be read, and what is to be done: a question, an explanation, or the main button.
+//! What is to be done: the answers to a question, one main button, and the quiet links beside it.
 
 use yew::prelude::*;
 use zablab_lab::{Question, Telling};
-use zablab_view::{Lang, Text};
+use zablab_view::Lang;
 
-use super::Marked;
-use super::story_words::{Word, next_lesson, to_try};
+use super::story_words::{self as say, Word};
+use super::{asks, is_first_screen, is_on_the_way};
 use crate::app::Tell;
-use crate::desk::Desk;
+use crate::desk::{set_to, toggle, use_desk};
 use crate::icon::Icon;
 
-/// The left side.
-pub(super) fn read(desk: &Desk, told: &Telling) -> Html {
-    let lang = desk.lang;
-    let text = |text: &Text| html! { <p><Marked text={text.get(lang).to_owned()} /></p> };
-    if let Some(it) = &told.consequence {
-        return html! {<><h2>{ it.head.get(lang) }</h2>{ text(&it.text) }</>};
-    }
-    if let Some(turn) = &told.turn {
-        return html! {<><h2>{ Word::YourTurn.get(lang) }</h2>{ text(turn) }</>};
-    }
-    let Some(question) = &told.question else {
-        return html! {<>
-            if told.lesson && told.challenge.is_some() { <h2>{ Word::Remember.get(lang) }</h2> }
-            { text(&told.text) }
-        </>};
-    };
-    let Some((_, given)) = &told.answer else {
-        return html! {<>{ text(&told.text) }<h2 id="stem"><Marked text={question.stem.get(lang).to_owned()} /></h2></>};
-    };
-    let (mark, path) = match given.right {
-        true => ("okm", "M3 8.5 6.500 12 13 4.500"),
-        false => ("nom", "M4 4l8 8M12 4l-8 8"),
-    };
-    html! {<>
-        <p class="mine"><svg width="18" height="18" viewBox="0 0 16 16" aria-hidden="true"><path class={mark} d={path} /></svg>
-            <span>{ Word::YouSaid.get(lang) }{ given.text.get(lang) }</span></p>
-        <h2>{ question.head.get(lang) }</h2>
-        { text(&given.why) }
-    </>}
+/// The controls of one moment of a story.
+pub(super) struct Controls<'a> {
+    pub(super) lang: Lang,
+    pub(super) told: &'a Telling,
+    /// The answer that is chosen, and how sure it is.
+    pub(super) chosen: (Option<usize>, Option<usize>),
+    pub(super) playing: bool,
+    /// The story goes move by move; in the full view it goes by chapters.
+    pub(super) by_moves: bool,
+    pub(super) tell: &'a Callback<Tell>,
 }
 
-/// The right side.
-pub(super) fn act(
-    desk: &Desk,
-    told: &Telling,
-    (chosen, sure): (Option<usize>, Option<usize>),
-    playing: bool,
-    tell: &Callback<Tell>,
-) -> Html {
-    let lang = desk.lang;
-    let main = |label: &str, of: Tell| {
-        html! {
-            <button type="button" key="next" class="btn primary onward" onclick={tell.reform(move |_: MouseEvent| of)} data-kind="next" data-id="story">
-                <span>{ label.to_owned() }</span>{ Icon::Next.html() }</button>
-        }
-    };
-    let other = |id: &'static str, label: &str, icon: Icon, of: Tell| {
-        html! {
-            <button type="button" key={id} class="btn go2" onclick={tell.reform(move |_: MouseEvent| of)} data-kind="story" data-id={id}>
-                { icon.html() }<span>{ label.to_owned() }</span></button>
-        }
-    };
-    if let Some(question) = told.question.as_ref().filter(|_| told.answer.is_none()) {
-        return ask(lang, question, chosen, sure, tell);
-    }
-    let next = match told.next.get(lang) {
-        "" => Word::Continue.get(lang),
-        label => label,
-    };
-    if told.sends && !playing {
-        return main(Word::SendWrite.get(lang), Tell::Send);
-    }
-    if told.plays {
-        return html! {<>
-            { main(next, Tell::Next) }
-            if !told.lesson { { other("write", Word::SendAny.get(lang), Icon::Write, Tell::Send) } }
-            if told.own { { other("undo", Word::UndoLast.get(lang), Icon::Undo, Tell::Undo) } }
-        </>};
-    }
-    if let Some(challenge) = &told.challenge {
-        let then = |above: &str, label: &str, id: &'static str, of: Tell| {
+impl Controls<'_> {
+    /// The answers, while a question is open.
+    pub(super) fn answers(&self) -> Html {
+        let Some(question) = self.open_question() else {
+            return Html::default();
+        };
+        let option = |at: usize| {
+            let letter = char::from(b'a' + at as u8);
+            let picked = self.chosen.0 == Some(at);
+            let onchange = self.tell.reform(move |_: Event| Tell::Choose(at));
             html! {
-                <button type="button" key="then" class="btn primary onward then" onclick={tell.reform(move |_: MouseEvent| of)} data-kind="next" data-id={id}>
-                    <span><small>{ above }</small>{ label }</span>{ Icon::Next.html() }</button>
+                <label class={classes!("opt", picked.then_some("sel"))} key={at}>
+                    <input type="radio" name="answer" value={letter.to_string()} checked={picked} {onchange}
+                        aria-checked={picked.to_string()} data-kind="answer" data-id={letter.to_string()} />
+                    <kbd>{ letter.to_ascii_uppercase() }</kbd><span>{ question.answers[at].text.get(self.lang) }</span>
+                </label>
             }
         };
-        return html! {<>
-            if let Some(card) = &told.then {
-                { then(&next_lesson(lang, card.minutes), card.title.get(lang), "lesson", Tell::NextLesson) }
-            } else if told.lesson {
-                { then(Word::KnowBasics.get(lang), Word::LoseOne.get(lang), "challenge", Tell::Challenge) }
-            }
-            <button type="button" key="next" class="btn go2" onclick={tell.reform(|_: MouseEvent| Tell::FreePlay)} data-kind="next" data-id="story">
-                { Icon::Power.html() }<span>{ Word::BreakIt.get(lang) }</span></button>
-            <p class="soft" key="challenge">{ to_try(lang, told.back_to.as_ref(), challenge) }</p>
-        </>};
+        html! { <div class="answers" role="radiogroup" aria-labelledby="stem">{ for (0..question.answers.len()).map(option) }</div> }
     }
-    html! {<>
-        { main(next, Tell::Next) }
-        if told.answer.is_some() { { other("watch", Word::WatchAgain.get(lang), Icon::Again, Tell::Again) } }
-    </>}
+
+    /// The main button is the same element at every moment, so that it keeps the focus.
+    pub(super) fn act(&self) -> Html {
+        html! { <div class="act">{ self.main_button() }<div class="links">{ self.links() }</div></div> }
+    }
+
+    /// What the reader may try at the end of a lesson.
+    pub(super) fn challenge(&self) -> Html {
+        let told = self.told;
+        html! {
+            if let Some(challenge) = &told.challenge {
+                <p class="challenge">{ say::to_try(self.lang, told.back_to.as_ref(), challenge) }</p>
+            }
+        }
+    }
+
+    fn open_question(&self) -> Option<&Question> {
+        self.told.question.as_ref().filter(|_| asks(self.told))
+    }
+
+    fn press(&self, tell: Tell) -> Callback<MouseEvent> {
+        self.tell.reform(move |_| tell)
+    }
+
+    fn main_button(&self) -> Html {
+        let (told, lang) = (self.told, self.lang);
+        let plain = |word: Word, id, tell| (None, word.get(lang), id, tell);
+        let (above, label, id, tell) = if asks(told) {
+            plain(Word::Answer, "answer", Tell::Answer)
+        } else if is_on_the_way(told) {
+            plain(Word::NextStep, "story", Tell::Next)
+        } else if told.sends && !self.playing {
+            plain(Word::SendWrite, "story", Tell::Send)
+        } else if let Some(card) = &told.then {
+            let above = say::next_lesson(lang, card.minutes);
+            (
+                Some(above),
+                card.title.get(lang),
+                "lesson",
+                Tell::NextLesson,
+            )
+        } else if told.challenge.is_some() && told.lesson {
+            let above = Word::KnowBasics.get(lang).to_owned();
+            (
+                Some(above),
+                Word::LoseOne.get(lang),
+                "challenge",
+                Tell::Challenge,
+            )
+        } else if told.challenge.is_some() {
+            plain(Word::BreakIt, "story", Tell::FreePlay)
+        } else if told.next.get(lang).is_empty() {
+            plain(Word::Continue, "story", Tell::Next)
+        } else {
+            (None, told.next.get(lang), "story", Tell::Next)
+        };
+        let lacks_choice = asks(told) && self.chosen.0.is_none();
+        html! {
+            <button type="button" class="btn primary onward" onclick={self.press(tell)} aria-disabled={lacks_choice.then_some("true")}
+                data-kind="next" data-id={id}>
+                <span>if let Some(above) = above { <small>{ above }</small> }{ label.to_owned() }</span>{ Icon::Next.html() }
+                if self.playing && told.moves.hold_ms.is_some() { <span class="wait-line"><i></i></span> }
+            </button>
+        }
+    }
+
+    fn link(&self, kind: &'static str, id: &'static str, label: Html, tell: Tell) -> Html {
+        html! { <button type="button" class="link" onclick={self.press(tell)} data-kind={kind} data-id={id}>{ label }</button> }
+    }
+
+    fn links(&self) -> Html {
+        let (told, lang) = (self.told, self.lang);
+        let signed = |icon: Icon, word: Word| html! {<>{ icon.html() }{ word.get(lang) }</>};
+        if let Some(question) = self.open_question() {
+            return self.question_links(question);
+        }
+        if self.by_moves && (self.playing || is_on_the_way(told)) {
+            return match self.playing {
+                true => self.link(
+                    "story",
+                    "pause",
+                    signed(Icon::Stop, Word::Pause),
+                    Tell::PlayOrPause,
+                ),
+                false => self.link(
+                    "story",
+                    "play",
+                    signed(Icon::Play, Word::Play),
+                    Tell::PlayOrPause,
+                ),
+            };
+        }
+        if told.sends && !self.playing {
+            return Html::default();
+        }
+        if told.plays {
+            return html! {<>
+                if !told.lesson { { self.link("story", "write", signed(Icon::Write, Word::SendAny), Tell::Send) } }
+                if told.own { { self.link("story", "undo", signed(Icon::Undo, Word::UndoLast), Tell::Undo) } }
+            </>};
+        }
+        if told.challenge.is_some() {
+            // Where nothing follows, the main button says this.
+            return html! {
+                if told.lesson || told.then.is_some() { { self.link("next", "story", signed(Icon::Power, Word::BreakIt), Tell::FreePlay) } }
+            };
+        }
+        html! {<>
+            if self.by_moves && told.moves.of > 1 && !is_first_screen(told) {
+                { self.link("story", "steps", html! { { say::step_by_step(lang, told.moves.of) } }, Tell::StepByStep) }
+            }
+            if !self.by_moves && told.answer.is_some() { { self.link("story", "watch", signed(Icon::Again, Word::WatchAgain), Tell::Again) } }
+        </>}
+    }
+
+    /// A hint and a way past the question; once an answer is chosen, how sure it is.
+    fn question_links(&self, question: &Question) -> Html {
+        let (lang, (chosen, sure)) = (self.lang, self.chosen);
+        if chosen.is_none() {
+            let hint = question.hint.get(lang).to_owned();
+            return html! {<>
+                if !self.by_moves { <span class="challenge">{ hint }</span> } else if !hint.is_empty() { <Hint text={hint} /> }
+                { self.link("skip", "question", html! { { Word::Skip.get(lang) } }, Tell::Skip) }
+            </>};
+        }
+        let words = [Word::Guess, Word::ThinkSo, Word::Sure];
+        html! {
+            <div class="conf" role="group" aria-label={Word::HowSure.get(lang)}>{ for words.into_iter().enumerate().map(|(at, word)| html! {
+                <button type="button" aria-pressed={(sure == Some(at)).to_string()} onclick={self.press(Tell::Sure(at))}
+                    data-kind="sure" data-id={at.to_string()}>{ word.get(lang) }</button>
+            }) }</div>
+        }
+    }
 }
 
-/// The answers; once one is chosen, how sure it is, and the button that answers.
-fn ask(
-    lang: Lang,
-    question: &Question,
-    chosen: Option<usize>,
-    sure: Option<usize>,
-    tell: &Callback<Tell>,
-) -> Html {
-    let pick = |of: Tell| tell.reform(move |_: MouseEvent| of);
-    let option = |at: usize| {
-        let letter = char::from(b'a' + at as u8);
-        let picked = chosen == Some(at);
-        let onchange = tell.reform(move |_: Event| Tell::Choose(at));
-        html! {
-            <label class={classes!("opt", picked.then_some("sel"))} key={at}>
-                <input type="radio" name="answer" value={letter.to_string()} checked={picked} {onchange}
-                    aria-checked={picked.to_string()} data-kind="answer" data-id={letter.to_string()} />
-                <kbd>{ letter.to_ascii_uppercase() }</kbd><span>{ question.answers[at].text.get(lang) }</span>
-            </label>
-        }
-    };
-    let words = [Word::Guess, Word::ThinkSo, Word::Sure];
+/// Properties of [`Hint`].
+#[derive(PartialEq, Properties)]
+struct HintProps {
+    text: AttrValue,
+}
+
+/// A link that shows the hint over the page, so that nothing has to make room for it.
+#[component]
+fn Hint(props: &HintProps) -> Html {
+    let lang = use_desk().lang;
+    let open = use_state(|| false);
     html! {<>
-        <div class="opts3" key="answers" role="radiogroup" aria-labelledby="stem">{ for (0..question.answers.len()).map(option) }</div>
-        <div class="pend2" key="answer">
-            if chosen.is_some() {
-                <div class="conf" role="group" aria-label={Word::HowSure.get(lang)}>{ for words.into_iter().enumerate().map(|(at, word)| html! {
-                    <button type="button" aria-pressed={(sure == Some(at)).to_string()} onclick={pick(Tell::Sure(at))}
-                        data-kind="sure" data-id={at.to_string()}>{ word.get(lang) }</button>
-                }) }</div>
-                <button type="button" class="btn primary" onclick={pick(Tell::Answer)} data-kind="next" data-id="answer">{ Word::Answer.get(lang) }</button>
-            } else {
-                <span class="soft">{ question.hint.get(lang) }</span>
-                <button type="button" class="link" onclick={pick(Tell::Skip)} data-kind="skip" data-id="question">{ Word::Skip.get(lang) }</button>
-            }
-        </div>
+        <button type="button" class="link" aria-expanded={open.to_string()} onclick={toggle(&open)} onblur={set_to(&open, false)}
+            onkeydown={super::marked::close_on_escape(&open)} data-kind="story" data-id="hint">{ Word::Hint.get(lang) }</button>
+        <span class="tip" role="status">if *open { <span>{ &props.text }</span> }</span>
     </>}
 }

@@ -76,12 +76,7 @@ fn Explained(props: &ExplainedProps) -> Html {
     let Some(line) = glossary::explained(&props.word, desk.lang) else {
         return html! {<>{ &props.before }{ &props.word }{ &props.behind }</>};
     };
-    let onkeydown = callback!([open], move |event: KeyboardEvent| {
-        if event.key() == "Escape" && *open {
-            event.prevent_default();
-            open.set(false);
-        }
-    });
+    let onkeydown = close_on_escape(&open);
     html! {
         <span class="tw">{ &props.before }
             <button type="button" class="term" aria-expanded={open.to_string()} onclick={toggle(&open)} onblur={set_to(&open, false)} {onkeydown}
@@ -89,4 +84,14 @@ fn Explained(props: &ExplainedProps) -> Html {
             <span class="tip" role="status">if *open { <span>{ line }</span> }</span>{ &props.behind }
         </span>
     }
+}
+
+/// Esc closes what is open, and the page then leaves that key alone.
+pub(super) fn close_on_escape(open: &UseStateHandle<bool>) -> Callback<KeyboardEvent> {
+    callback!([open], move |event: KeyboardEvent| {
+        if event.key() == "Escape" && *open {
+            event.prevent_default();
+            open.set(false);
+        }
+    })
 }

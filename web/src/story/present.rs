@@ -3,14 +3,12 @@
 //! It tells the same story as the page that one reader has for himself, and asks the same questions. Only who
 //! answers is different: everybody at once, and the speaker goes on.
 
-use std::sync::Arc;
-
 use yew::prelude::*;
-use zablab_lab::{Beside, Question, Telling};
-use zablab_view::{Frame, Lang};
+use zablab_lab::{Direction, Question, Telling};
+use zablab_view::Lang;
 
 use super::story_words::Word;
-use super::{Marked, Pictures, Size, asks, end};
+use super::{Marked, asks, can_go_forward, end, is_on_the_way};
 use crate::app::Tell;
 use crate::desk::use_desk;
 use crate::icon::Icon;
@@ -20,10 +18,8 @@ use crate::place::Ui;
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
     pub(crate) told: Telling,
-    pub(crate) frame: Arc<Frame>,
-    /// The same script by other rules.
-    pub(crate) beside: Option<Beside>,
-    pub(crate) size: Size,
+    pub(crate) pictures: Html,
+    pub(crate) playing: bool,
     /// An answer that many have called.
     pub(crate) chosen: Option<usize>,
     pub(crate) tell: Callback<Tell>,
@@ -42,9 +38,16 @@ pub(crate) fn Present(props: &Props) -> Html {
     };
     let asks = asks(told);
     let does = if asks { Word::ShowAnswer } else { Word::GoOn };
-    let hint = |key: &'static str, word: Word, id: &'static str, of: Tell| {
+    let (toggles, toggle_id) = match props.playing {
+        true => (Word::HallPause, "pause"),
+        false => (Word::HallPlay, "play"),
+    };
+    let hint = |key: &'static str,
+                word: Word,
+                (kind, id): (&'static str, &'static str),
+                of: Tell| {
         html! {
-            <button type="button" class="hallkey" onclick={tell.reform(move |_: MouseEvent| of)} data-kind="hall" data-id={id}>
+            <button type="button" class="hallkey" onclick={tell.reform(move |_: MouseEvent| of)} data-kind={kind} data-id={id}>
                 <kbd>{ key }</kbd>{ word.get(lang) }</button>
         }
     };
@@ -54,13 +57,16 @@ pub(crate) fn Present(props: &Props) -> Html {
                 <h1><Marked text={head.to_owned()} /></h1>
                 <p class="hallsub"><Marked text={text.get(lang).to_owned()} /></p>
             </div>
-            <Pictures told={told.clone()} frame={Arc::clone(&props.frame)} beside={props.beside.clone()} size={props.size} {tell} />
+            { props.pictures.clone() }
             if let Some(question) = &told.question { { answers(lang, question, !asks, props) } }
         </main>
         <footer class="hallkeys">
-            { hint(Word::SpaceKey.get(lang), does, "next", Tell::Next) }
-            if told.number > 1 { { hint("←", Word::Back, "back", Tell::Back) } }
-            { hint("Esc", Word::LeaveHall, "leave", Tell::View(Ui::Story)) }
+            { hint(Word::SpaceKey.get(lang), does, ("hall", "next"), Tell::Next) }
+            if told.number > 1 || is_on_the_way(told) { { hint("←", Word::HallBack, ("hall", "back"), Tell::Back) } }
+            if can_go_forward(told) { { hint(".", Word::HallStep, ("move", "next"), Tell::Move(Direction::Forward)) } }
+            if told.moves.can_go_back { { hint(",", Word::HallStepBack, ("move", "back"), Tell::Move(Direction::Back)) } }
+            if props.playing || is_on_the_way(told) { { hint("K", toggles, ("hall", toggle_id), Tell::PlayOrPause) } }
+            { hint("Esc", Word::LeaveHall, ("hall", "leave"), Tell::View(Ui::Story)) }
         </footer>
     </>}
 }

@@ -1,12 +1,14 @@
-//! The bar at the bottom of the story: a stop for each chapter, back and again; and what else there is to see.
+//! The bar at the bottom of the story: a dot for each chapter, the keys that go back and forward, and what else there
+//! is to see.
 
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
-use zablab_lab::{Chapter, Telling};
+use zablab_lab::{Chapter, Direction, Telling};
+use zablab_view::Lang;
 
 use super::story_words::{self as say, Word};
-use super::{More, asks};
+use super::{asks, can_go_forward, is_on_the_way};
 use crate::app::Tell;
 use crate::desk::use_desk;
 use crate::focus::focus;
@@ -17,8 +19,8 @@ use crate::place::Ui;
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
     pub(crate) told: Telling,
-    pub(crate) more: More,
-    pub(crate) playing: bool,
+    /// Whether the timeline is shown; nothing where it has no room.
+    pub(crate) timeline: Option<bool>,
     /// In a frame of another page there is no more to show; the way back to the author's moment is, once it was left.
     pub(crate) home: Option<bool>,
     pub(crate) tell: Callback<Tell>,
@@ -27,65 +29,107 @@ pub(crate) struct Props {
 /// The bar.
 #[component]
 pub(crate) fn Stops(props: &Props) -> Html {
-    let desk = use_desk();
-    let (told, lang) = (&props.told, desk.lang);
-    let ask = |tell: Tell| props.tell.reform(move |_: MouseEvent| tell);
-    let asks = asks(told);
-    let first = told.number < 2;
-    let next = props.more.next();
+    let (told, lang) = (&props.told, use_desk().lang);
+    let button = |id: &'static str, icon: Icon, word: Word, tell: Tell| {
+        html! {
+            <button type="button" class="btn quiet" onclick={props.tell.reform(move |_| tell)} title={word.get(lang)} data-kind="story" data-id={id}>
+                { icon.html() }<span>{ word.get(lang) }</span></button>
+        }
+    };
+    html! {
+        <footer class="stopbar">
+            if told.own {
+                <span class="own">{ if told.lesson { Word::OwnRun.get(lang) } else { Word::OwnRunAlone.get(lang) } }</span>
+                if told.lesson {
+                    <button type="button" class="btn" onclick={props.tell.reform(|_| Tell::Lesson)} data-kind="story" data-id="lesson">{ Word::BackToLesson.get(lang) }</button>
+                }
+            } else {
+                { chapters(lang, told, &props.tell) }
+                if asks(told) { <span class="rest-hidden">{ Word::Hidden.get(lang) }</span> }
+            }
+            { keys(lang, told, &props.tell) }
+            <div class="more">
+                if props.home == Some(true) { { button("home", Icon::Undo, Word::Home, Tell::Home) } }
+                if let Some(shown) = props.timeline {
+                    if shown { { button("less", Icon::Close, Word::ShowLess, Tell::Less) } } else { { button("more", Icon::Plus, Word::ShowTimeline, Tell::More) } }
+                }
+                if props.home.is_none() { { button("full", Icon::FullScreen, Word::FullView, Tell::View(Ui::Full)) } }
+            </div>
+        </footer>
+    }
+}
+
+/// The dots, and the same in numbers. On the way, the chapter that it leads to is counted.
+fn chapters(lang: Lang, told: &Telling, tell: &Callback<Tell>) -> Html {
+    let (moves, on_the_way) = (&told.moves, is_on_the_way(told));
     let stop = |(at, chapter): (usize, &Chapter)| {
         let number = at + 1;
         let (class, name) = match number.cmp(&told.number) {
-            std::cmp::Ordering::Less => ("gone", chapter.name.get(lang)),
-            std::cmp::Ordering::Equal => ("now", chapter.name.get(lang)),
-            std::cmp::Ordering::Greater => ("fut", ""),
+            std::cmp::Ordering::Equal if !on_the_way => ("now", chapter.name.get(lang)),
+            std::cmp::Ordering::Greater => ("coming-up", ""),
+            _ => ("gone", chapter.name.get(lang)),
         };
         let hidden = chapter.step.is_none();
         html! {
-            <li class={classes!(class, (hidden && asks).then_some("hid"))}>
-                <button type="button" onclick={ask(Tell::Chapter(number))} disabled={hidden} tabindex={(number != told.number.max(1)).then_some("-1")}
+            <li class={classes!(class, (hidden && asks(told)).then_some("hid"))}>
+                if on_the_way && at == told.number { { ticks(moves.done, moves.of) } }
+                <button type="button" onclick={tell.reform(move |_| Tell::Chapter(number))} disabled={hidden} tabindex={(number != told.number.max(1)).then_some("-1")}
                     aria-current={(number == told.number).then_some("step")} data-kind="chapter" data-id={number.to_string()}>
                     <span class="sr">{ say::chapter(lang, number) }{ " " }{ name }</span>
                 </button>
             </li>
         }
     };
+    let all = told.chapters.len();
+    let number = (told.number + usize::from(on_the_way)).min(all);
+    html! {<>
+        <ol class="stops" aria-label={Word::Chapters.get(lang)} onkeydown={walk}>{ for told.chapters.iter().enumerate().map(stop) }</ol>
+        <span class="count" data-kind="count"><b>{ number }</b><span>{ say::out_of(lang, all) }</span>
+            if on_the_way { <span class="step-count">{ say::step(lang, moves.done, moves.of) }</span> }</span>
+    </>}
+}
+
+/// A tick for each move of the way. A long way gets narrower ticks, not a wider bar.
+fn ticks(done: usize, of: usize) -> Html {
+    let lines = |moves: std::ops::Range<usize>, top: usize| {
+        let line = |at: usize| format!("M{} {top}V{}", 2 * at + 1, 20 - top);
+        moves.map(line).collect::<String>()
+    };
+    let now = done.saturating_sub(1);
     html! {
-        <footer class="transport stopbar">
-            if told.own {
-                <span class="own">{ if told.lesson { Word::OwnRun.get(lang) } else { Word::OwnRunAlone.get(lang) } }</span>
-                if told.lesson {
-                    <button type="button" class="btn" onclick={ask(Tell::Lesson)} data-kind="story" data-id="lesson">{ Word::BackToLesson.get(lang) }</button>
-                }
+        <svg class={classes!("ticks", (of > 12).then_some("dense"))} width={(14 * of).min(280).to_string()} height="20" viewBox={format!("0 0 {} 20", 2 * of)}
+            preserveAspectRatio="none" aria-hidden="true">
+            <path d={lines(done..of, 6)} /><path class="gone" d={lines(0..now, 6)} /><path class="now" d={lines(now..done, 0)} />
+        </svg>
+    }
+}
+
+/// The keys stand at the right and forward is the last, so that it stays under the pointer when others join.
+fn keys(lang: Lang, told: &Telling, tell: &Callback<Tell>) -> Html {
+    let key = |icon: Icon, word: Word, (kind, id), of: Tell| {
+        icon_button(
+            "btn i",
+            icon.html(),
+            word.get(lang),
+            kind,
+            id,
+            tell.reform(move |_| of),
+        )
+    };
+    let has_past = !told.own && (told.number > 1 || is_on_the_way(told));
+    html! {
+        <div class="keys">
+            if has_past {
+                { key(Icon::First, Word::ChapterBack, ("story", "back"), Tell::Back) }
+                { key(Icon::Again, Word::Again, ("story", "again"), Tell::Again) }
+            }
+            if told.moves.can_go_back { { key(Icon::StepBack, Word::StepBack, ("move", "back"), Tell::Move(Direction::Back)) } }
+            if can_go_forward(told) {
+                { key(Icon::StepForward, Word::StepForward, ("move", "next"), Tell::Move(Direction::Forward)) }
             } else {
-                <ol class="stops" aria-label={Word::Chapters.get(lang)} onkeydown={walk}>{ for told.chapters.iter().enumerate().map(stop) }</ol>
-                <span class="count"><b>{ told.number }</b><span>{ say::out_of(lang, told.chapters.len()) }</span></span>
-                if !first {
-                    <div class="keys">
-                        { icon_button("btn i", Icon::Back.html(), Word::Back.get(lang), "story", "back", ask(Tell::Back)) }
-                        { icon_button("btn i", Icon::Again.html(), Word::Again.get(lang), "story", "again", ask(Tell::Again)) }
-                    </div>
-                }
-                if asks { <span class="veiln">{ Word::Hidden.get(lang) }</span> }
+                <span class="btn i no-key">{ Icon::StepForward.html() }</span>
             }
-            if props.home == Some(true) {
-                <button type="button" class="btn quiet homeb" onclick={ask(Tell::Home)} data-kind="story" data-id="home">
-                    { Icon::Undo.html() }<span>{ Word::Home.get(lang) }</span></button>
-            }
-            if props.home.is_none() {
-            <div class="more">
-                if props.more != More::Nothing {
-                    <button type="button" class="btn quiet less" onclick={ask(Tell::Less)} data-kind="story" data-id="less">{ Word::ShowLess.get(lang) }</button>
-                }
-                if let Some(part) = next.and_then(More::part) {
-                    <button type="button" class="btn quiet" onclick={ask(Tell::More)} data-kind="story" data-id="more">
-                        { Icon::Plus.html() }<span>{ Word::ShowMore.get(lang) }<span class="what">{ say::part(lang, part.get(lang)) }</span></span></button>
-                }
-                <button type="button" class="btn quiet full" onclick={ask(Tell::View(Ui::Full))} data-kind="story" data-id="full">
-                    { Icon::FullScreen.html() }{ Word::FullView.get(lang) }</button>
-            </div>
-            }
-        </footer>
+        </div>
     }
 }
 
@@ -98,7 +142,7 @@ fn walk(event: KeyboardEvent) {
         "ArrowUp" => stop.and_then(|stop| stop.previous_element_sibling()),
         _ => return,
     };
-    if let Some(button) = to.and_then(|stop| stop.first_element_child()) {
+    if let Some(button) = to.and_then(|stop| stop.last_element_child()) {
         event.prevent_default();
         focus(button.dyn_into().ok());
     }

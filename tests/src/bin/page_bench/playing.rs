@@ -5,7 +5,7 @@ use std::time::Duration;
 use serde_json::json;
 use zablab_tests::browser::Page;
 
-use super::counters::in_a_second;
+use super::counters::{Counters, in_a_second};
 use super::engine::run_in;
 use super::figure::{Figure, medians};
 use super::{Bench, LONG};
@@ -60,13 +60,63 @@ pub(crate) async fn frames(bench: &Bench) -> Vec<Figure> {
     tokio::time::sleep(Duration::from_secs(bench.wish.seconds)).await;
     let seen = page.value("window.zablabFrames").await;
     let [between, longest] = ["between", "longest"].map(|it| seen[it].as_f64().unwrap_or(f64::MAX));
+    let [stage_five, stage_nine] = [stage(bench, 5).await, stage(bench, 9).await];
     vec![
         Figure::new("playing, 5 servers: main thread for each frame", five, "ms").within(2.0, 1.0),
         Figure::new("  of that our code", script, "ms"),
         Figure::new("  four times slower: from frame to frame", between, "ms").within(33.0, 17.0),
         Figure::new("  four times slower: the longest gap", longest, "ms"),
         Figure::new("playing, 9 servers: main thread for each frame", nine, "ms").within(2.0, 1.0),
+        Figure::new(
+            "the stage, 5 servers: main thread for each frame",
+            stage_five,
+            "ms",
+        )
+        .within(2.0, 1.0),
+        Figure::new(
+            "the stage, 9 servers: main thread for each frame",
+            stage_nine,
+            "ms",
+        )
+        .within(4.0, 2.0),
     ]
+}
+
+/// Steps to the next move as soon as one has come to rest, and gives the number of frames in so many seconds.
+const KEEP_MOVING: &str = "(seconds => new Promise(done => {
+    const end = performance.now() + 1000 * seconds;
+    let frames = 0;
+    const frame = now => {
+        if (now > end) return done(frames);
+        frames += 1;
+        if (document.documentElement.dataset.playback !== 'playing') document.querySelector('[data-kind=move][data-id=next]')?.click();
+        requestAnimationFrame(frame);
+    };
+    requestAnimationFrame(frame);
+}))";
+
+/// Milliseconds of the main thread for each frame of a stage on which servers elect and write. The time for reading
+/// costs nothing and is left out, or it would make the frames look cheap.
+async fn stage(bench: &Bench, servers: u32) -> f64 {
+    let script = format!(
+        "zablab+1~ensemble+servers={servers}+seed=3~beat+off~until+leader~client+a+server=1~run+300ms~a+create+/x~run+300ms~beat+written"
+    );
+    let mut runs = Vec::new();
+    for _ in 0..RUNS {
+        let page = bench
+            .open(&format!("ui=story#at=beat:off&run={script}"))
+            .await;
+        page.wait_until("document.documentElement.dataset.chapter === '1/2'")
+            .await;
+        let before = Counters::read(&page).await;
+        let frames = page
+            .value(&format!("{KEEP_MOVING}({})", bench.wish.seconds))
+            .await;
+        let spent = Counters::read(&page).await.of("TaskDuration") - before.of("TaskDuration");
+        runs.push([1_000.0 * spent / frames.as_f64().unwrap_or(0.0)]);
+        page.go("about:blank").await;
+    }
+    medians(&runs)[0]
 }
 
 /// The same as [`for_each_frame`] while the run plays from its start.

@@ -1,0 +1,183 @@
+//! In a small window the main button, a question and its answers are always in sight, and in a frame all of the text.
+
+use serde_json::{Value, json};
+use zablab_core::lab::scenarios::SCENARIOS;
+use zablab_core::lab::{Action, Given, Lab};
+use zablab_core::view::Lang;
+use zablab_tests::browser::{Browser, Page, Site, View, in_browser};
+
+const IN_SIGHT: &str = include_str!("in_sight.js");
+
+/// Goes through the story from its first chapter, and looks at each chapter, question and explanation, and at one
+/// move between two chapters.
+const READ: &str = "(async (look, letters) => {
+    const found = [];
+    const one = css => document.querySelector(css);
+    const state = () => [...['chapter', 'move'].map(it => document.documentElement.dataset[it]), one('.onward').ariaDisabled, !one('#stem')].join();
+    const task = () => new Promise(done => setTimeout(done));
+    // Yew spreads a long render over several tasks.
+    const press = async css => {
+        const before = state();
+        one(css).click();
+        for (let n = 0; n < 100 && state() === before; n += 1) await task();
+        await task();
+    };
+    const see = what => found.push([`${document.documentElement.dataset.chapter} ${what}`, look()]);
+    if (!document.documentElement.dataset.chapter.startsWith('1/')) await press('[data-kind=chapter][data-id=\"1\"]');
+    for (let turn = 0; turn < 30; turn += 1) {
+        const asks = one('[data-kind=answer]');
+        see(asks ? 'question' : one('.mine') ? 'explanation' : 'chapter');
+        if (asks) {
+            await press(`[data-kind=answer][data-id=${letters.shift()}]`);
+            see('chosen');
+            await press('[data-kind=next]');
+            continue;
+        }
+        const [number, all] = document.documentElement.dataset.chapter.split('/');
+        if (number === all) return found;
+        if (one('[data-id=steps]') && number === '2') {
+            await press('[data-id=steps]');
+            see('way');
+            await press('[data-kind=move][data-id=back]');
+        }
+        await press('[data-kind=next]');
+    }
+    return [...found, ['end', 'is not reached']];
+})";
+
+/// For each question, the letter of the answer whose explanation needs the most room.
+fn longest_answers(scenario: &str, lang: Lang) -> Vec<char> {
+    let mut lab = Lab::open_story(Some(scenario));
+    let mut letters = Vec::new();
+    for _ in 0..lab.telling().chapters.len() {
+        if let Some(question) = lab.telling().question.filter(|_| lab.is_asking()) {
+            let answers = question.answers.iter().zip('a'..);
+            let longest = answers.max_by_key(|(answer, _)| answer.why.get(lang).len());
+            letters.extend(longest.map(|(_, letter)| letter));
+            lab.dispatch(Action::Give(Given::Skipped));
+        }
+        lab.dispatch(Action::NextChapter);
+    }
+    letters
+}
+
+/// A window, and what must be in sight there.
+struct Window {
+    ui: &'static str,
+    size: (u32, u32),
+    whole_text: bool,
+    /// The least height of the stage, in pixels.
+    stage: u32,
+}
+
+const fn window(ui: &'static str, size: (u32, u32), whole_text: bool, stage: u32) -> Window {
+    Window {
+        ui,
+        size,
+        whole_text,
+        stage,
+    }
+}
+
+impl Window {
+    fn look(&self) -> String {
+        let wanted = json!({ "whole": self.whole_text, "stage": self.stage });
+        format!("{IN_SIGHT}({wanted})")
+    }
+
+    async fn open(&self, browser: &Browser, site: &Site, scenario: &str, lang: Lang) -> Page {
+        let mut view = View::sized(self.size.0, self.size.1).lang(lang.tag());
+        view.reduced_motion = true;
+        let query = format!("s={scenario}&ui={}", self.ui);
+        browser.switch(&site.page(), &query, "", &view).await
+    }
+}
+
+/// Reads every scenario in the windows and languages that `choose` gives for its number.
+fn assert_in_sight(choose: impl Fn(usize) -> Vec<(Window, Lang)>) {
+    in_browser(async |site, browser| {
+        let (mut wrong, mut explanations) = (Vec::new(), 0);
+        for (at, scenario) in SCENARIOS.iter().enumerate() {
+            for (window, lang) in choose(at) {
+                let page = window.open(&browser, &site, scenario.id, lang).await;
+                let letters = json!(longest_answers(scenario.id, lang));
+                let found = page
+                    .value(&format!("{READ}(() => ({}), {letters})", window.look()))
+                    .await;
+                let found: Vec<(String, String)> = serde_json::from_value(found).expect("a list");
+                explanations += found
+                    .iter()
+                    .filter(|it| it.0.ends_with("explanation"))
+                    .count();
+                let place = format!("{} {:?} {}", scenario.id, window.size, lang.tag());
+                let flaws = found.into_iter().filter(|(_, flaw)| !flaw.is_empty());
+                wrong.extend(flaws.map(|(moment, flaw)| format!("{place}, {moment}: {flaw}")));
+            }
+        }
+        assert!(
+            wrong.is_empty(),
+            "{} moments:\n{}",
+            wrong.len(),
+            wrong.join("\n")
+        );
+        assert!(explanations >= 80, "{explanations} explanations");
+    });
+}
+
+#[test]
+fn in_a_frame_every_chapter_question_and_explanation_is_whole() {
+    // An article with margins leaves 684 of the 720 pixels, and English is the longer language.
+    assert_in_sight(|_| {
+        vec![
+            (window("embed", (684, 450), true, 230), Lang::En),
+            (window("embed", (720, 450), true, 230), Lang::Zh),
+        ]
+    });
+}
+
+#[test]
+fn on_a_phone_and_at_twice_the_size_the_question_and_the_button_are_in_sight() {
+    assert_in_sight(|at| {
+        let lang = [Lang::En, Lang::Zh][at / 3 % 2];
+        let rotating = match at % 3 {
+            0 => window("story", (390, 664), false, 220),
+            1 => window("story", (720, 450), true, 230),
+            _ => window("story", (640, 360), true, 130),
+        };
+        vec![
+            (window("embed", (354, 450), true, 130), Lang::En),
+            (rotating, lang),
+        ]
+    });
+}
+
+#[test]
+fn the_check_sees_a_question_that_is_cut_off_or_covered() {
+    in_browser(async |site, browser| {
+        let frame = window("embed", (720, 450), true, 0);
+        let page = frame.open(&browser, &site, "leader-dies", Lang::En).await;
+        page.value("location.hash = 'at=beat:power-loss'").await;
+        page.wait_until("document.querySelector('#stem') !== null")
+            .await;
+        for (rule, flaw) in [
+            ("", ""),
+            (".read { max-height: 20px; overflow: hidden }", "is cut"),
+            (".app .read h2 { font-size: 120px }", "is hidden"),
+            (
+                ".app .page .answers { position: relative; top: -50px }",
+                "is cut",
+            ),
+        ] {
+            let spoil = format!(
+                "(s => (s.replaceSync('{rule}'), document.adoptedStyleSheets = [s], 0))(new CSSStyleSheet())"
+            );
+            page.value(&spoil).await;
+            let found: Value = page.value(&frame.look()).await;
+            let found = found.as_str().expect("a text");
+            assert!(
+                found.contains(flaw) && found.is_empty() == flaw.is_empty(),
+                "{rule}: {found}"
+            );
+        }
+    });
+}

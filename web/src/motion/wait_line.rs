@@ -1,0 +1,37 @@
+//! The thin line in the main button, which shows how long a move still stays.
+//!
+//! The browser animates it, so that no code of ours runs while the reader reads.
+
+use js_sys::Array;
+use web_sys::{Animation, Element};
+
+use super::mark::{WHOLE, transforming};
+
+/// The line of the page, if there is one.
+#[derive(Default)]
+pub(crate) struct WaitLine(Option<Animation>);
+
+impl WaitLine {
+    /// Lets the line below `root` grow from where it is. `wait` is the time that has passed and the whole time, in
+    /// milliseconds; without it the line is empty.
+    pub(crate) fn follow(&mut self, root: Option<&Element>, wait: Option<(u32, u32)>) {
+        if let Some(old) = self.0.take() {
+            old.cancel();
+        }
+        let Some((root, (passed_ms, whole_ms))) = root.zip(wait) else {
+            return;
+        };
+        let Ok(Some(line)) = root.query_selector(".wait-line > i") else {
+            return;
+        };
+        let ends = Array::of2(&"scaleX(0)".into(), &"scaleX(1)".into());
+        self.0 = transforming(&line, &ends).ok();
+        if let Some(animation) = &self.0 {
+            let rate = 2.0 * WHOLE / f64::from(whole_ms.max(1));
+            animation.set_playback_rate(rate);
+            animation.set_current_time(Some(rate * f64::from(passed_ms)));
+            // Only an animation without an end can fail to play.
+            let _ = animation.play();
+        }
+    }
+}

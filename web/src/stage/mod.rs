@@ -1,0 +1,155 @@
+//! The stage on the page. The library lays it out and draws it; this component measures its box and mounts it.
+//!
+//! ```text
+//!   a move begins ──► Yew renders ──► the shot is laid out for the box
+//!   each frame    ──► Stages::follow ──► the groups that have changed are written, without Yew
+//! ```
+
+mod drawing;
+mod tools;
+
+use std::cell::RefCell;
+use std::rc::Rc;
+use std::sync::Arc;
+
+use web_sys::Element;
+use yew::prelude::*;
+use zablab_lab::{ServerId, ToolButton};
+use zablab_view::Lang;
+use zablab_view::stage::{Area, Shot};
+
+use crate::app::Tell;
+use crate::motion::Size;
+use drawing::Drawing;
+pub(crate) use drawing::Stages;
+
+/// Properties of [`Stage`].
+#[derive(Properties)]
+pub(crate) struct Props {
+    pub(crate) shot: Arc<Shot>,
+    /// What the picture is called for a screen reader.
+    pub(crate) label: String,
+    pub(crate) lang: Lang,
+    pub(crate) stages: Stages,
+    /// What the reader can do to the servers.
+    #[prop_or_default]
+    pub(crate) tools: Vec<ToolButton>,
+    pub(crate) tell: Callback<Tell>,
+}
+
+impl PartialEq for Props {
+    fn eq(&self, other: &Self) -> bool {
+        Arc::ptr_eq(&self.shot, &other.shot)
+            && (&self.label, self.lang, &self.tools) == (&other.label, other.lang, &other.tools)
+    }
+}
+
+/// What the stage notices after it was rendered.
+pub(crate) enum Change {
+    /// Its box may have another size.
+    Resized,
+    /// The buttons of the servers have other places.
+    ButtonsMoved,
+}
+
+/// One run as a picture, with its buttons and its table for screen readers.
+pub(crate) struct Stage {
+    frame: NodeRef,
+    svg: NodeRef,
+    drawing: Option<Rc<RefCell<Drawing>>>,
+    /// What the drawing was made of, so that it is laid out once for each move.
+    laid_out: Option<(Arc<Shot>, (u32, u32), Lang)>,
+    view_box: String,
+    areas: Vec<(ServerId, Area)>,
+    watcher: Option<Size>,
+}
+
+impl Component for Stage {
+    type Message = Change;
+    type Properties = Props;
+
+    fn create(_: &Context<Self>) -> Self {
+        Self {
+            frame: NodeRef::default(),
+            svg: NodeRef::default(),
+            drawing: None,
+            laid_out: None,
+            view_box: String::new(),
+            areas: Vec::new(),
+            watcher: None,
+        }
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, change: Change) -> bool {
+        match change {
+            Change::Resized => self.lay_out(ctx.props()),
+            Change::ButtonsMoved => true,
+        }
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        let props = ctx.props();
+        html! {
+            <div class="stage-box" ref={self.frame.clone()}>
+                <svg class="stage" ref={self.svg.clone()} role="img" aria-label={props.label.clone()} data-kind="stage"></svg>
+                { tools::buttons(props, &self.view_box, &self.areas) }
+                <div class="sr">{ table(&props.shot, props.lang) }</div>
+            </div>
+        }
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, first: bool) {
+        if let Some(frame) = self.frame.cast::<Element>().filter(|_| first) {
+            let resized = ctx.link().callback(|()| Change::Resized);
+            self.watcher = Some(Size::of(&frame, resized));
+            let svg = self.svg.cast::<Element>();
+            self.drawing = svg.map(|svg| ctx.props().stages.mount(svg));
+        }
+        if self.lay_out(ctx.props()) {
+            ctx.link().send_message(Change::ButtonsMoved);
+        }
+    }
+}
+
+impl Stage {
+    /// Draws the shot for the box as it is now. True when the buttons have to follow.
+    fn lay_out(&mut self, props: &Props) -> bool {
+        let (Some(frame), Some(drawing)) = (self.frame.cast::<Element>(), &self.drawing) else {
+            return false;
+        };
+        let (width, height) = (frame.client_width(), frame.client_height());
+        let size = (width.unsigned_abs(), height.unsigned_abs());
+        let is_done = self.laid_out.as_ref().is_some_and(|(shot, was, lang)| {
+            Arc::ptr_eq(shot, &props.shot) && (*was, *lang) == (size, props.lang)
+        });
+        // A box that is hidden has no size.
+        if is_done || width == 0 || height == 0 {
+            return false;
+        }
+        self.laid_out = Some((Arc::clone(&props.shot), size, props.lang));
+        let animation = props.shot.animation(size.0, size.1, props.lang);
+        let had_buttons = !self.areas.is_empty();
+        self.areas = animation.button_areas();
+        let mut drawing = drawing.borrow_mut();
+        drawing.begin(animation, props.stages.moment_ms());
+        drawing.view_box().clone_into(&mut self.view_box);
+        had_buttons || !self.areas.is_empty()
+    }
+}
+
+fn table(shot: &Shot, lang: Lang) -> Html {
+    let table = shot.table(lang);
+    let row = |cells: &Vec<String>| {
+        let cell = |(at, cell): (usize, &String)| match at {
+            0 => html! { <th scope="row">{ cell }</th> },
+            _ => html! { <td>{ cell }</td> },
+        };
+        html! { <tr>{ for cells.iter().enumerate().map(cell) }</tr> }
+    };
+    html! {
+        <table data-kind="stage-table">
+            <thead><tr>{ for table.head.iter().map(|head| html! { <th scope="col">{ head }</th> }) }</tr></thead>
+            <tbody>{ for table.rows.iter().map(row) }</tbody>
+        </table>
+    }
+}

@@ -1,0 +1,67 @@
+//! The picture of a story: one stage, or two for the same script by two rules.
+//!
+//! Only in the first one something can be done: it happens in both, or ends the comparison with a corrected run,
+//! which has a script of its own.
+
+use std::sync::Arc;
+
+use yew::prelude::*;
+use zablab_lab::{Beside, Lab, Telling};
+use zablab_view::Lang;
+use zablab_view::stage::Shot;
+
+use super::story_words as say;
+use crate::app::Tell;
+use crate::bench::StoreLine;
+use crate::stage::{Stage, Stages};
+use crate::words::seconds;
+
+/// The stages, and below them what the store outside of the ensemble did.
+pub(crate) fn pictures(
+    lab: &Lab,
+    told: &Telling,
+    beside: Option<&Beside>,
+    lang: Lang,
+    stages: &Stages,
+    tell: &Callback<Tell>,
+) -> Html {
+    let stage = |shot: Option<Arc<Shot>>, tools| {
+        let Some(shot) = shot else {
+            return Html::default();
+        };
+        // Before the first move there is no line.
+        let label = match shot.line.get(lang) {
+            "" => told.plain().get(lang).to_owned(),
+            line => line.to_owned(),
+        };
+        html! { <Stage {shot} {label} {lang} stages={stages.clone()} {tools} {tell} /> }
+    };
+    let here = stage(lab.shot(), told.tool_buttons.clone());
+    let Some(beside) = beside else {
+        return html! {
+            <div class="pictures">
+                { here }
+                // The line has its room from the start, so that the stage keeps its size.
+                if let Some(store) = lab.frame().store.clone() {
+                    <div class="store-line">if store.last.is_some() { <StoreLine {store} /> }</div>
+                }
+            </div>
+        };
+    };
+    html! {
+        <div class="pictures side-by-side">
+            <div class="half" data-kind="half" data-id="here">
+                <div class="half-name"><h2>{ beside.here.get(lang) }</h2></div>
+                { here }
+            </div>
+            <div class="half" data-kind="half" data-id="there">
+                <div class="half-name"><h2>{ beside.there.get(lang) }</h2>
+                    if let Some(parting) = beside.parting {
+                        <b class="parting" data-kind="parting">{ say::first_difference(lang, &seconds(parting.after_us)) }</b>
+                    }
+                </div>
+                { stage(beside.shot.clone(), Vec::new()) }
+            </div>
+        </div>
+    }
+}
