@@ -8,10 +8,10 @@ use std::path::Path;
 use std::sync::Arc;
 
 use zablab_core::base::StepId;
-use zablab_core::history::{Timeline, classify};
+use zablab_core::history::{Beat, Timeline, classify};
 use zablab_core::scenario::generate::{self, Class};
 use zablab_core::scenario::{Options, Runner, parse};
-use zablab_core::view::moves::{self, Move};
+use zablab_core::view::moves::{self, Kind, Move};
 use zablab_core::world::{Actor, Cause, Command, Outcome, Step};
 use zablab_tests::scripts;
 
@@ -80,9 +80,34 @@ fn a_message_that_is_late_is_not_gathered_with_those_on_time() {
     );
 }
 
-/// The order is judged from the steps alone, by other means than those that made the moves.
 fn check(timeline: &Timeline) -> Result<(), String> {
-    let moves = moves::of(timeline);
+    keep_the_rules(&moves::of(timeline), timeline, &timeline.recording().beats)
+}
+
+/// The order is judged from the steps alone, by other means than those that made the moves.
+pub(super) fn keep_the_rules(
+    moves: &[Move],
+    timeline: &Timeline,
+    chapters: &[Beat],
+) -> Result<(), String> {
+    if let Some(pair) = moves.windows(2).find(|it| it[0].position >= it[1].position) {
+        return Err(format!("the positions do not rise: {pair:?}"));
+    }
+    // The first part of a step is followed by the step.
+    for (part, next) in moves
+        .iter()
+        .zip(moves.iter().skip(1).map(Some).chain([None]))
+    {
+        let is_split = matches!(part.kind, Kind::Silence | Kind::BeforeFault);
+        let steps = if is_split {
+            next.map_or(&[][..], |it| &it.steps)
+        } else {
+            &part.steps
+        };
+        if !part.told.iter().all(|step| steps.contains(step)) {
+            return Err(format!("it tells of a step of another move: {part:?}"));
+        }
+    }
     let steps = timeline.steps(0..timeline.len());
     moves
         .iter()
@@ -97,7 +122,6 @@ fn check(timeline: &Timeline) -> Result<(), String> {
             return Err(format!("step {} is in two moves", twice.0));
         }
     }
-    let chapters = &timeline.recording().beats;
     let mut last_of: BTreeMap<Actor, usize> = BTreeMap::new();
     let (mut newest, mut floor) = (0, 0);
     for step in steps {

@@ -7,7 +7,8 @@ use zablab_core::history::Timeline;
 use zablab_core::lab::{Action, Direction, Given, Lab};
 use zablab_core::protocol::zab::state::{self, Phase};
 use zablab_core::scenario::generate::{self, Class};
-use zablab_core::view::moves::Kind;
+use zablab_core::storage::scan::{self, LastLog};
+use zablab_core::view::moves::{Focus, Kind};
 use zablab_core::view::stage::{Look, Overlay, Role, Server, Shot, Stage, Story};
 use zablab_core::view::writes::Notes;
 use zablab_core::world::{Actor, Host};
@@ -20,33 +21,48 @@ const SEEDS: u64 = 12;
 #[test]
 fn the_stage_of_random_runs_is_the_engines_state_and_can_be_read() {
     let seeds = std::env::var("ZABLAB_SEEDS").map_or(SEEDS, |it| it.parse().expect("a number"));
-    let mut wrong = Vec::new();
-    for (seed, class) in (1..=seeds).flat_map(|seed| [(seed, Class::A), (seed, Class::B)]) {
-        let (runner, _) = generate::play(seed, class);
-        let timeline = runner.timeline();
-        let mut story = Story::default();
-        if seed % 2 == 0 {
-            story.focus = zablab_core::view::moves::Focus::EVERYTHING;
-        }
-        let stage = Stage::of(
-            timeline,
-            &Notes::of(timeline),
-            0..timeline.len(),
-            &[],
-            story,
-        );
-        let readable = (0..=stage.moves().len()).try_for_each(|moves| {
-            let lang = [Lang::En, Lang::Zh][(moves + seed as usize) % 2];
-            let shot = stage.shot(moves, Overlay::default());
-            BOXES[..3]
-                .iter()
-                .try_for_each(|size| can_be_read(&shot, *size, lang))
-        });
-        if let Err(why) = equals_engine(&stage, timeline).and(readable) {
-            wrong.push(format!("seed {seed} {class:?}: {why}"));
-        }
-    }
+    let wrong = |class: Class| -> Vec<String> {
+        let wrong = |seed| {
+            Some(format!(
+                "seed {seed} {class:?}: {}",
+                check(seed, class).err()?
+            ))
+        };
+        (1..=seeds).filter_map(wrong).collect()
+    };
+    let wrong = std::thread::scope(|scope| {
+        let other = scope.spawn(|| wrong(Class::B));
+        [wrong(Class::A), other.join().expect("it does not panic")].concat()
+    });
     assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+/// Every other run is shown without folding, and the moves take turns in the two languages.
+fn check(seed: u64, class: Class) -> Result<(), String> {
+    let (runner, _) = generate::play(seed, class);
+    let timeline = runner.timeline();
+    let mut story = Story::default();
+    if seed.is_multiple_of(2) {
+        story.focus = Focus::EVERYTHING;
+    }
+    let stage = Stage::of(
+        timeline,
+        &Notes::of(timeline),
+        0..timeline.len(),
+        &[],
+        story,
+    );
+    super::moves::keep_the_rules(stage.moves(), timeline, &[])?;
+    equals_engine(&stage, timeline)?;
+    (0..=stage.moves().len()).try_for_each(|moves| {
+        let (shot, lang) = (
+            stage.shot(moves, Overlay::default()),
+            [Lang::En, Lang::Zh][moves % 2],
+        );
+        BOXES[..3]
+            .iter()
+            .try_for_each(|size| can_be_read(&shot, *size, lang))
+    })
 }
 
 #[test]
@@ -225,9 +241,11 @@ fn is_as(shown: &Server, host: &Host, has_unforced: bool) -> Result<(), &'static
         applied.all(|it| it.zxid <= status.applied),
         "what is applied",
     )?;
-    let newest = shown.records.last().map(|it| it.zxid).max(shown.snapshot);
+    let logged =
+        scan::records(&host.disk, status.applied, LastLog::MayBeTorn).map_while(Result::ok);
+    let last = logged.last().map(|it| it.record.zxid());
     same(
-        !serves || status.logged.counter() == 0 || newest >= Some(status.logged),
+        last.is_none_or(|last| shown.records.iter().any(|it| it.zxid == last)),
         "the end of the log",
     )?;
     same(

@@ -1,20 +1,20 @@
 //! The turns of a story: the moves of its run, and those of a run beside it, on one clock.
 //!
-//! Both runs stop at the same chapters. Between two of them the move that happened earlier comes first, and moves of about
-//! the same time are shown together.
+//! Both runs stop at the same chapters. Between two of them, what happens in both is shown in both at once. Where they
+//! differ, one stands still while the other moves, and the move that happened earlier comes first.
 
 use std::ops::Range;
 use std::sync::Arc;
 
 use crate::Lab;
 use zablab_store::base::{Instant, Order, Text};
-use zablab_view::moves::Position;
+use zablab_view::moves::{Move, Position};
 use zablab_view::stage::{Overlay, Shot, Stage};
 
 /// A long run is staged in stretches of so many steps, so that no press waits for all of it.
 const STRETCH: u64 = 20_000;
-/// Moves of two runs that are no further apart are shown together.
-const TOGETHER_US: u64 = 12_000;
+/// So many moves ahead are searched for one that both runs have.
+const LOOK_AHEAD: usize = 8;
 
 /// The turns of one stretch of a run.
 #[derive(Clone, Debug)]
@@ -211,9 +211,7 @@ impl Turns {
         }];
         let (mut here, mut there) = (0, 0);
         for (way, ends) in self.stops.windows(2).enumerate() {
-            let up_to = |stop: u64| {
-                move |it: &zablab_view::moves::Move| it.position <= Position::after(stop)
-            };
+            let up_to = |stop: u64| move |it: &Move| it.position <= Position::after(stop);
             let last_here = own.partition_point(up_to(ends[1]));
             let last_there = places
                 .get(way + 1)
@@ -232,9 +230,10 @@ impl Turns {
                 let (moves_here, moves_there) = match other_us {
                     None => (true, false),
                     Some(_) if is_last => (is_other_last, true),
-                    Some(other_us) => (
-                        own_us <= other_us + TOGETHER_US,
-                        other_us <= own_us + TOGETHER_US,
+                    Some(other_us) => who_moves(
+                        &own[here..last_here],
+                        &others[there..last_there],
+                        own_us <= other_us,
                     ),
                 };
                 (here, there) = (
@@ -261,17 +260,38 @@ impl Turns {
     }
 }
 
+/// Whether the first of each list is shown next. A run waits for the other to come to the same move.
+fn who_moves(own: &[Move], others: &[Move], is_own_earlier: bool) -> (bool, bool) {
+    let distance = |it: &Move, ahead: &[Move]| {
+        ahead
+            .iter()
+            .take(LOOK_AHEAD)
+            .position(|other| other.line == it.line)
+    };
+    match (distance(&own[0], others), distance(&others[0], own)) {
+        (Some(0), _) => (true, true),
+        (Some(there), here) if here.is_none_or(|here| there <= here) => (false, true),
+        (_, Some(_)) => (true, false),
+        _ => (is_own_earlier, !is_own_earlier),
+    }
+}
+
 /// Where two runs go different ways, the line says which one it is about.
 fn line(lines: (Option<&Text>, Option<&Text>), names: Option<&[Text; 2]>) -> Text {
-    match (lines, names) {
-        ((Some(own), other), Some([name, _])) if other != Some(own) => {
-            text!("{name}: {own}", "{name}：{own}"; name, own)
-        }
-        ((None, Some(other)), Some([_, name])) => {
-            text!("{name}: {other}", "{name}：{other}"; name, other)
-        }
-        ((own, _), _) => own.cloned().unwrap_or_default(),
-    }
+    let (name, line) = match (lines, names) {
+        ((Some(own), other), Some([name, _])) if other != Some(own) => (name, own),
+        ((None, Some(other)), Some([_, name])) => (name, other),
+        ((own, _), _) => return own.cloned().unwrap_or_default(),
+    };
+    // Of a name such as "As articles tell it: all must agree" the end is enough.
+    let name = name.map(|it| {
+        it.rsplit([':', '：'])
+            .next()
+            .unwrap_or(it)
+            .trim()
+            .to_owned()
+    });
+    text!("({name}) {line}", "（{name}）{line}"; name, line)
 }
 
 /// The stretch that holds a step. Stretches are counted from the first chapter, where a story begins.

@@ -9,7 +9,7 @@ use zablab_sim::protocol::zab::state::Role;
 use zablab_sim::protocol::zab::{Packet, Phase};
 use zablab_sim::protocol::{ClientPacket, Decision, Effect, ServerPacket};
 use zablab_sim::world::{Actor, Cause, End, Message, Outcome, Payload, Step};
-use zablab_store::base::{Order, ServerId};
+use zablab_store::base::{Instant, Order, ServerId};
 use zablab_store::model::{Epoch, Record, Request, Zxid};
 
 /// The facts from which a line is made.
@@ -18,6 +18,8 @@ pub(super) struct Facts {
     pub(super) steps: usize,
     /// The first step, for a line that is about one event after all.
     pub(super) first: Option<Step>,
+    /// When the last one happened.
+    pub(super) until: Instant,
     pub(super) actors: Vec<End>,
     pub(super) senders: Vec<End>,
     /// The lowest and the highest zxid that the messages are about.
@@ -70,6 +72,7 @@ impl Writes {
 impl Facts {
     pub(super) fn add(&mut self, step: &Step) {
         self.steps += 1;
+        self.until = self.until.max(step.at);
         self.first.get_or_insert_with(|| step.clone());
         note(&mut self.actors, step.actor.end());
         match &step.cause {
@@ -140,7 +143,9 @@ impl Facts {
                 let first = self.committed.map_or(*zxid, |(first, ..)| first);
                 self.committed = Some((first, *zxid, acks.len()));
             }
-            Decision::Elected { leader, .. } => self.elected = Some(*leader),
+            Decision::Elected { leader, .. } | Decision::JoinedEstablished { leader, .. } => {
+                self.elected = Some(*leader)
+            }
             Decision::Established { epoch, .. } => self.established = Some(*epoch),
             Decision::WentLooking { why } | Decision::DroppedLearner { why, .. } => {
                 let has_waited = matches!(
@@ -174,6 +179,7 @@ impl Facts {
     /// Adds the facts of a later move.
     pub(super) fn append(&mut self, later: &Self) {
         self.steps += later.steps;
+        self.until = self.until.max(later.until);
         for (ends, more) in [
             (&mut self.actors, &later.actors),
             (&mut self.senders, &later.senders),

@@ -1,13 +1,18 @@
-//! Folding: away from what a lesson is about, a whole write is one move, and so is a whole election or catch-up.
+//! Folding: away from what a lesson is about, a whole write is one move, and so is a whole election or catch-up. What
+//! happens again and again is shown once.
 //!
 //! Only moves that follow each other are joined, so folding cannot put an effect before its cause.
 
+use std::mem::discriminant;
+
 use super::grouping::Draft;
-use super::subject::{Subject, Topic};
+use super::subject::{Subject, Topic, decided};
 use zablab_store::model::Zxid;
 
 /// A way between two stops that has more moves is folded further, because nobody watches so many.
 const WAY_MAX: usize = 18;
+/// So many moves in a row that have all been seen before are a repetition.
+const REPEATS_MIN: usize = 6;
 
 /// What is shown message by message. The rest is folded.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -20,8 +25,19 @@ pub struct Focus {
     pub catch_ups: bool,
     /// How clients get their sessions.
     pub sessions: bool,
-    /// Long ways between two stops stay as long as they are.
+    /// The requests of clients that only read. Without them the answer stands for the whole read.
+    pub reads: bool,
+    /// Repetitions are shown, and long ways between two stops stay as long as they are.
     pub is_strict: bool,
+}
+
+/// What becomes of a move.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Treatment {
+    Shown,
+    Folded(Topic),
+    /// It gets no line, and its steps lead up to the next move.
+    Skipped,
 }
 
 impl Focus {
@@ -31,6 +47,7 @@ impl Focus {
         elections: true,
         catch_ups: true,
         sessions: true,
+        reads: true,
         is_strict: true,
     };
 
@@ -41,6 +58,8 @@ impl Focus {
             next.sessions = false;
         } else if next.writes.is_none() {
             next.writes = Some(Vec::new());
+        } else if next.reads {
+            next.reads = false;
         } else if next.catch_ups {
             next.catch_ups = false;
         } else if next.elections {
@@ -51,58 +70,93 @@ impl Focus {
         Some(next)
     }
 
-    /// The topic under which the first of these moves is folded, if it is.
-    fn folds(&self, drafts: &[Draft]) -> Option<Topic> {
-        let draft = drafts.first()?;
-        let topic = draft.subject.topic(&draft.facts)?;
+    /// What becomes of the first of these moves.
+    fn treatment(&self, drafts: &[Draft]) -> Treatment {
+        let draft = &drafts[0];
+        let Some(topic) = draft.topic() else {
+            let is_read = matches!(draft.subject, Subject::Request(_)) && draft.facts.has_reads;
+            return if is_read && !self.reads {
+                Treatment::Skipped
+            } else {
+                Treatment::Shown
+            };
+        };
         let is_shown = match topic {
             Topic::Election => self.elections,
             Topic::CatchUp => self.catch_ups,
             Topic::Session => self.sessions,
-            Topic::Write => {
-                // A request has no zxid yet, so it goes with the next move that has one.
-                let numbered = drafts.iter().find_map(|it| it.facts.writes());
-                match (numbered, &self.writes) {
-                    (Some(writes), _) if writes.are_of_sessions => self.sessions,
-                    (Some(writes), Some(shown)) => shown.iter().any(|it| writes.contains(*it)),
-                    _ => true,
-                }
-            }
+            Topic::Repetition => true,
+            // A request has no zxid yet, so it goes with the next move that has one.
+            Topic::Write => match (drafts.iter().find_map(|it| it.facts.writes()), &self.writes) {
+                (Some(writes), _) if writes.are_of_sessions => self.sessions,
+                (Some(writes), Some(shown)) => shown.iter().any(|it| writes.contains(*it)),
+                _ => true,
+            },
         };
-        (!is_shown).then_some(topic)
+        if is_shown {
+            Treatment::Shown
+        } else {
+            Treatment::Folded(topic)
+        }
     }
 }
 
 /// The moves of one way between two stops.
-pub(super) fn fold(way: Vec<Draft>, focus: &Focus) -> Vec<Draft> {
-    let mut focus = focus.clone();
-    let mut groups = grouped(&way, &focus);
-    while groups.len() > WAY_MAX && !focus.is_strict {
-        let Some(narrower) = focus.narrowed() else {
-            break;
-        };
-        focus = narrower;
-        groups = grouped(&way, &focus);
+pub(super) fn fold(mut way: Vec<Draft>, focus: &Focus) -> Vec<Draft> {
+    if focus.is_strict {
+        return joined(grouped(&way, focus), way);
     }
-    let mut drafts = way.into_iter();
-    let join = |(topic, count): (Option<Topic>, usize)| {
-        let mut first = drafts.next()?;
-        for later in drafts.by_ref().take(count - 1) {
-            first.absorb(later);
-            first.subject = Subject::Folded(topic?);
+    if way.len() > WAY_MAX {
+        way = joined(repetitions(&way), way);
+    }
+    let mut focus = focus.clone();
+    loop {
+        let groups = grouped(&way, &focus);
+        let shown = groups.iter().filter(|(it, _)| *it != Treatment::Skipped);
+        match focus.narrowed().filter(|_| shown.count() > WAY_MAX) {
+            Some(narrower) => focus = narrower,
+            None => return joined(groups, way),
         }
-        Some(first)
-    };
-    groups.into_iter().filter_map(join).collect()
+    }
 }
 
-/// How many of the moves make each folded one. Clients connect while other things go on, so they join any topic.
-fn grouped(way: &[Draft], focus: &Focus) -> Vec<(Option<Topic>, usize)> {
-    let mut groups: Vec<(Option<Topic>, usize)> = Vec::new();
+/// Makes one move of each group. A group is a treatment and a number of moves.
+fn joined(groups: Vec<(Treatment, usize)>, way: Vec<Draft>) -> Vec<Draft> {
+    let (mut drafts, mut moves) = (way.into_iter(), Vec::<Draft>::new());
+    let mut skipped: Option<Draft> = None;
+    for (treatment, count) in groups {
+        let Some(mut first) = drafts.next() else {
+            break;
+        };
+        for later in drafts.by_ref().take(count - 1) {
+            first.absorb(later);
+            first.subject = Subject::Folded(match treatment {
+                Treatment::Folded(topic) => topic,
+                Treatment::Shown | Treatment::Skipped => Topic::Write,
+            });
+        }
+        skipped
+            .take()
+            .into_iter()
+            .for_each(|earlier| first.take_steps(earlier));
+        match treatment {
+            Treatment::Skipped => skipped = Some(first),
+            Treatment::Shown | Treatment::Folded(_) => moves.push(first),
+        }
+    }
+    match (skipped, moves.last_mut()) {
+        (Some(rest), Some(last)) => last.take_steps(rest),
+        (rest, _) => moves.extend(rest),
+    }
+    moves
+}
+
+/// The groups for a focus. Clients connect while other things go on, so they join any topic.
+fn grouped(way: &[Draft], focus: &Focus) -> Vec<(Treatment, usize)> {
+    let mut groups: Vec<(Treatment, usize)> = Vec::new();
     for at in 0..way.len() {
-        let topic = focus.folds(&way[at..]);
-        match (groups.last_mut(), topic) {
-            (Some((Some(open), count)), Some(topic))
+        match (groups.last_mut(), focus.treatment(&way[at..])) {
+            (Some((Treatment::Folded(open), count)), Treatment::Folded(topic))
                 if *open == topic || *open == Topic::Session || topic == Topic::Session =>
             {
                 *open = if topic == Topic::Session {
@@ -112,8 +166,59 @@ fn grouped(way: &[Draft], focus: &Focus) -> Vec<(Option<Topic>, usize)> {
                 };
                 *count += 1;
             }
-            _ => groups.push((topic, 1)),
+            (_, treatment) => groups.push((treatment, 1)),
         }
     }
+    // The stragglers of a folded write, such as a late ACK, are not worth a line.
+    let mut start = 0;
+    for (treatment, count) in &mut groups {
+        let is_news = |it: &Draft| {
+            it.facts.numbered.is_some()
+                || it.facts.committed.is_some()
+                || !it.facts.connected.is_empty()
+        };
+        if *treatment == Treatment::Folded(Topic::Write)
+            && !way[start..start + *count].iter().any(is_news)
+        {
+            *treatment = Treatment::Skipped;
+        }
+        start += *count;
+    }
     groups
+}
+
+/// The groups in which servers only do again what they have done since the last fault, such as trying to join a leader.
+fn repetitions(way: &[Draft]) -> Vec<(Treatment, usize)> {
+    let (mut seen, mut repeats): (Vec<&Draft>, Vec<bool>) = (Vec::new(), Vec::new());
+    for draft in way {
+        let is_again = seen.iter().any(|it| is_like(it, draft));
+        match () {
+            () if draft.is_fault() => seen.clear(),
+            () if !is_again && draft.topic() != Some(Topic::Write) && !draft.facts.has_reads => {
+                seen.push(draft)
+            }
+            () => {}
+        }
+        repeats.push(is_again && !draft.is_fault());
+    }
+    let group = |run: &[bool]| match run[0] && run.len() >= REPEATS_MIN {
+        true => vec![(Treatment::Folded(Topic::Repetition), run.len())],
+        false => vec![(Treatment::Shown, 1); run.len()],
+    };
+    repeats.chunk_by(|a, b| a == b).flat_map(group).collect()
+}
+
+/// Do the same servers do the same in both? Rounds and epochs may differ, but not who wins.
+fn is_like(one: &Draft, other: &Draft) -> bool {
+    one.facts.actors == other.facts.actors
+        && match (&one.subject, &other.subject) {
+            (Subject::Alone(one), Subject::Alone(other)) => {
+                match decided(one).zip(decided(other)) {
+                    Some((one, other)) => discriminant(one) == discriminant(other),
+                    None => one == other,
+                }
+            }
+            (Subject::LeaderInfo(one, _), Subject::LeaderInfo(other, _)) => one == other,
+            (one, other) => one == other,
+        }
 }

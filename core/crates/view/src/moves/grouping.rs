@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, VecDeque};
 
 use super::facts::Facts;
 use super::folding::{self, Focus};
-use super::subject::{self, Reading, Subject, Subjects};
+use super::subject::{self, Reading, Subject, Subjects, Topic};
 use super::{Kind, Move, Position, line};
 use zablab_sim::history::classify;
 use zablab_sim::protocol::Effect;
@@ -60,6 +60,22 @@ impl Draft {
         self.stop = later.stop;
     }
 
+    /// Takes in the steps of a neighbouring move that gets no line.
+    pub(super) fn take_steps(&mut self, other: Self) {
+        self.steps.extend(other.steps);
+        self.stop = self.stop.or(other.stop);
+    }
+
+    /// Is it a fault, or the beginning of a step that ends in one?
+    pub(super) const fn is_fault(&self) -> bool {
+        matches!(self.kind, Kind::Fault | Kind::BeforeFault)
+    }
+
+    /// What it can be folded under.
+    pub(super) fn topic(&self) -> Option<Topic> {
+        self.subject.topic(&self.facts).filter(|_| !self.is_fault())
+    }
+
     /// The move before it that shows how its servers' timeouts run down.
     fn silence(&self) -> Option<Self> {
         self.facts.timed_out.then(|| Self {
@@ -76,6 +92,7 @@ impl Draft {
         let are_writes = self.write.is_some() && next.write.is_some();
         (are_writes || matches!(self.subject, Subject::CatchUp(..)))
             && !next.is_first
+            && !next.is_fault()
             && self.subject == next.subject
             && self.facts.is_like(&next.facts)
     }
@@ -208,6 +225,11 @@ impl<'a> Grouping<'a> {
             let ends_way = draft.stop.is_some();
             match way.last_mut() {
                 Some(last) if last.continues_with(&draft) => last.absorb(draft),
+                // Of a long transfer only the last progress is told.
+                Some(last) if last.subject.is_progress() && draft.subject.is_progress() => {
+                    last.subject = draft.subject.clone();
+                    last.absorb(draft);
+                }
                 _ => way.push(draft),
             }
             if ends_way {

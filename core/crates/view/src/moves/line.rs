@@ -8,6 +8,7 @@ use zablab_sim::protocol::decision::LeaveReason;
 use zablab_sim::protocol::zab::election::Criterion;
 use zablab_sim::protocol::zab::state::Role;
 use zablab_sim::world::{End, World};
+use zablab_store::base::Duration;
 use zablab_store::model::{Request, Zxid};
 
 /// So many servers are named; more are counted.
@@ -352,16 +353,12 @@ impl Line<'_> {
                 "没有人告诉 {actors} 领导者出了什么事。只是收不到消息，超时在一点点耗尽。";
                 actors = self.actors.text
             ),
-            Subject::Quiet(time) => match time.as_ms() {
-                0..50 => text!("The run goes on for a moment.", "运行又继续了片刻。"),
-                ms @ 50..2_000 => text!(
-                    "{ms} ms pass, in which nothing is decided.", "过去了 {ms} 毫秒，其间没有做出任何决定。"; ms
-                ),
-                ms => text!(
-                    "{s} seconds pass, in which nothing is decided.", "过去了 {s} 秒，其间没有做出任何决定。";
-                    s = (ms + 500) / 1_000
-                ),
-            },
+            Subject::Quiet(passed) if passed.as_ms() < 50 => {
+                text!("The run continues for a moment.", "运行又继续了片刻。")
+            }
+            Subject::Quiet(passed) => text!(
+                "{time} pass, in which nothing is decided.", "过去了 {time}，其间没有做出任何决定。"; time = time(*passed)
+            ),
             _ => return None,
         })
     }
@@ -376,6 +373,10 @@ impl Line<'_> {
             Topic::Write | Topic::Session => self.folded_sessions(),
             Topic::Election => self.folded_election(),
             Topic::CatchUp => self.folded_catch_up(),
+            Topic::Repetition => text!(
+                "The same happens again and again, for {time}.", "同样的事反复发生，持续了 {time}。";
+                time = time(self.facts.until.since(self.facts.first.as_ref()?.at))
+            ),
         })
     }
 
@@ -414,8 +415,8 @@ impl Line<'_> {
                 leader, writes, done = z(done)
             ),
             None => text!(
-                "{leader} proposes {writes}, but so far it has too few ACKs to commit {it}.",
-                "{leader} 发出提案 {writes}，但收到的 ACK 还不够，不能提交{it}。";
+                "{leader} proposes {writes}. It will commit {it} once enough servers have stored {it}.",
+                "{leader} 发出提案 {writes}。要等足够多的服务器保存之后，才能提交{it}。";
                 leader, writes, it
             ),
         })
@@ -481,11 +482,21 @@ impl Line<'_> {
                 "{who} 开始追赶 {leader}：先确认纪元，再同步日志。";
                 who = learners.with("begins", "begin"), leader
             ),
+            _ if let Some(leader) = facts.elected => text!(
+                "A server finds that {leader} leads, and reports to it.", "有服务器发现 {leader} 是领导者，于是向它报到。"; leader
+            ),
             _ => text!(
                 "The servers begin to agree on an epoch and on one log.",
                 "服务器开始就纪元和日志达成一致。"
             ),
         }
+    }
+}
+
+fn time(passed: Duration) -> Text {
+    match passed.as_ms() {
+        ms @ ..2_000 => text!("{ms} ms", "{ms} 毫秒"; ms),
+        ms => text!("{s} seconds", "{s} 秒"; s = (ms + 500) / 1_000),
     }
 }
 

@@ -85,6 +85,7 @@ pub(super) enum Topic {
     Election,
     CatchUp,
     Session,
+    Repetition,
 }
 
 /// What a step means for the moves.
@@ -113,6 +114,10 @@ pub(super) struct Subjects {
 impl Subject {
     pub(super) const fn is_gathered(&self) -> bool {
         !matches!(self, Self::Alone(_))
+    }
+
+    pub(super) const fn is_progress(&self) -> bool {
+        matches!(self, Self::Alone(Caption::Passes { .. }))
     }
 
     /// Its topic; none for what is never folded, such as faults and reads.
@@ -147,6 +152,7 @@ impl Subject {
             | Self::UpToDate(_) => Topic::CatchUp,
             Self::Connect | Self::Revalidate(_) | Self::Revalidated(_) => Topic::Session,
             Self::Alone(Caption::Connected { .. } | Caption::WatchesAgain { .. }) => Topic::Session,
+            Self::Alone(Caption::Told { zxid: Some(_), .. }) => Topic::Write,
             Self::Alone(caption) => match decided(caption)? {
                 Decision::TooFewVotes { .. }
                 | Decision::JoinedRound { .. }
@@ -200,6 +206,14 @@ impl Subjects {
     fn is_minor(&self, subject: &Subject, focus: &Focus) -> bool {
         match subject {
             Subject::KeptVote => !focus.elections,
+            // Why the connection broke has been told already.
+            Subject::Alone(Caption::Decided(
+                _,
+                Decision::DroppedLearner {
+                    why: LeaveReason::ConnectionLost,
+                    ..
+                },
+            )) => !focus.is_strict,
             Subject::Alone(Caption::TurnedAway { .. } | Caption::Lost(_)) => !focus.sessions,
             Subject::Alone(Caption::Decided(
                 server,

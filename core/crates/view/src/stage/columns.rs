@@ -193,10 +193,23 @@ impl Columns {
                 None => point(seat.area.center().x, seat.area.y - 3.0),
             }),
         };
+        let (left, right) = (
+            middle(from)?.min(middle(to)?),
+            middle(from)?.max(middle(to)?),
+        );
+        let passes_others = self
+            .servers
+            .iter()
+            .any(|it| left < it.middle() && it.middle() < right);
+        let client_lane = if passes_others || plan.clients_above.is_some() {
+            plan.client_lane
+        } else {
+            0
+        };
         Some(Route {
             from: port(from, middle(to)?)?,
             to: port(to, middle(from)?)?,
-            lane: plan.lane_y(if is_clients { plan.client_lane } else { lane }),
+            lane: plan.lane_y(if is_clients { client_lane } else { lane }),
             radius: plan.metrics.lane * 0.9,
         })
     }

@@ -9,6 +9,7 @@ use super::sends::Course;
 use super::state::{self, Look, Role};
 use super::story::Story;
 use super::wires;
+use crate::Text;
 use zablab_sim::history::Timeline;
 use zablab_sim::protocol::zab::election::Criterion;
 use zablab_sim::world::{Command, End};
@@ -36,6 +37,7 @@ pub(super) struct Outline {
     pub(super) has_snapshots: bool,
     pub(super) has_epochs: bool,
     pub(super) has_counts: bool,
+    pub(super) has_comparisons: bool,
     pub(super) has_disk_faults: bool,
     /// Some client uses a server that does not stand next to it.
     pub(super) has_far_clients: bool,
@@ -107,6 +109,10 @@ impl Outline {
                 && story.focus.catch_ups
                 && sends().any(|it| it.word == "leaderinfo" && it.course == Course::Arrives),
             has_counts: !story.is_bare && counts().any(|it| !matches!(it.of, Counted::Votes(_))),
+            has_comparisons: scenes
+                .iter()
+                .flat_map(|it| &it.activities)
+                .any(|it| it.comparison.is_some()),
             has_disk_faults: servers().any(|it| it.disk_fault.is_some()),
             has_far_clients: false,
             only_epoch: first_epoch.filter(|first| epochs.all(|it| it == *first)),
@@ -131,6 +137,46 @@ impl Outline {
             .map(|it| Rows::of(it, &outline, ROWS_MAX).len());
         outline.rows = rows.fold(2, usize::max);
         outline
+    }
+
+    /// The line of a move, with the names and numbers that the picture has.
+    pub(super) fn line(&self, line: &Text) -> Text {
+        let Text { mut en, mut zh } = line.clone();
+        if let Some(epoch) = self.only_epoch {
+            // A bare number in a sentence would be taken for a count.
+            let prefix = format!("e{epoch}·");
+            en = en.replace(&prefix, "write ");
+            zh = zh
+                .replace(&format!("提案 {prefix}"), "提案 ")
+                .replace(&prefix, "写入 ");
+            zh = zh
+                .replace("把 写入", "把写入")
+                .replace("了 写入", "了写入")
+                .replace("到 写入", "到写入");
+        }
+        for (id, name) in &self.story.people {
+            let (whose, of_whom) = match &*name.en {
+                "You" => ("Your".to_owned(), "your".to_owned()),
+                name => (format!("{name}’s"), format!("{name}’s")),
+            };
+            for after in [" ", ",", ".", ":"] {
+                en = en.replace(
+                    &format!("Client {id}{after}"),
+                    &format!("{whose} client{after}"),
+                );
+                en = en.replace(
+                    &format!("client {id}{after}"),
+                    &format!("{of_whom} client{after}"),
+                );
+            }
+            for (after, kept) in [(" ", ""), ("，", "，"), ("。", "。"), ("、", "、")] {
+                zh = zh.replace(
+                    &format!("客户端 {id}{after}"),
+                    &format!("{}的客户端{kept}", name.zh),
+                );
+            }
+        }
+        Text { en, zh }
     }
 
     /// A text with its zxids as this story writes them.

@@ -180,10 +180,10 @@ impl Plan {
         } else {
             0.0
         };
-        let neck = m.rim
-            + m.either(12.0, 6.0)
+        let neck = (m.rim + m.either(12.0, 6.0)).max(if left < 20.0 { 0.0 } else { m.small + 3.0 });
+        let neck = neck
             + if outline.has_disk_faults {
-                m.small
+                m.small * 0.7
             } else {
                 0.0
             };
@@ -209,17 +209,17 @@ impl Plan {
             outline.rows,
         );
         let mut memory = m.memory.0;
+        let least_memory = memory.min(m.token / 2.0 + m.either(120.0, 66.0));
         let free = |lanes: usize| height - fixed - lanes as f32 * m.lane;
         while free(lanes + own_lane) < memory + rows as f32 * m.row.0 {
             match () {
                 () if rows > 4 => rows -= 1,
                 () if lanes + own_lane > 2 => own_lane = 0,
                 () if rows > 3 => rows -= 1,
+                () if memory > least_memory && !outline.has_comparisons => memory = least_memory,
                 () if own_lane > 0 => own_lane = 0,
                 () if lanes > 1 => lanes = 1,
-                () if memory == m.memory.0 => {
-                    memory = m.memory.0.min(m.token / 2.0 + m.either(120.0, 62.0)) - 1.0
-                }
+                () if memory > least_memory => memory = least_memory,
                 () if rows > 2 => rows -= 1,
                 () => break,
             }

@@ -53,7 +53,7 @@ impl Rows {
     pub(super) fn of(scene: &Scene, outline: &Outline, most: usize) -> Self {
         let logs: Vec<Vec<&Held>> = scene
             .servers()
-            .map(|(server, it)| log(server, &it.gone))
+            .map(|(server, it)| scene.log(server, it))
             .collect();
         let mut rows = Self {
             heights: heights(scene, &logs, outline),
@@ -171,13 +171,14 @@ impl Rows {
         for (write, id) in outline.story.writes.iter().zip(&scene.named) {
             let is_highlighted = write.highlighted.contains(&scene.steps);
             let held = logs.iter().flatten().find(|it| Some(it.id) == *id);
-            let is_among_older =
-                id.is_some() && scene.state.servers.iter().any(|it| it.older.is_some());
+            let is_to_come = match write.which {
+                Which::Request(_) => {
+                    id.is_none() || scene.state.servers.iter().all(|it| it.older.is_none())
+                }
+                Which::Zxid(zxid) => self.heights.last().is_none_or(|(newest, _)| *newest < zxid),
+            };
             let height = match held.and_then(|it| self.height_of(it.zxid)) {
-                None if is_highlighted
-                    && !is_among_older
-                    && matches!(write.which, Which::Request(_)) =>
-                {
+                None if is_highlighted && is_to_come => {
                     self.rows.push(Row::at(self.rows.len()));
                     Some(self.rows.len() - 1)
                 }
@@ -228,14 +229,6 @@ impl Row {
             ends_snapshot: false,
         }
     }
-}
-
-/// The records of a server with those that it has just lost, ascending.
-pub(super) fn log<'a>(server: &'a Server, gone: &'a [Held]) -> Vec<&'a Held> {
-    let mut log: Vec<&Held> = server.records.iter().chain(gone).collect();
-    log.order_by_key(|it| it.zxid);
-    log.dedup_by_key(|it| it.zxid);
-    log
 }
 
 /// A record stands above the one before it in every log that has it, and above the earlier ones of its epoch.

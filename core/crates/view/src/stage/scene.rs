@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::people::Person;
-use super::sends::Send;
+use super::sends::{Course, Send};
 use super::state::{Held, Look, Role, Server, State};
 use crate::moves::{Kind, decisions};
 use crate::writes::WriteId;
@@ -11,7 +11,7 @@ use zablab_sim::protocol::zab::Packet;
 use zablab_sim::protocol::zab::election::{Criterion, Vote};
 use zablab_sim::protocol::zab::state;
 use zablab_sim::protocol::{Config, Decision};
-use zablab_sim::world::{Actor, Cause, Payload, Step};
+use zablab_sim::world::{Actor, Cause, End, Payload, Step};
 use zablab_store::base::{Order, ServerId};
 use zablab_store::model::{Epoch, Zxid};
 
@@ -23,6 +23,8 @@ const VALUE_MAX: usize = 24;
 pub struct Scene {
     /// The steps of the position after the move.
     pub steps: u64,
+    /// No move has been made yet.
+    pub(super) is_first: bool,
     /// The servers and the network.
     pub state: State,
     /// The messages of the move, and those that are still under way.
@@ -35,6 +37,10 @@ pub struct Scene {
     pub(super) touched: Vec<Zxid>,
     /// For each write that the story names, which one that is by now.
     pub(super) named: Vec<Option<WriteId>>,
+    /// Those of them that are highlighted.
+    pub(super) highlighted: Vec<WriteId>,
+    /// The run stops here.
+    pub(super) is_stop: bool,
     /// The znodes that were used last, newest first.
     pub(super) paths: Vec<Arc<str>>,
 }
@@ -45,10 +51,12 @@ pub(super) struct Activity {
     pub(super) counts: Vec<Count>,
     pub(super) comparison: Option<Comparison>,
     pub(super) znodes: Vec<Znode>,
-    /// Records that the move took away. They stay in the picture until the next one.
+    /// Records that the move took away. They stay in the picture until the next one, or while they are highlighted.
     pub(super) gone: Vec<Held>,
     /// A TRUNC cuts its log behind this record.
     pub(super) cut: Option<Zxid>,
+    /// How it has been brought up to date since the last stop, unless it lacked nothing.
+    pub(super) caught_up_by: Option<&'static str>,
     pub(super) forces: bool,
     pub(super) times_out: bool,
 }
@@ -84,6 +92,8 @@ pub(super) struct Comparison {
 pub(super) struct Znode {
     pub(super) path: Arc<str>,
     pub(super) value: String,
+    /// The children of its parent, itself included.
+    pub(super) siblings: usize,
     pub(super) is_ephemeral: bool,
     /// The move has created or changed it.
     pub(super) is_fresh: bool,
@@ -102,6 +112,55 @@ impl Scene {
     pub(super) fn servers(&self) -> impl Iterator<Item = (&Server, &Activity)> {
         let servers = self.state.servers.iter().map(|it| &**it);
         servers.zip(&self.activities)
+    }
+
+    /// The records of a server with those that it has just lost, ascending. A write that only a snapshot holds is among
+    /// them while it is highlighted.
+    pub(super) fn log<'a>(&self, server: &'a Server, activity: &'a Activity) -> Vec<&'a Held> {
+        let is_drawn =
+            |it: &&Held| it.look != Look::InSnapshot || self.highlighted.contains(&it.id);
+        let mut log: Vec<&Held> = server
+            .records
+            .iter()
+            .filter(is_drawn)
+            .chain(&activity.gone)
+            .collect();
+        log.order_by_key(|it| it.zxid);
+        log.dedup_by_key(|it| it.zxid);
+        log
+    }
+
+    /// Keeps what the text at the next stop will speak of: the loss of a highlighted write, and how a server caught up.
+    pub(super) fn keep_from(&mut self, before: &Self) {
+        for ((server, now), earlier) in self
+            .state
+            .servers
+            .iter()
+            .zip(&mut self.activities)
+            .zip(&before.activities)
+        {
+            let stays = |it: &&Held| {
+                let is_back = server.records.iter().any(|held| held.id == it.id);
+                self.highlighted.contains(&it.id)
+                    && !is_back
+                    && (it.is_durable || server.role.is_down())
+            };
+            now.gone.extend(earlier.gone.iter().filter(stays).cloned());
+            let arrived = self
+                .sends
+                .iter()
+                .filter(|it| it.to == End::Server(server.id) && it.course == Course::Arrives);
+            let by = arrived.filter_map(|it| match it.word {
+                "diff" if !it.cargo.is_empty() => Some("DIFF"),
+                "trunc" => Some("TRUNC"),
+                "snap" => Some("SNAP"),
+                _ => None,
+            });
+            let earlier = earlier
+                .caught_up_by
+                .filter(|_| !before.is_stop && !server.role.is_down());
+            now.caught_up_by = by.last().or(earlier);
+        }
     }
 }
 
@@ -139,6 +198,7 @@ impl Activity {
                 .collect(),
             gone,
             cut,
+            caught_up_by: None,
             forces: is_plain && own.iter().any(forces),
             times_out: told.kind == Kind::Silence && !own.is_empty(),
         }
@@ -266,7 +326,17 @@ fn znode(before: &Server, after: &Server, path: &Arc<str>) -> Option<Znode> {
     if shown.len() < value.len() {
         shown.push('…');
     }
+    let parent = path
+        .rsplit_once('/')
+        .map_or("/", |(it, _)| if it.is_empty() { "/" } else { it });
+    let children = after
+        .tree
+        .as_ref()?
+        .node(parent)
+        .map_or(0, |it| it.children.size());
     Some(Znode {
+        // Every tree has /zookeeper, which no story is about.
+        siblings: children.saturating_sub(usize::from(parent == "/")),
         path: Arc::clone(path),
         value: shown,
         is_ephemeral: node.stat.ephemeral_owner != 0,

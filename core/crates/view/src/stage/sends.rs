@@ -82,6 +82,8 @@ pub(super) struct Traffic {
     senders: Vec<(usize, StepId)>,
     /// Kinds of messages, by the step that sent them, of which a move shows one arriving.
     shown: BTreeSet<(StepId, &'static str)>,
+    /// Messages whose arrival no line tells of, such as repetitions. They are not worth waiting for either.
+    untold: BTreeSet<u64>,
     /// Messages that have been drawn as lost.
     drawn: BTreeSet<u64>,
     under_way: Vec<Arc<Message>>,
@@ -105,6 +107,8 @@ impl Traffic {
                 self.arrivals.insert(message.id, index);
                 if is_told {
                     self.shown.insert((message.step, message.payload.word()));
+                } else {
+                    self.untold.insert(message.id);
                 }
             }
             Cause::Dropped(message) => drop(self.losses.entry(message.id).or_insert(index)),
@@ -157,8 +161,11 @@ impl Traffic {
         }
         let before = std::mem::take(&mut self.under_way);
         let newly = turn.in_flight.unwrap_or_default().iter();
-        let newly =
-            newly.filter(|it| is_worth_drawing(it) && !before.iter().any(|old| old.id == it.id));
+        let newly = newly.filter(|it| {
+            is_worth_drawing(it)
+                && !self.untold.contains(&it.id)
+                && !before.iter().any(|old| old.id == it.id)
+        });
         for message in before.iter().chain(newly.take(UNDER_WAY_MAX)) {
             let is_over = |moves: &BTreeMap<u64, usize>| {
                 moves.get(&message.id).is_some_and(|at| *at <= turn.index)

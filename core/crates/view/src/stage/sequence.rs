@@ -18,6 +18,7 @@ use crate::log_index::LogIndex;
 use crate::moves::{self, Kind, Move, Position, acts};
 use crate::writes::{Notes, WriteId, Writes};
 use zablab_sim::history::Timeline;
+use zablab_sim::protocol::zab::Packet;
 use zablab_sim::protocol::{ClientPacket, Effect};
 use zablab_sim::world::{Actor, Cause, End, Message, Outcome, Payload, Step, World};
 use zablab_store::base::{ClientId, Order, ServerId, StepId};
@@ -41,6 +42,7 @@ struct Findings {
     told: Vec<Step>,
     /// Everybody, where the move ends with the whole run so far.
     whole: Option<State>,
+    is_stop: bool,
     in_flight: Option<Vec<Arc<Message>>>,
     servers: Vec<Arc<Server>>,
     clients: Vec<Arc<Client>>,
@@ -81,7 +83,7 @@ impl Stage {
         let scenes = replay.scenes(found, (span.start, &moves), &story);
         let outline = Outline::of(&scenes, story, timeline, &span);
         for it in &mut moves {
-            it.line = it.line.map(|line| outline.numbered(line));
+            it.line = outline.line(&it.line);
         }
         Self {
             span,
@@ -180,6 +182,7 @@ impl Replay<'_> {
             move_of.extend(it.steps.iter().map(|step| (*step, index)));
             let Position { steps, part } = it.position;
             let is_stop = part == 0 && (steps == span.end || stops.contains(&steps));
+            found[index].is_stop = is_stop;
             if is_stop || matches!(it.kind, Kind::Fault | Kind::BeforeFault) {
                 wholes.entry(steps).or_default().push(index);
             }
@@ -297,7 +300,10 @@ impl Replay<'_> {
                 state: &state,
                 in_flight: found.in_flight.as_deref(),
             });
-            let paths = recent_paths(&before.paths, &found.paths, story);
+            let steps = it.map_or(start, |it| {
+                it.position.steps + u64::from(it.position.part > 0)
+            });
+            let paths = recent_paths((&before.paths, &found.paths), story, steps);
             let told = Told {
                 kind,
                 steps: &found.told,
@@ -314,25 +320,34 @@ impl Replay<'_> {
                 let client = state.clients.get(usize::from(id.0))?.as_ref()?;
                 Some(Person::of(client, earlier.unwrap_or(0), story))
             };
-            scenes.push(Arc::new(Scene {
-                steps: it.map_or(start, |it| {
-                    it.position.steps + u64::from(it.position.part > 0)
-                }),
+            let named: Vec<_> = story
+                .writes
+                .iter()
+                .map(|it| named(&it.which, &state, &before))
+                .collect();
+            let highlighted = story
+                .writes
+                .iter()
+                .zip(&named)
+                .filter(|(it, _)| it.highlighted.contains(&steps));
+            let mut scene = Scene {
+                is_stop: found.is_stop,
+                highlighted: highlighted.filter_map(|(_, id)| *id).collect(),
+                steps,
+                is_first: index == 0,
                 activities: before.servers().zip(&state.servers).map(activity).collect(),
                 people: by_activity(active, &before, &state)
                     .into_iter()
                     .filter_map(person)
                     .collect(),
                 touched: found.told.iter().flat_map(touched).collect(),
-                named: story
-                    .writes
-                    .iter()
-                    .map(|it| named(&it.which, &state))
-                    .collect(),
+                named,
                 paths,
                 sends,
                 state,
-            }));
+            };
+            scene.keep_from(&before);
+            scenes.push(Arc::new(scene));
         }
         scenes
     }
@@ -370,6 +385,16 @@ fn begin_step(server: &mut Server, step: &Step, writes: &Writes<'_>) {
         for record in server.records.iter_mut().filter(is_forced) {
             (record.is_durable, record.look) = (true, record.look.max(Look::Durable));
         }
+    }
+    if let (Cause::Delivered(message), Some(quorums)) = (&step.cause, &mut server.quorums)
+        && let (Payload::Peer(Packet::Ack { zxid }), End::Server(from)) =
+            (&message.payload, message.from)
+    {
+        let counts = quorums
+            .acks
+            .iter_mut()
+            .filter(|(it, have)| it == zxid && !have.contains(&from));
+        counts.for_each(|(_, have)| have.push(from));
     }
     for outcome in &step.outcomes {
         if let Outcome::Effect(Effect::Append { record, .. }) = outcome
@@ -423,11 +448,21 @@ fn paths(step: &Step) -> Vec<Arc<str>> {
 }
 
 /// The znodes of the story's writes, then those used last. A parent is left out where one of its children is shown.
-fn recent_paths(earlier: &[Arc<str>], used: &[Arc<str>], story: &Story) -> Vec<Arc<str>> {
-    let named = story.writes.iter().filter_map(|it| match &it.which {
-        Which::Request(follow) => Some(Arc::from(&*follow.path)),
-        Which::Zxid(_) => None,
-    });
+fn recent_paths(
+    (earlier, used): (&[Arc<str>], &[Arc<str>]),
+    story: &Story,
+    steps: u64,
+) -> Vec<Arc<str>> {
+    let highlighted = story
+        .writes
+        .iter()
+        .filter(|it| it.highlighted.contains(&steps));
+    let named = highlighted
+        .chain(&story.writes)
+        .filter_map(|it| match &it.which {
+            Which::Request(follow) => Some(Arc::from(&*follow.path)),
+            Which::Zxid(_) => None,
+        });
     let mut paths: Vec<Arc<str>> = Vec::new();
     for path in named.chain(used.iter().rev().chain(earlier).cloned()) {
         if paths.len() < 2 * ZNODES && &*path != "/" && !paths.contains(&path) {
@@ -472,10 +507,15 @@ fn touched(step: &Step) -> Option<Zxid> {
     }
 }
 
-fn named(which: &Which, state: &State) -> Option<WriteId> {
+fn named(which: &Which, state: &State, before: &Scene) -> Option<WriteId> {
     match which {
         Which::Zxid(zxid) => {
-            let mut records = state.servers.iter().flat_map(|it| &it.records);
+            let held = state
+                .servers
+                .iter()
+                .chain(&before.state.servers)
+                .flat_map(|it| &it.records);
+            let mut records = held.chain(before.activities.iter().flat_map(|it| &it.gone));
             records.find(|it| it.zxid == *zxid).map(|it| it.id)
         }
         Which::Request(follow) => {

@@ -242,8 +242,8 @@ impl Reader<'_> {
                 records.splice(at..at, found.filter(|_| !is_among_older));
             }
         }
-        let (accepted, current) = epochs_of(host);
         let role = role(host, self.world);
+        let (accepted, current) = epochs_of(host, role);
         let is_learner = matches!(role, Role::Follower | Role::Observer | Role::Joining);
         Server {
             id,
@@ -371,9 +371,9 @@ fn role(host: &Host, world: &World) -> Role {
 }
 
 /// A process that has not read its disk yet knows no epoch, but the files are there.
-fn epochs_of(host: &Host) -> (Epoch, Epoch) {
+fn epochs_of(host: &Host, role: Role) -> (Epoch, Epoch) {
     let status = host.process.as_ref().map(Peer::status);
-    match status.filter(|it| it.accepted > Epoch::default()) {
+    match status.filter(|_| role != Role::Starting) {
         Some(status) => (status.accepted, status.current),
         None => epochs::read(&host.disk, Zxid::ZERO, true)
             .map_or_else(|_| Default::default(), |it| (it.accepted, it.current)),

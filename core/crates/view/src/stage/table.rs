@@ -49,7 +49,7 @@ pub(super) fn of(shot: &Shot, lang: Lang) -> Table {
             .iter()
             .filter(|it| !it.is_gone && !outline.story.is_bare && !shot.overlay.is_quiet);
         memory.extend(znodes.map(|it| format!("{} {}", it.path, it.value)));
-        for stack in Pile::of(server, activity, &rows).stacks {
+        for stack in Pile::of(scene, (server, activity), &rows).stacks {
             let look = words::look(stack.look, stack.is_durable, outline.story.is_bare, lang)[0];
             let said = format!(
                 "{} {}",

@@ -102,8 +102,6 @@ fn bundles<'a>(sends: &'a [Send], order: &[ServerId], lanes: usize) -> Vec<Bundl
         let is_free = |lane: &usize| !placed.iter().any(|it| it.lane == *lane && crosses(it));
         match (0..lanes).find(is_free) {
             Some(lane) => bundle.lane = lane,
-            // What is only under way gives way to what the line tells of.
-            None if bundle.sends[0].course == Course::UnderWay => continue,
             None => bundle.lane = placed.len() % lanes,
         }
         placed.push(bundle);
@@ -158,6 +156,8 @@ pub(super) fn of(
             &mut taken,
         );
     }
+    // What is only under way gives way to what the line tells of.
+    wires.retain(|it| it.send.course != Course::UnderWay || it.resting.is_some());
     wires
 }
 
@@ -234,7 +234,11 @@ fn name(
         };
         for is_short in [is_mixed && !has_room, true] {
             let tag = Tag::of(&wire.send, is_short, (plan, outline));
-            let reach = if nth == 0 { plan.width } else { m.tag };
+            let reach = match () {
+                () if is_under_way => (to - from).abs() / 2.0,
+                () if nth == 0 => plan.width,
+                () => m.tag,
+            };
             if let Some(place) = free_place(
                 point(wanted, wire.route.lane),
                 (tag.width(m), reach),

@@ -142,6 +142,19 @@ pub(super) const fn look(
     [long, short]
 }
 
+/// The last part of a path, and whether it is that of a sequential znode, whose leading zeros are left out.
+pub(super) fn znode_name(path: &str) -> (String, bool) {
+    let name = path.rsplit('/').next().unwrap_or(path);
+    let parts = name
+        .len()
+        .checked_sub(10)
+        .and_then(|at| name.split_at_checked(at));
+    match parts.and_then(|(stem, number)| Some((stem, number.parse::<u32>().ok()?))) {
+        Some((stem, number)) => (format!("{}…{number}", stem.trim_end_matches('-')), true),
+        None => (name.to_owned(), false),
+    }
+}
+
 /// What a record does: `/orders/3: paid`, `delete /orders/3`, `session`.
 pub(super) fn operation(record: &Record, lang: Lang) -> Vec<String> {
     let body = &record.txn.body;
@@ -162,7 +175,7 @@ pub(super) fn operation(record: &Record, lang: Lang) -> Vec<String> {
         .map(str::to_owned)
         .collect();
     };
-    let name = path.rsplit('/').next().unwrap_or(path);
+    let name = znode_name(path).0;
     let value = body
         .data()
         .and_then(|data| std::str::from_utf8(data.as_deref()?).ok());
@@ -175,12 +188,8 @@ pub(super) fn operation(record: &Record, lang: Lang) -> Vec<String> {
                 word.to_owned(),
             ]
         }
-        (_, Some(value)) => vec![
-            format!("{path}: {value}"),
-            format!("{name}: {value}"),
-            name.to_owned(),
-        ],
-        (_, None) => vec![path.to_owned(), name.to_owned()],
+        (_, Some(value)) => vec![format!("{path}: {value}"), format!("{name}: {value}"), name],
+        (_, None) => vec![path.to_owned(), name],
     }
 }
 

@@ -63,7 +63,7 @@ impl Sheet<'_> {
                 },
             );
         }
-        let mut pile = Pile::of(server, activity, &self.rows);
+        let mut pile = Pile::of(self.scene, (server, activity), &self.rows);
         pile.limit_floating((inner.width / m.either(64.0, 44.0)) as usize);
         let floating = pile.stacks.iter().filter(|it| !it.is_durable).count();
         let (tray, share) = (plan.tray(), (inner.width + 4.0) / floating.max(1) as f32);
@@ -260,13 +260,17 @@ impl Sheet<'_> {
         }
     }
 
-    /// An fsync is named on the rim of the disk, and so is what is wrong with the disk.
+    /// An fsync is named on the rim of the disk, and so are a catch-up and what is wrong with the disk.
     fn rim(&mut self, column: &Column, server: &Server, activity: &Activity) {
         let (plan, m) = (self.plan, self.plan.metrics);
         let (name, texts, class) = match server.disk_fault {
             Some(fault) => ("fault", words::disk_fault(fault, plan.lang), "pill-fault"),
             None if activity.forces => ("fsync", ["↓ fsync", "↓"], "hue-durable"),
-            None => return,
+            None => match activity.caught_up_by {
+                Some(word @ "TRUNC") => ("catch-up", [word, ""], "hue-loss"),
+                Some(word) => ("catch-up", [word, ""], "hue-copy"),
+                None => return,
+            },
         };
         let (text, height) = (
             bold(m.small).fitting(column.width - 12.0, &texts),
@@ -302,37 +306,34 @@ impl Sheet<'_> {
             .servers
             .iter()
             .any(|it| Some(it.current) != newest);
-        let files = [
-            ("accepted", lang.pick("accepted", "已接受"), server.accepted),
-            ("current", lang.pick("current", "当前"), server.current),
-        ];
-        let y = (plan.log_bottom + plan.disk_bottom) / 2.0 + 1.0;
-        let long = files.map(|(_, word, epoch)| bold(m.small).width(&format!("{word} e{epoch}")));
-        let is_long = long[0] + long[1] + 12.0 <= column.width;
-        let (first, second) = if is_long {
-            (long[0], long[1])
-        } else {
-            (1.0, 1.0)
+        let (accepted, current) = (server.accepted, server.current);
+        let texts = match accepted == current {
+            true => [
+                say!(lang, "epoch e{current}", "纪元 e{current}"; current),
+                format!("e{current}"),
+                String::new(),
+            ],
+            false => [
+                say!(lang, "epoch e{current}, has accepted e{accepted}", "纪元 e{current}，已接受 e{accepted}"; current, accepted),
+                say!(lang, "e{current}, accepted e{accepted}", "e{current}，已接受 e{accepted}"; current, accepted),
+                format!("e{current}→e{accepted}"),
+            ],
         };
-        let split = column.width * first / (first + second);
-        for ((name, word, epoch), (x, room)) in files
-            .into_iter()
-            .zip([(0.0, split), (split, column.width - split)])
-        {
-            let texts = [if is_long {
-                format!("{word} e{epoch}")
-            } else {
-                format!("e{epoch}")
-            }];
-            let words = match is_changing && Some(epoch) == newest {
-                true => fitting(bold(m.small), room - 2.0, &texts, "hue-lead text-hue"),
-                false => fitting(regular(m.small), room - 2.0, &texts, "text-quiet"),
-            };
-            self.label(
-                (Some(End::Server(server.id)), name),
-                point(column.x + x + room / 2.0, y),
-                words,
-            );
+        let words = match is_changing && Some(accepted) == newest {
+            true => fitting(
+                bold(m.small),
+                column.width - 6.0,
+                &texts,
+                "hue-lead text-hue",
+            ),
+            false => fitting(regular(m.small), column.width - 6.0, &texts, "text-quiet"),
+        };
+        let at = point(
+            column.middle(),
+            (plan.log_bottom + plan.disk_bottom) / 2.0 + m.rim * 0.3,
+        );
+        if let Some(mark) = self.label((Some(End::Server(server.id)), "epochs"), at, words) {
+            mark.data = Some(("epoch", format!("{}/e{current}", server.id), ""));
         }
     }
 }

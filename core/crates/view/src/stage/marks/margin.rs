@@ -55,7 +55,10 @@ impl Sheet<'_> {
     /// What a write is called beside its row, the longest form first.
     fn head(&self, write: &NamedWrite, id: Option<WriteId>) -> Vec<String> {
         let lang = self.plan.lang;
-        let records = self.scene.state.servers.iter().flat_map(|it| &it.records);
+        let records = self
+            .scene
+            .servers()
+            .flat_map(|(server, it)| server.records.iter().chain(&it.gone));
         let mut own = records
             .filter(|it| Some(it.id) == id)
             .filter_map(|it| it.record.as_deref());
@@ -150,10 +153,6 @@ impl Sheet<'_> {
                 (x, middle(0)),
                 quiet(lang.pick("older writes", "更早的写入")),
             );
-        }
-        if self.outline.has_epochs {
-            let y = (plan.log_bottom + plan.disk_bottom) / 2.0 + 1.0;
-            self.side_label("epochs", (x, y), quiet(lang.pick("epoch", "纪元")));
         }
     }
 

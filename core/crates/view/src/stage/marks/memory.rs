@@ -101,10 +101,22 @@ impl Sheet<'_> {
                 .map(|it| bold(m.small).width(&self.znode_texts(it)[1]));
             widths.fold(0.0, f32::max).min(m.either(170.0, 120.0))
         };
+        // Where a parent has more children than are shown, their number stands at the end.
+        let all = self.scene.activities.iter().flat_map(|it| &it.znodes);
+        let is_crowded = all.map(|it| it.siblings).max() > Some(2);
+        let more = if is_crowded && card.width > 120.0 {
+            font.width("+99")
+        } else {
+            0.0
+        };
+        let card = Area {
+            width: card.width - more,
+            ..card
+        };
         let (mut paths, mut pitch) = (Vec::new(), m.either(56.0, 36.0));
         for path in &self.scene.paths {
             let width = wanted(path);
-            let next = pitch.max(width + m.either(26.0, 14.0));
+            let next = pitch.max(width + m.either(32.0, 18.0));
             if width > 0.0 && (paths.is_empty() || next * (paths.len() + 1) as f32 <= card.width) {
                 paths.push(path);
                 pitch = next.min(card.width);
@@ -116,7 +128,8 @@ impl Sheet<'_> {
             .collect();
         shown.order_by_key(|it| split(&it.path));
         let tall = card.height.min(height + m.small + m.either(30.0, 16.0));
-        let has_parents = tall >= height + m.small + 7.0;
+        let has_parents = card.height >= height + m.small + 16.0
+            && shown.iter().any(|it| split(&it.path).0 != "/");
         let top = card.y + (card.height - if has_parents { tall } else { height }) / 2.0;
         let y = if has_parents {
             top + tall - height
@@ -124,6 +137,7 @@ impl Sheet<'_> {
             top
         };
         let mut x = card.center().x - pitch * shown.len() as f32 / 2.0;
+        let mut hidden = 0;
         for siblings in shown.chunk_by(|a, b| split(&a.path).0 == split(&b.path).0) {
             let (parent, width) = (split(&siblings[0].path).0, pitch * siblings.len() as f32);
             let root = point(
@@ -147,7 +161,17 @@ impl Sheet<'_> {
             for znode in siblings {
                 let place = area(x, y, pitch, height).inset(m.either(3.0, 1.5), 0.0);
                 let (texts, room) = (self.znode_texts(znode), place.width - m.either(12.0, 7.0));
-                let text = bold(m.small).fitting(room, &texts[usize::from(has_parents)..]);
+                // A znode that stands alone needs no name to be told from others, and its value is what changes.
+                let value = texts[1]
+                    .strip_prefix(&texts[2])
+                    .and_then(|it| it.strip_prefix(": "));
+                let choices = [
+                    &*texts[0],
+                    &texts[1],
+                    value.filter(|_| paths.len() == 1).unwrap_or_default(),
+                    &texts[2],
+                ];
+                let text = bold(m.small).fitting(room, &choices[usize::from(has_parents)..]);
                 let node = Node {
                     text: if text.is_empty() {
                         bold(m.small).shortened(room, &texts[2])
@@ -169,21 +193,26 @@ impl Sheet<'_> {
                 .data = Some(("znode", format!("{server}{}", znode.path), state));
                 x += pitch;
             }
+            hidden += siblings[0]
+                .siblings
+                .saturating_sub(siblings.iter().filter(|it| !it.is_gone).count());
+        }
+        if hidden > 0 {
+            let room = card.right() + more - x;
+            let words = fitting(
+                font,
+                room,
+                &[format!("+{hidden}"), "+…".to_owned()],
+                "text-quiet",
+            );
+            let at = point(x + 2.0 + font.width(&words.text) / 2.0, y + height / 2.0);
+            self.label((owner, "more"), at, words);
         }
     }
 
     /// With its whole path, with its name, and without its value.
     fn znode_texts(&self, znode: &Znode) -> [String; 3] {
-        let name = split(&znode.path).1;
-        // The zeros in the number of a sequential znode take room and say nothing.
-        let name = match name
-            .len()
-            .checked_sub(10)
-            .and_then(|at| Some((name.get(..at)?, name.get(at..)?.parse::<u32>().ok()?)))
-        {
-            Some((stem, number)) => format!("{stem}…{number}"),
-            None => name.to_owned(),
-        };
+        let (name, is_sequential) = words::znode_name(&znode.path);
         let named = self
             .outline
             .story
@@ -191,7 +220,8 @@ impl Sheet<'_> {
             .iter()
             .find(|(data, _)| *data == znode.value);
         let value = named.map_or(&*znode.value, |(_, name)| name.get(self.plan.lang));
-        match value.is_empty() || self.overlay.is_quiet {
+        match value.is_empty() || self.overlay.is_quiet || is_sequential {
+            true if is_sequential => [name.clone(), name.clone(), name],
             true => [znode.path.to_string(), name.clone(), name],
             false => [
                 format!("{}: {value}", znode.path),

@@ -1,7 +1,7 @@
 //! The log of one server as it is drawn: records of the same row become one box.
 
-use super::super::rows::{self, Rows};
-use super::super::scene::Activity;
+use super::super::rows::Rows;
+use super::super::scene::{Activity, Scene};
 use super::super::state::{Held, Look, Server};
 use super::super::words;
 use zablab_store::model::Zxid;
@@ -26,9 +26,13 @@ pub(in crate::stage) struct Stack<'a> {
 }
 
 impl<'a> Pile<'a> {
-    pub(in crate::stage) fn of(server: &'a Server, activity: &'a Activity, rows: &Rows) -> Self {
+    pub(in crate::stage) fn of(
+        scene: &Scene,
+        (server, activity): (&'a Server, &'a Activity),
+        rows: &Rows,
+    ) -> Self {
         let mut stacks: Vec<Stack<'a>> = Vec::new();
-        let log = rows::log(server, &activity.gone);
+        let log = scene.log(server, activity);
         if let Some((first, last)) = server.older {
             let (low, high) = (
                 rows.row_of(first).unwrap_or(0),

@@ -100,7 +100,8 @@ impl Sheet<'_> {
             .data = Some(("server", server.id.to_string(), state_word(server)));
         self.role(column, server, activity);
 
-        let Some(leader) = server.follows.filter(|it| *it != server.id) else {
+        let is_calm = self.outline.story.is_bare && self.scene.is_first;
+        let Some(leader) = server.follows.filter(|it| *it != server.id && !is_calm) else {
             return;
         };
         let ends = (End::Server(server.id), End::Server(leader));
