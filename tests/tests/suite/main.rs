@@ -22,3 +22,4 @@ mod stage;
 mod swarm;
 mod tidy;
 mod vault;
+mod writes;

@@ -32,6 +32,8 @@ words::words! {
     Persistent: "Persistent: it stays until it is deleted.", "持久 znode：保留到被删除为止。";
     Container: "Container: the leader may delete it when its last child is gone.", "容器 znode：最后一个子 znode 删除后，领导者可将其删除。";
     // what became of a write
+    NotSent: "in no log, because it never left its client", "不在任何日志中，因为客户端没有发出它";
+    OnItsWay: "in no log yet; it may still reach a leader", "还不在任何日志中，仍可能到达领导者";
     NeverProposed: "in no log, because no leader proposed it", "不在任何日志中，因为没有领导者提出过";
     DeletedSince: "and the znode was deleted since", "此后 znode 已被删除";
     Declared: "given up by a restore, as listed before it", "还原时放弃，已事先列出";
@@ -272,7 +274,7 @@ pub(super) fn fate(lang: Lang, row: &LedgerRow) -> &'static str {
         (Fate::Kept, true) => lang.pick("kept", "已保留"),
         (Fate::Kept, false) => lang.pick("took effect", "已生效"),
         (Fate::AtRisk, _) => lang.pick("at risk", "有风险"),
-        (Fate::Open, _) => lang.pick("undecided", "未定"),
+        (Fate::Open | Fate::OnItsWay, _) => lang.pick("undecided", "未定"),
         (Fate::Lost(Gone::Declared), _) => lang.pick("given up", "已放弃"),
         (Fate::Lost(_), true) => lang.pick("LOST", "丢失"),
         (Fate::Lost(_), false) => lang.pick("done, then lost", "曾生效，已丢失"),
@@ -284,6 +286,7 @@ pub(super) fn fate(lang: Lang, row: &LedgerRow) -> &'static str {
         }
         (Fate::Dropped(_), _) => lang.pick("no effect", "未生效"),
         (Fate::NeverProposed, _) => lang.pick("not proposed", "未提案"),
+        (Fate::NotSent, _) => lang.pick("not sent", "未发送"),
     }
 }
 
@@ -291,6 +294,8 @@ pub(super) fn fate(lang: Lang, row: &LedgerRow) -> &'static str {
 pub(super) fn place(lang: Lang, row: &LedgerRow) -> String {
     let disks = disks(lang, row);
     let mut parts = match row.fate {
+        Fate::NotSent => return Word::NotSent.get(lang).to_owned(),
+        Fate::OnItsWay => return Word::OnItsWay.get(lang).to_owned(),
         Fate::NeverProposed => return Word::NeverProposed.get(lang).to_owned(),
         Fate::Kept | Fate::AtRisk => vec![lang.pick("committed", "已提交").to_owned(), disks],
         Fate::Open => vec![lang.pick("not committed", "未提交").to_owned(), disks],

@@ -90,9 +90,11 @@ const fn class(row: &LedgerRow) -> &'static str {
     match (row.fate, row.told.is_some()) {
         (Fate::Kept, _) => "kept",
         (Fate::AtRisk, _) => "risk",
-        (Fate::Open, _) => "open",
+        (Fate::Open | Fate::OnItsWay, _) => "open",
         (Fate::Lost(_), true) => "lost",
-        (Fate::Lost(_), false) | (Fate::Dropped(_) | Fate::NeverProposed, _) => "never",
+        (Fate::Lost(_), false) | (Fate::Dropped(_) | Fate::NeverProposed | Fate::NotSent, _) => {
+            "never"
+        }
     }
 }
 

@@ -25,7 +25,6 @@ use zablab_sim::protocol::Config;
 use zablab_sim::world::Actor;
 use zablab_store::base::{Instant, ServerId, StepLog, Text};
 use zablab_view::Frame;
-use zablab_view::ledger::has_won;
 use zablab_view::stage::Shot;
 
 /// What is shown of the other run.
@@ -299,10 +298,10 @@ impl Lab {
         let committed = |lab: &Self| {
             let zxid = lab.frame.followed.as_ref()?.zxid?;
             let branch = lab.run.branch();
-            let (zxid, now) = (zxid.into(), branch.timeline.here()?);
+            let zxid = zxid.into();
             let step = branch.index.commits().committed_in(zxid)?;
             let by = branch.timeline.index(step.checked_sub(1)?)?;
-            let is_its = has_won(&now.world, branch.timeline.monitor(), zxid) != Some(false);
+            let is_its = lab.frame.followed.as_ref()?.fate.was_committed();
             (step <= lab.run.at() && is_its).then_some(by)
         };
         let (by, lab) = match (committed(self), committed(other)) {

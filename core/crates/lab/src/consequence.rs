@@ -7,10 +7,14 @@ use super::Lab;
 use super::lesson::Free;
 use zablab_script::scenario::book::Book;
 use zablab_script::scenario::claim::Scene;
-use zablab_store::base::ServerId;
-use zablab_store::model::Zxid;
 use zablab_view::Text;
-use zablab_view::frame::{Answer, Cell, FollowedView, Frame, OutcomeView, Power, ServerRow, Zx};
+use zablab_view::frame::{Answer, FollowedView, Frame, OutcomeView, Power};
+use zablab_view::writes::{Fate, Gone, WriteState};
+
+/// The values of `fate` in the texts of a lesson.
+pub(super) const FATES: [&str; 5] = ["lost", "answered", "unanswered", "stuck", "open"];
+/// How many of the newest writes are searched for one that is lost.
+const NEWEST: usize = 24;
 
 /// A short verdict, and why.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -21,37 +25,31 @@ pub struct Consequence {
     pub text: Text,
 }
 
-/// How a write stands.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Fate {
-    /// No server has it, and none can bring it back.
-    Lost,
-    /// Its client has an OK.
-    Answered,
-    /// It is final, and its client does not know.
-    Unanswered,
-    /// Too few servers run to elect a leader.
-    Stuck,
-    /// Some server has it, and who leads next decides.
-    Open,
+/// The one of [`FATES`] that describes a write, if any does.
+fn word(frame: &Frame, write: &FollowedView) -> Option<&'static str> {
+    Some(match write.fate {
+        Fate::Lost(_) | Fate::Dropped(_) | Fate::NeverProposed => "lost",
+        Fate::Kept | Fate::AtRisk if knows_success(write) => "answered",
+        Fate::Kept | Fate::AtRisk if write.is_final => "unanswered",
+        _ if is_stuck(frame) => "stuck",
+        Fate::NotSent if !is_waiting(write) => return None,
+        Fate::NotSent | Fate::OnItsWay | Fate::Open | Fate::Kept | Fate::AtRisk => "open",
+    })
 }
 
-impl Fate {
-    /// What the texts of a lesson call each, in the same order.
-    pub(super) const WORDS: [&str; 5] = ["lost", "answered", "unanswered", "stuck", "open"];
+const fn knows_success(write: &FollowedView) -> bool {
+    matches!(
+        write.answer,
+        Answer::ReadBack | Answer::Asked(OutcomeView::Confirmed(_))
+    )
+}
 
-    /// How the followed write stands; nothing before it was sent.
-    fn of(frame: &Frame, write: &FollowedView) -> Option<Self> {
-        let majority = usize::from(frame.ensemble.majority);
-        Some(match &write.answer {
-            Answer::NotSent | Answer::ByLeader => return None,
-            _ if write.is_gone => Self::Lost,
-            Answer::ReadBack | Answer::Asked(OutcomeView::Confirmed(_)) => Self::Answered,
-            _ if write.is_final => Self::Unanswered,
-            _ if electors(frame) < majority => Self::Stuck,
-            _ => Self::Open,
-        })
-    }
+const fn is_waiting(write: &FollowedView) -> bool {
+    matches!(write.answer, Answer::Asked(OutcomeView::Pending))
+}
+
+fn is_stuck(frame: &Frame) -> bool {
+    electors(frame) < usize::from(frame.ensemble.majority)
 }
 
 impl Lab {
@@ -62,25 +60,26 @@ impl Lab {
             return None;
         }
         let write = frame.followed.as_ref();
-        let fate = write.and_then(|write| Fate::of(&frame, write));
+        let write = write.filter(|it| !matches!(it.answer, Answer::NotSent | Answer::ByLeader));
+        let word = write.and_then(|write| word(&frame, write));
         let mut told = self.lesson.iter().flat_map(|lesson| &lesson.free);
         let fits = |line: &&Free| {
-            let word = fate.map(|fate| Fate::WORDS[fate as usize]);
             word.is_some_and(|word| line.fate.is_empty() || line.fate == word) && self.holds(line)
         };
         let own = told.find(fits).map(|line| line.said.clone());
-        own.or_else(|| self.lost_an_answered_write(&frame))
-            .or_else(|| Some(said(&frame, write?, fate?)))
+        own.or_else(|| self.lost_an_answered_write())
+            .or_else(|| Some(said(&frame, write?)))
     }
 
     /// The challenge is won: a write is lost although its client got an OK. The assumption that broke says how.
-    fn lost_an_answered_write(&self, frame: &Frame) -> Option<Consequence> {
+    fn lost_an_answered_write(&self) -> Option<Consequence> {
+        let (writes, mut logs) = (self.run.branch().writes(self.now()?), self.logs.clone());
+        let confirmed = writes.confirmed(NEWEST).into_iter();
+        let lost = confirmed.map(|id| writes.state(id, &mut logs));
+        let lost = lost.filter(WriteState::is_broken_promise);
         // What a restore has given up is no surprise.
-        let monitor = self.run.branch().timeline.monitor();
-        let surprises = |zxid: &&Zx| !monitor.is_declared(Zxid::from(**zxid), self.run.at());
-        let lost = frame.columns.lost.iter();
-        let mut lost = lost.filter_map(|at| frame.columns.shown.get(*at));
-        let zxid = lost.find(surprises)?;
+        let surprises = lost.filter(|write| write.fate != Fate::Lost(Gone::Declared));
+        let zxid = surprises.filter_map(|write| write.zxid).min()?.on_page();
         let breaches = self.breaches();
         let why = breaches.iter().find_map(|breach| breach.why.clone());
         let why = why.unwrap_or_default();
@@ -109,54 +108,75 @@ impl Lab {
     }
 }
 
-fn said(frame: &Frame, write: &FollowedView, fate: Fate) -> Consequence {
-    let has = |row: &&ServerRow| {
-        let cell: Option<&Cell> = write.column.and_then(|at| row.cells.get(at));
-        !row.observer && cell.is_some_and(|cell| cell.durable)
-    };
-    let holders: Vec<ServerId> = frame.servers.iter().filter(has).map(|row| row.id).collect();
-    let (have, all) = (holders.len(), frame.ensemble.voters);
+fn said(frame: &Frame, write: &FollowedView) -> Consequence {
+    let (have, all) = (write.durable_on.len(), frame.ensemble.voters);
     let up = electors(frame);
-    let (head, text) = match fate {
-        Fate::Lost if matches!(write.answer, Answer::Asked(OutcomeView::Confirmed(_))) => (
+    let is_on_majority = have * 2 > usize::from(all);
+    let (head, text) = match write.fate {
+        Fate::Lost(_) if knows_success(write) => (
             text!(
                 "The write is lost, although its client got an OK.",
                 "写入丢了，尽管客户端收到过成功响应。"
             ),
             text!("No leader can bring it back.", "没有领导者能把它找回来。"),
         ),
-        Fate::Lost => (
+        Fate::Lost(Gone::NoDisk) | Fate::Dropped(Gone::NoDisk) | Fate::NeverProposed => (
             text!("The write is lost.", "写入丢了。"),
             text!(
                 "No server has it. Its client got no OK.",
                 "没有一台服务器有它，客户端也没有收到成功响应。"
             ),
         ),
-        Fate::Answered => (
+        Fate::Lost(gone) | Fate::Dropped(gone) => (
+            text!("The write is lost.", "写入丢了。"),
+            text!("Its client got no OK, and {why}.", "客户端没有收到成功响应，而且{why}。"; why = gone.text()),
+        ),
+        Fate::Kept if knows_success(write) => (
             text!("The write is done.", "写入成功。"),
             text!("{have} of {all} servers have it on disk.", "{all} 台中的 {have} 台已落盘。"; have, all),
         ),
-        Fate::Unanswered => (
+        Fate::Kept => (
             text!(
                 "The write is done, but its client got no answer.",
                 "写入已生效，只是客户端没有收到响应。"
             ),
             text!("{have} of {all} servers have it on disk. Read it to find out.", "{all} 台中的 {have} 台已落盘，读一次就知道。"; have, all),
         ),
-        Fate::Stuck => (
+        Fate::AtRisk => (
+            text!(
+                "The write is committed, but it can still be lost.",
+                "写入已提交，但仍可能丢失。"
+            ),
+            text!("{have} of {all} servers have it on disk. That is no majority.", "{all} 台中的 {have} 台已落盘，没有过半。"; have, all),
+        ),
+        Fate::NotSent if !is_waiting(write) => (
+            text!("The write was never sent.", "写入没有发出去。"),
+            text!(
+                "No server took its client, so nothing has changed.",
+                "没有服务器接受这个客户端，所以什么都没变。"
+            ),
+        ),
+        _ if is_stuck(frame) => (
             text!("No server answers now.", "现在没有服务器响应。"),
             text!(
                 "{up} of {all} servers cannot elect a leader. Nothing is deleted. Restart one and see.",
                 "{all} 台中只剩 {up} 台，选不出领导者。数据没有删除，重启一台再看看。"; up, all
             ),
         ),
-        Fate::Open if have == 0 => (
-            text!("The write is on its way.", "写入还在路上。"),
-            text!("No server has it on disk yet.", "还没有服务器落盘。"),
+        Fate::Open if is_on_majority => (
+            text!(
+                "The write is safe, but not committed yet.",
+                "写入不会丢，只是尚未提交。"
+            ),
+            text!("{have} of {all} servers have it on disk. That is a majority, so the next leader has it too.", "{all} 台中的 {have} 台已落盘，已经过半，所以下一任领导者也会有它。"; have, all),
         ),
-        Fate::Open => (
+        Fate::Open if have > 0 => (
             text!("The write is not decided yet.", "写入的去留未定。"),
             text!("{have} of {all} servers have it on disk. The next leader decides.", "{all} 台中的 {have} 台已落盘，由下一任领导者决定。"; have, all),
+        ),
+        Fate::NotSent | Fate::OnItsWay | Fate::Open => (
+            text!("The write is on its way.", "写入还在路上。"),
+            text!("No server has it on disk yet.", "还没有服务器落盘。"),
         ),
     };
     Consequence { head, text }

@@ -13,14 +13,14 @@ use std::sync::Arc;
 use super::events::event;
 use super::{Action, Lab, Shown, console, edits, write_button};
 use zablab_script::scenario::print;
-use zablab_sim::check::Monitor;
 use zablab_sim::history::{MessageTrace, Timeline};
 use zablab_sim::protocol::{Decision, Effect};
 use zablab_sim::world::{Actor, Command, Outcome, Step, World};
 use zablab_store::base::{Order, ServerId};
 use zablab_view::inspect::concern::{concerns, explains};
 use zablab_view::inspect::offers;
-use zablab_view::inspect::{Change, Inspection, Look, Offers, Operation, PastStep, Seen, Txn};
+use zablab_view::inspect::{Change, Inspection, Look, Offers, Operation, PastStep, Seen};
+use zablab_view::writes::WriteState;
 use zablab_view::{Target, Text};
 
 /// Steps that are searched for the history of a target, from the newest back.
@@ -100,7 +100,7 @@ impl Lab {
     ) -> Option<R> {
         let branch = self.run.branch();
         let moment = branch.timeline.here()?;
-        let frame = self.frame();
+        let (frame, write) = (self.frame(), self.write_of(target));
         let look = Look {
             world: &moment.world,
             frame: &frame,
@@ -111,10 +111,25 @@ impl Lab {
                 sender: branch.timeline.index(step.id.0).and_then(|b| b.sender),
                 before: before_on_line(&branch.timeline, step.id.0),
             }),
-            txn: transaction(branch.timeline.monitor(), target, self.run.at()),
+            write: write.as_ref(),
             decisions: &cache.decisions[cache.decisions.len().saturating_sub(DECISIONS)..],
         };
         make(&look)
+    }
+
+    /// The write that a target names. Where a zxid was given twice, an entry names that of its server.
+    fn write_of(&self, target: &Target) -> Option<WriteState> {
+        let (server, zx) = match target {
+            Target::Entry(server, zx) => (Some(*server), *zx),
+            Target::Transaction(zx) => (None, *zx),
+            _ => return None,
+        };
+        let world = self.now()?;
+        let (writes, mut logs) = (self.run.branch().writes(world), self.logs.clone());
+        let server = server.filter(|id| world.hosts().iter().any(|host| host.id == *id));
+        let own = server.and_then(|server| writes.own(server, zx.into(), &mut logs));
+        let id = own.map_or_else(|| writes.named_by(zx.into()), |own| own.id);
+        Some(writes.state(id, &mut logs)).filter(|write| write.record.is_some())
     }
 
     // --- what history knows ---
@@ -195,12 +210,12 @@ impl Lab {
 
     /// Walks over the last steps, and those around the commit of a transaction.
     fn look_up(&self, cache: &mut InspectCache, target: &Target) {
-        let (timeline, at) = (&self.run.branch().timeline, self.run.at());
+        let at = self.run.at();
         let recent = at.saturating_sub(WINDOW);
-        let txn = transaction(timeline.monitor(), target, at);
-        if let Some(txn) = txn.filter(|txn| txn.seen < recent) {
-            let first = txn.seen;
-            let end = txn.committed.unwrap_or(first) + AROUND;
+        let write = self.write_of(target);
+        let steps = write.and_then(|it| Some((it.proposed_in? - 1, it.committed_in)));
+        if let Some((first, committed)) = steps.filter(|(first, _)| *first < recent) {
+            let end = committed.map_or(first, |steps| steps - 1) + AROUND;
             self.walk(cache, target, first, end.min(recent));
         }
         cache.from = recent;
@@ -365,21 +380,6 @@ fn before_on_line(timeline: &Timeline, step: u64) -> Option<u64> {
     let actor = timeline.index(step)?.actor;
     let same = |at: &u64| timeline.index(*at).is_some_and(|it| it.actor == actor);
     (step.saturating_sub(WINDOW)..step).rfind(same)
-}
-
-/// The transaction that a target names, as far as it was known after `at` steps.
-fn transaction<'a>(monitor: &'a Monitor, target: &Target, at: u64) -> Option<Txn<'a>> {
-    let (Target::Entry(_, zx) | Target::Transaction(zx)) = target else {
-        return None;
-    };
-    let known = monitor.transaction((*zx).into())?;
-    let by_then = |step: Option<zablab_store::base::StepId>| step.map(|s| s.0).filter(|s| *s < at);
-    Some(Txn {
-        record: known.record,
-        seen: by_then(Some(known.seen))?,
-        committed: by_then(known.committed),
-        told: by_then(known.confirmed),
-    })
 }
 
 /// Commands one behind the other: their lines, or the first refusal. Most single commands are judged by

@@ -31,18 +31,15 @@ use super::unit::Unit;
 use super::work::Job;
 use zablab_script::scenario::Images;
 use zablab_store::base::StepLog;
-use zablab_store::model::{TxnBody, Zxid};
+use zablab_store::model::Zxid;
 use zablab_view::followed::{self, Follow, Followed};
 use zablab_view::frame::Lamp;
-use zablab_view::ledger::in_column;
 use zablab_view::{Frame, FrameInput, LogIndex, Text};
 
 /// Steps of a run at most.
 const STEPS_MAX: u64 = 1_000_000;
 /// Lines of the list of events.
 const EVENTS: usize = 40;
-/// Writes that clients were told of and that are looked for among the columns.
-const TOLD: usize = 24;
 /// Steps that are made at once; more of them are work.
 const AT_ONCE: u64 = 64;
 
@@ -369,43 +366,21 @@ impl Lab {
             search.follow(self.run.at(), step, self.run.edition(), &moment.world);
         }
         let (at, index) = (self.run.at(), &branch.index);
-        let monitor = branch.timeline.monitor();
-        let answered = monitor.ledger().rev().take(TOLD);
-        let answered = answered.filter(|(record, committed, told)| match record.txn.body {
-            // Its OK is the session itself.
-            TxnBody::CreateSession { .. } => committed.0 < at,
-            _ => told.is_some_and(|step| step.0 < at),
-        });
-        let record = |zxid: Zxid| in_column(&moment.world, monitor, zxid);
-        let followed = |zxid: &Zxid| Followed::of(&*record(*zxid)?, &moment.world, monitor);
+        let writes = branch.writes(&moment.world);
+        let followed = |zxid: &Zxid| Followed::named_by(*zxid, &writes);
         let input = FrameInput {
             followed: match follow {
-                Some(follow) => follow.find(&moment.world, monitor),
+                Some(follow) => follow.find(&writes),
                 None => told.last().and_then(followed),
             },
             // Two writes that a chapter compares stand side by side, as those that a lesson names.
             named: match (named.is_empty(), told.len()) {
                 (true, 2) => told.iter().map(followed).collect(),
-                _ => named
-                    .iter()
-                    .map(|follow| follow.find(&moment.world, monitor))
-                    .collect(),
+                _ => named.iter().map(|follow| follow.find(&writes)).collect(),
             },
             reads: followed::reads(&moment.world, &named),
-            told: {
-                // What a restore left out is in no ledger any more.
-                let ended = monitor.declared().into_iter();
-                let ended = ended.filter(|zxid| monitor.is_declared(*zxid, at));
-                let answered = answered.map(|(record, ..)| record.zxid());
-                answered.chain(ended).collect()
-            },
-            world: &moment.world,
+            writes: &writes,
             step: moment.step.as_ref(),
-            is_committed: &|zxid: Zxid| index.commits().is_committed(zxid, at),
-            monitor,
-            committed: index.commits().newest(at),
-            behind: &|zxid: Zxid| index.commits().writes_after(zxid, at),
-            recall: index.notes.recall(at),
             until: self.until,
             lamps: lamps(&moment.verdicts, index.lamps_at(at), &moment.world),
         };

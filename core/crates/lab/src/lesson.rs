@@ -107,7 +107,7 @@ pub struct Choice {
 /// What a fault of the reader's own did to the write.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Free {
-    /// What the engine says of the write: a word of [`super::consequence::Fate`]. Empty: anything.
+    /// What the engine says of the write: one of [`super::consequence::FATES`]. Empty: anything.
     pub(super) fate: String,
     /// What must be so besides.
     pub(super) when: Vec<Claim>,

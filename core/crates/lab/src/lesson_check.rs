@@ -13,7 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::sync::Arc;
 
-use super::consequence::Fate;
+use super::consequence::FATES;
 use super::glossary;
 use super::lesson::{Lesson, Write, claims};
 use super::lesson_keys;
@@ -257,8 +257,8 @@ impl Check {
         for number in (1..).take_while(|n| entries.get(&format!("free.{n}.en")).is_some()) {
             let key = |part: &str| format!("free.{number}.{part}");
             let fate = entries.get(&key("fate")).unwrap_or_default();
-            if !fate.is_empty() && !Fate::WORDS.contains(&fate) {
-                let all = Fate::WORDS.join(", ");
+            if !fate.is_empty() && !FATES.contains(&fate) {
+                let all = FATES.join(", ");
                 self.key(
                     &key("fate"),
                     format!("expected one of {all}, found {fate:?}"),

@@ -17,7 +17,7 @@ use zablab_store::model::Zxid;
 use zablab_view::LogIndex;
 use zablab_view::cover;
 use zablab_view::difference::TreeDifference;
-use zablab_view::ledger::{Books, LedgerView};
+use zablab_view::ledger::LedgerView;
 use zablab_view::tree::TreeView;
 use zablab_view::vault::{DisasterCostView, VaultView};
 use zablab_view::znode::ZnodeView;
@@ -79,7 +79,7 @@ impl Lab {
         let Some(moment) = branch.timeline.here() else {
             return VaultView::default();
         };
-        let lost = LedgerView::lost(&books(branch, &moment.world), &mut self.logs);
+        let lost = LedgerView::lost(&branch.writes(&moment.world), &mut self.logs);
         let (index, at) = (&branch.index, self.run.at());
         let behind = |reached: Zxid| index.commits().writes_after(reached, at);
         let gap = cover::gap(&moment.world, index.commits().newest(at), &behind);
@@ -134,16 +134,7 @@ impl Lab {
 
 /// The ledger of a branch at the moment of `world`.
 pub(super) fn ledger_of(branch: &BranchState, world: &World, logs: &mut LogIndex) -> LedgerView {
-    LedgerView::of(&books(branch, world), logs)
-}
-
-fn books<'a>(branch: &'a BranchState, world: &'a World) -> Books<'a> {
-    Books {
-        world,
-        monitor: branch.timeline.monitor(),
-        recall: branch.index.notes.recall(world.steps()),
-        is_committed: Box::new(|zxid| branch.index.commits().is_committed(zxid, world.steps())),
-    }
+    LedgerView::of(&branch.writes(world), logs)
 }
 
 /// Does a client learn in this step what it ever will of a request?

@@ -1,22 +1,19 @@
 //! From the world to the frame.
 
 use std::collections::BTreeSet;
-use std::sync::Arc;
 
-use super::followed::{Followed, FollowedView, ReadView};
+use super::followed::{Followed, ReadView};
 use super::frame::{
-    ByteScale, Cell, CellState, Columns, EnsembleView, Fate, Fold, Frame, Lamp, ServerRow, Zx,
+    self, ByteScale, CellState, Columns, EnsembleView, Fold, Frame, Lamp, ServerRow, Zx,
 };
-use super::ledger::{has_won, in_column, overruled};
 use super::log_index::LogIndex;
-use super::past_decisions::Recall;
 use super::rows::Source;
-use super::{backup_transfers, clients, cover, own_logs, phase, quorum, rows, said, verdict, wire};
-use zablab_sim::check::Monitor;
+use super::writes::{Fate, Told, WriteState, Writes};
+use super::{backup_transfers, clients, cover, phase, quorum, said, verdict, wire};
 use zablab_sim::protocol::zab::state::{Phase, Role};
-use zablab_sim::world::{Cause, Message, Outcome, RequestOutcome, Step, World};
+use zablab_sim::world::{Cause, Message, Outcome, Step, World};
 use zablab_store::base::{Gather, Order, ServerId};
-use zablab_store::model::{Epoch, ErrorCode, Record, Zxid};
+use zablab_store::model::Zxid;
 
 /// Columns of a frame; a page shows as many as it has room for.
 const COLUMNS: usize = 24;
@@ -27,28 +24,16 @@ const BAR: u64 = 4_096;
 
 /// What a frame is made from.
 pub struct FrameInput<'a> {
-    /// The world after the step.
-    pub world: &'a World,
+    /// The world after the step, and the state of its writes.
+    pub writes: &'a Writes<'a>,
     /// The step that led here; none at the start.
     pub step: Option<&'a Step>,
-    /// Says whether the ensemble has committed a transaction.
-    pub is_committed: &'a dyn Fn(Zxid) -> bool,
-    /// The checks, at that moment or later.
-    pub monitor: &'a Monitor,
-    /// The newest transaction that is committed.
-    pub committed: Zxid,
-    /// How many writes behind this one are committed; sessions are not counted.
-    pub behind: &'a dyn Fn(Zxid) -> u64,
-    /// What was noted before.
-    pub recall: Recall<'a>,
     /// The write that a reader follows, when a lesson names one.
     pub followed: Option<Followed>,
     /// All that it names; a client that does not exist yet has none.
     pub named: Vec<Option<Followed>>,
     /// What its clients read.
     pub reads: Vec<ReadView>,
-    /// The newest writes that clients were told of.
-    pub told: Vec<Zxid>,
     /// The newest transaction to be shown as a column; the newest there is when the reader did not
     /// ask for older ones.
     pub until: Option<Zxid>,
@@ -56,66 +41,46 @@ pub struct FrameInput<'a> {
     pub lamps: Vec<Lamp>,
 }
 
-impl FrameInput<'_> {
-    fn record(&self, zxid: Zxid) -> Option<Arc<Record>> {
-        in_column(self.world, self.monitor, zxid)
-    }
-
-    fn overruled(&self, zxid: Zxid) -> Option<(Epoch, ServerId)> {
-        overruled(self.world, self.monitor, zxid)
-    }
-}
-
 impl Frame {
     /// The frame of a moment. `logs` only saves work.
     pub fn of(input: FrameInput<'_>, logs: &mut LogIndex) -> Self {
-        let FrameInput { world, step, .. } = input;
+        let FrameInput { writes, step, .. } = input;
+        let world = writes.world();
         let until = input.until.unwrap_or(Zxid(i64::MAX));
-        let mut sources: Vec<Source<'_>> = world
-            .hosts()
-            .iter()
-            .map(|host| {
-                let tail = logs.tail(host.id, &host.disk, COLUMNS, until);
-                Source::of(host, tail, input.recall, input.monitor)
-            })
-            .collect();
-        note_told(world, &mut sources);
-        let (zxids, gone) = newest(&input, &sources, until);
-        let servers = rows(&input, &sources, &zxids);
-        let mut columns = columns(&input, &sources, &zxids);
-        let column = |zxid: &Zxid| zxids.binary_search(zxid).ok();
-        // That a session began or ended is nothing to lose.
-        let is_write = |zxid: &&Zxid| {
-            input
-                .record(**zxid)
-                .is_none_or(|it| !it.txn.body.is_of_session())
-        };
-        columns.lost = gone.iter().filter(is_write).filter_map(column).collect();
-        let named = input.followed.and_then(|followed| column(&followed.zxid?));
+        let sources = world.hosts().iter().map(|host| {
+            let tail = logs.tail(host.id, &host.disk, COLUMNS, until);
+            Source::of(host, tail, writes, logs)
+        });
+        let sources: Vec<Source<'_>> = sources.collect();
+        let zxids = newest(&input, &sources, until, logs);
+        let state = |zxid: &Zxid| writes.state(writes.named_by(*zxid), logs);
+        let states: Vec<WriteState> = zxids.iter().map(state).collect();
+        let servers = rows(&sources, &zxids, &states, logs);
+        let mut columns = columns(&input, &sources, &zxids, &states, &servers);
+        let named = input.followed.and_then(|it| {
+            let at = zxids.binary_search(&writes.record(it.id)?.zxid()).ok()?;
+            Some((at, writes.state(it.id, logs)))
+        });
         // The highlight and the line below are about one write.
-        if let Some(at) = named.filter(|_| columns.lens.is_some()) {
-            columns.lens = columns.open.contains(&at).then_some(at);
+        if let Some((at, _)) = named.as_ref().filter(|_| columns.lens.is_some()) {
+            columns.lens = columns.open.contains(at).then_some(*at);
         }
+        let newest = columns.lens.or(zxids.len().checked_sub(1));
+        let judged = named.or_else(|| newest.map(|at| (at, states[at].clone())));
         // Without a leader a number says nothing of a write.
-        let has_leader = world.config().protocol.has_leader();
-        let last = zxids.len().checked_sub(1).filter(|_| has_leader);
-        let verdict = last.map(|last| {
-            let at = named.or(columns.lens).unwrap_or(last);
-            let mut fate = fate(&input, zxids[at]);
-            // What had an OK was committed, also when a restore left it out.
-            fate.committed |= gone.contains(&zxids[at]);
-            verdict::verdict(world, &servers, at, zxids[at], &fate)
-        });
+        let judged = judged.filter(|_| world.config().protocol.has_leader());
+        let verdict = judged.map(|(at, write)| verdict::verdict(world, zxids[at], &write));
         let followed = input.followed.or_else(|| {
-            let at = columns.lens.or(zxids.len().checked_sub(1))?;
             // That a session was opened is only told where a text speaks of it.
-            let newest = Followed::by_record(world, &*input.record(zxids[at])?);
-            newest.filter(|it| !it.opens)
+            let write = Some(&states[newest?]).filter(|it| it.told != Told::Session)?;
+            Followed::of(write.id, writes)
         });
-        let follow = |it: Followed| follow(it, &input, &sources, &servers, &zxids);
+        let mut follow = |it: Followed| it.view(writes, &zxids, logs);
+        let commits = writes.commits();
+        let behind = |zxid| commits.writes_after(zxid, world.steps());
         Self {
-            followed: followed.map(follow),
-            named: input.named.iter().map(|it| it.map(follow)).collect(),
+            followed: followed.map(&mut follow),
+            named: input.named.iter().map(|it| it.map(&mut follow)).collect(),
             step: world.steps(),
             now_us: world.now().0,
             digest: format!("{:#018x}", world.digest()),
@@ -124,19 +89,19 @@ impl Frame {
             messages: messages(world),
             lost: lost(step)
                 .take(MESSAGES)
-                .map(|m| wire::view(m, world, Fate::Lost))
+                .map(|m| wire::view(m, world, frame::Fate::Lost))
                 .collect(),
             cuts: world.cuts().collect(),
             groups: cover::groups(world),
             backups: cover::backups(world),
             // Who has never taken a backup is not reminded of it at every step.
-            gap: cover::gap(world, input.committed, input.behind)
+            gap: cover::gap(world, commits.newest(world.steps()), &behind)
                 .filter(|_| world.vault().iter().next().is_some()),
             cargo: backup_transfers::cargo(world, step),
-            clients: clients::views(world, step, &gone),
+            clients: clients::views(writes, step, logs),
             store: clients::store(world, step),
             caption: said::caption(world, step),
-            phase: phase::phase(world, &servers, input.recall),
+            phase: phase::phase(world, &servers, writes.recall()),
             verdict,
             columns,
             servers,
@@ -169,63 +134,17 @@ fn ensemble(world: &World) -> EnsembleView {
     }
 }
 
-/// Marks the writes for which servers have sent an OK to clients.
-fn note_told(world: &World, sources: &mut [Source<'_>]) {
-    for client in world.clients() {
-        for invocation in client.history.iter().rev().take(clients::HISTORY) {
-            if let RequestOutcome::Told {
-                txn: Some(zxid),
-                server,
-                reply,
-                ..
-            } = &invocation.outcome
-                && reply.outcome() == ErrorCode::Ok
-                && let Some(source) = sources.iter_mut().find(|s| s.host.id == *server)
-            {
-                source.told.insert(*zxid);
-            }
-        }
-    }
-}
-
-/// What became of the write that a reader follows.
-fn follow(
-    followed: Followed,
-    input: &FrameInput<'_>,
-    sources: &[Source<'_>],
-    rows: &[ServerRow],
-    zxids: &[Zxid],
-) -> FollowedView {
-    let zxid = followed.zxid;
-    let deletes = |source: &&Source<'_>| {
-        let least = match source.host.process {
-            Some(_) => CellState::Applied,
-            None => CellState::Durable,
-        };
-        let did = |zxid: Zxid| source.cell(zxid, &fate(input, zxid)).state >= least;
-        followed.undone.is_some_and(did)
-    };
-    let column = zxid.and_then(|zxid| zxids.binary_search(&zxid).ok());
-    // What servers hold of the older ones says nothing of a write that a later leader did not have.
-    let is_older = |zxid: Zxid| zxids.first().is_some_and(|first| zxid < *first);
-    let folded = zxid.is_some_and(|zxid| is_older(zxid) && input.overruled(zxid).is_none());
-    followed.view(
-        input.world,
-        (column, folded),
-        rows,
-        zxid.is_some_and(|zxid| {
-            (input.is_committed)(zxid) && has_won(input.world, input.monitor, zxid) != Some(false)
-        }),
-        zxid.is_some_and(|zxid| input.overruled(zxid).is_some()),
-        sources.iter().filter(deletes).map(|s| s.host.id).collect(),
-    )
-}
-
-/// The zxids of the columns, ascending, and those of them that are lost although a client was told.
+/// The zxids of the columns, ascending.
 ///
 /// Where no log holds any, the end of the newest snapshot stands for all that is in it: so it is after a
 /// restore. A followed write and one with an OK keep their columns when no log holds them any more.
-fn newest(input: &FrameInput<'_>, sources: &[Source<'_>], until: Zxid) -> (Vec<Zxid>, Vec<Zxid>) {
+fn newest(
+    input: &FrameInput<'_>,
+    sources: &[Source<'_>],
+    until: Zxid,
+    logs: &mut LogIndex,
+) -> Vec<Zxid> {
+    let writes = input.writes;
     let counts = |zxid: &Zxid| is_transaction(zxid) && *zxid <= until;
     let logged = sources.iter().flat_map(Source::zxids).filter(counts);
     let mut all: BTreeSet<Zxid> = logged.gather();
@@ -236,42 +155,30 @@ fn newest(input: &FrameInput<'_>, sources: &[Source<'_>], until: Zxid) -> (Vec<Z
     let skip = all.len().saturating_sub(COLUMNS);
     let mut shown: BTreeSet<Zxid> = all.into_iter().skip(skip).gather();
     let first = shown.first().copied().unwrap_or(Zxid::ZERO);
-    let lost: Vec<Zxid> = input
-        .told
-        .iter()
-        .copied()
-        .filter(|z| is_lost(input, sources, *z))
+    let zxid = |id| Some((id, writes.record(id)?.zxid()));
+    let told: Vec<_> = writes
+        .confirmed(COLUMNS)
+        .into_iter()
+        .filter_map(zxid)
         .collect();
-    let named = input.named.iter().flatten().filter_map(|it| it.zxid);
+    let named = input.named.iter().flatten().filter_map(|it| zxid(it.id));
     // What a server cut from its log may still be in its data.
-    let shows = |zxid: &Zxid| {
-        let record = input.record(*zxid);
-        let mut shown = sources.iter().map(|it| it.shown(*zxid, record.as_deref()));
-        shown.any(|shown| shown == Some(true))
-    };
-    let cut = input.recall.all_cut().filter(|zxid| *zxid > first);
-    let strays = cut.filter(shows);
-    let kept = input.told.iter().copied().chain(named).chain(strays);
-    shown.extend(kept.filter(|zxid| counts(zxid) && *zxid > first));
+    let cut = writes.recall().all_cut().filter(|zxid| *zxid > first);
+    let strays = cut.filter(|zxid| writes.is_in_any_data(*zxid, logs));
+    let kept = told.iter().copied().chain(named).map(|(_, zxid)| zxid);
+    shown.extend(
+        kept.chain(strays)
+            .filter(|zxid| counts(zxid) && *zxid > first),
+    );
     // Writes can also be lost between what the snapshots hold and the first record of the logs.
     let before = older(sources, first).last().copied();
-    for zxid in lost.iter().filter(|it| before < Some(**it) && **it < first) {
-        shown.insert(*zxid);
-        shown.extend(before);
+    for (id, zxid) in told {
+        if before < Some(zxid) && zxid < first && writes.state(id, logs).fate.gone().is_some() {
+            shown.insert(zxid);
+            shown.extend(before);
+        }
     }
-    (shown.into_iter().collect(), lost)
-}
-
-/// Is it on no disk and in no memory, or did the newest leader begin without it?
-fn is_lost(input: &FrameInput<'_>, sources: &[Source<'_>], zxid: Zxid) -> bool {
-    let holds = |source: &Source<'_>| {
-        let tail = &source.tail;
-        // What lies outside the records that are looked at is not lost only for that.
-        let older = tail.first.is_some() && tail.records.first().is_some_and(|r| zxid < r.zxid);
-        let newer = tail.next.is_some_and(|next| zxid >= next);
-        older || newer || source.has(zxid, input.record(zxid).as_deref())
-    };
-    input.overruled(zxid).is_some() || !sources.iter().any(holds)
+    shown.into_iter().collect()
 }
 
 /// An epoch begins at counter 0; a file or a history may end there, but no transaction has that number.
@@ -279,27 +186,17 @@ fn is_transaction(zxid: &Zxid) -> bool {
     zxid.counter() > 0
 }
 
-fn fate(input: &FrameInput<'_>, zxid: Zxid) -> rows::Fate {
-    rows::Fate {
-        committed: (input.is_committed)(zxid),
-        won: has_won(input.world, input.monitor, zxid),
-        overruled: input.overruled(zxid),
-        record: input.record(zxid),
-    }
-}
-
-fn rows(input: &FrameInput<'_>, sources: &[Source<'_>], zxids: &[Zxid]) -> Vec<ServerRow> {
-    let fates: Vec<rows::Fate> = zxids.iter().map(|zxid| fate(input, *zxid)).collect();
+fn rows(
+    sources: &[Source<'_>],
+    zxids: &[Zxid],
+    states: &[WriteState],
+    logs: &mut LogIndex,
+) -> Vec<ServerRow> {
     let row = |source: &Source<'_>| {
-        let mut row = source.row(input.world);
-        let columns = zxids.iter().zip(&fates);
-        let oldest = zxids.first().copied().unwrap_or(Zxid::ZERO);
-        let displaced = own_logs::displaced(input.world, source.host, oldest);
+        let mut row = source.row();
+        let columns = zxids.iter().zip(states);
         row.cells = columns
-            .map(|(zxid, fate)| Cell {
-                displaced: displaced.contains(zxid),
-                ..source.cell(*zxid, fate)
-            })
+            .map(|(zxid, write)| source.cell(*zxid, write, logs))
             .collect();
         // Older transactions are as far as the oldest one shown, which follows them.
         if let (Some(first), Some(last)) = (zxids.first(), last_folded(sources, zxids)) {
@@ -325,13 +222,26 @@ fn folded(source: &Source<'_>, last: Zxid, at_next: CellState) -> CellState {
     }
 }
 
-fn columns(input: &FrameInput<'_>, sources: &[Source<'_>], zxids: &[Zxid]) -> Columns {
-    let is_open = |z: &Zxid| *z > input.committed && input.overruled(*z).is_none();
-    let open = (0..zxids.len()).filter(|at| is_open(&zxids[*at])).collect();
+fn columns(
+    input: &FrameInput<'_>,
+    sources: &[Source<'_>],
+    zxids: &[Zxid],
+    states: &[WriteState],
+    rows: &[ServerRow],
+) -> Columns {
+    let world = input.writes.world();
+    let all = 0..zxids.len();
+    let open = all.clone().filter(|at| states[*at].fate == Fate::Open);
+    // A column in which servers have another write is not crossed out.
+    let has_rival = |at: usize| rows.iter().any(|row| row.cells[at].rival);
+    let lost = all.filter(|at| states[*at].is_broken_promise() && !has_rival(*at));
     let later = input.until.and_then(|until| later(sources, until));
-    let lens = zxids.last().is_some_and(|last| *last > input.committed) && later.is_none();
+    let committed = input.writes.commits().newest(world.steps());
+    let is_undecided = zxids.last().is_some_and(|last| *last > committed)
+        || states.last().is_some_and(|last| last.fate == Fate::Open);
+    let lens = is_undecided && later.is_none();
     let statuses = || sources.iter().filter_map(Source::status);
-    let has_leader = input.world.config().protocol.has_leader();
+    let has_leader = world.config().protocol.has_leader();
     let mut leaders: Vec<(i64, ServerId)> = statuses()
         .filter(|s| s.phase == Phase::Broadcast && has_leader)
         .filter_map(|s| Some((s.current.0, s.leader?)))
@@ -352,9 +262,9 @@ fn columns(input: &FrameInput<'_>, sources: &[Source<'_>], zxids: &[Zxid]) -> Co
         fold: fold(sources, zxids),
         shown: zxids.iter().map(|z| Zx::from(*z)).collect(),
         later,
-        open,
+        open: open.collect(),
         lens: lens.then(|| zxids.len() - 1),
-        lost: Vec::new(),
+        lost: lost.collect(),
         leaders,
         next_epoch: (newest_epoch > last_epoch).then_some(newest_epoch),
     }
@@ -436,7 +346,7 @@ fn scale(rows: &[ServerRow]) -> ByteScale {
 }
 
 /// The newest messages on the wire.
-fn messages(world: &World) -> Vec<super::frame::MessageView> {
+fn messages(world: &World) -> Vec<frame::MessageView> {
     let on_it = world.in_flight().filter(|m| !world.waits_behind_tree(m));
     let mut flying: Vec<_> = on_it.collect();
     flying.order_by_key(|m| m.id);

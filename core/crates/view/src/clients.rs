@@ -12,14 +12,16 @@
 
 use serde::Serialize;
 
-use super::{caption, own_logs};
+use super::caption;
+use super::log_index::LogIndex;
+use super::writes::{Told, WriteId, Writes};
 use zablab_sim::protocol::zab::Peer;
 use zablab_sim::protocol::zab::broadcast::Leading;
 use zablab_sim::protocol::zab::peer::Part;
 use zablab_sim::protocol::zab::state::Phase;
 use zablab_sim::world::{self, End, Outcome, RecipeState, RequestOutcome, Running, Step, World};
 use zablab_store::base::{ClientId, ServerId, SessionId, Text};
-use zablab_store::model::{ErrorCode, ReplyBody, Request, Zx, Zxid};
+use zablab_store::model::{ErrorCode, ReplyBody, Zx};
 
 pub use zablab_sim::world::ClientState;
 
@@ -197,11 +199,35 @@ pub struct StoreWriteView {
     pub now: bool,
 }
 
-/// All clients, in order of creation. `lost`: writes with an OK that are gone.
-pub(super) fn views(world: &World, step: Option<&Step>, lost: &[Zxid]) -> Vec<ClientView> {
+/// All clients, in order of creation.
+pub(super) fn views(
+    writes: &Writes<'_>,
+    step: Option<&Step>,
+    logs: &mut LogIndex,
+) -> Vec<ClientView> {
+    let world = writes.world();
     let leading = leading(world);
-    let view = |client| view(world, client, leading, step, lost);
+    let view = |client| {
+        view(
+            world,
+            client,
+            leading,
+            step,
+            last_is_lost(writes, client, logs),
+        )
+    };
     world.clients().iter().map(view).collect()
+}
+
+/// One client, without what became of its last write.
+pub(super) fn as_it_believes(world: &World, client: &world::Client) -> ClientView {
+    view(world, client, leading(world), None, false)
+}
+
+fn last_is_lost(writes: &Writes<'_>, client: &world::Client, logs: &mut LogIndex) -> bool {
+    let last = client.history.len().saturating_sub(1);
+    let id = WriteId::request(client.id, u32::try_from(last).unwrap_or(u32::MAX));
+    matches!(writes.told(id), Told::Ok(_)) && writes.state(id, logs).is_broken_promise()
 }
 
 /// The store, when the run uses it.
@@ -244,7 +270,7 @@ fn view(
     client: &world::Client,
     leading: Option<&Leading>,
     step: Option<&Step>,
-    lost: &[Zxid],
+    lost: bool,
 ) -> ClientView {
     let newest = client.history.iter().rev().take(HISTORY);
     let unknown = newest
@@ -279,9 +305,7 @@ fn view(
             },
             outcome: outcome(&i.outcome),
             read: read(&i.outcome),
-            lost: matches!(&i.outcome, RequestOutcome::Told { txn: Some(txn), .. } 
-                if lost.contains(txn) || own_logs::is_gone(&own_logs::places(world, i)))
-                && !matches!(*i.request, Request::CloseSession),
+            lost,
         }),
         pending: count(client.pending()),
         unknown: count(unknown),

@@ -9,14 +9,14 @@ use std::sync::Arc;
 use serde::Serialize;
 
 use super::caption;
-use super::clients::{HISTORY, OutcomeView, data, outcome, place};
-use super::own_logs::{self, OwnPlace};
-use super::server_row::{Cell, ServerRow};
-use zablab_sim::check::Monitor;
-use zablab_sim::world::{Client, ClientState, End, Invocation, Payload, RequestOutcome, World};
+use super::clients::{OutcomeView, data, outcome, place};
+use super::log_index::LogIndex;
+use super::server_row::{Cell, CellState, ServerRow};
+use super::writes::{Fate, Place, Told, WriteId, WriteState, Writes};
+use zablab_sim::world::{Client, Invocation, RequestOutcome, World};
 use zablab_store::base::{ClientId, ServerId};
 use zablab_store::model::txn::{Data, TxnBody};
-use zablab_store::model::{ErrorCode, Record, ReplyBody, Request, Zx, Zxid};
+use zablab_store::model::{ErrorCode, ReplyBody, Request, Zx, Zxid};
 
 /// Which write a lesson is about.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -33,14 +33,10 @@ pub struct Follow {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Followed {
     client: ClientId,
-    /// Index in the client's history; none before it was asked for.
-    entry: Option<usize>,
-    /// Its number, once a leader gave it one.
-    pub(super) zxid: Option<Zxid>,
-    /// What deleted the node again.
-    pub(super) undone: Option<Zxid>,
-    /// It opened a session that its client knows of: no request of its history.
-    pub(super) opens: bool,
+    /// Before it is asked for, it is the request that its client will make next.
+    pub(super) id: WriteId,
+    /// The write that deleted the node again.
+    undone: Option<WriteId>,
 }
 
 /// The write, for a reader.
@@ -62,16 +58,24 @@ pub struct FollowedView {
     pub asked_us: Option<u64>,
     /// What its client knows.
     pub answer: Answer,
+    /// What became of it. The next three fields sum it up.
+    pub fate: Fate,
     /// It is on its way to the server that can give it a number.
     pub travels: bool,
     /// It is committed, and whoever leads has it: too many servers do for a leader without it.
     pub is_final: bool,
-    /// No server has it, or the newest leader began without it: it will not come back.
+    /// It was sent and will not take effect, or is lost. A server may still have a copy.
     pub is_gone: bool,
     /// Servers that have deleted the node again.
     pub undone: Vec<ServerId>,
-    /// Without a leader: what each server has of it. Its number and its column mean nothing there.
-    pub own: Vec<OwnPlace>,
+    /// What each server has of it, in id order.
+    pub places: Vec<Place>,
+    /// The voters whose disks have it after a power loss.
+    pub durable_on: Vec<ServerId>,
+    /// The server that answered OK.
+    pub told_by: Option<ServerId>,
+    /// The names of the backups that have it.
+    pub backups: Vec<String>,
 }
 
 /// What a client read last of the nodes that a lesson is about.
@@ -115,31 +119,29 @@ fn deletes(body: &TxnBody, path: &str) -> bool {
     }
 }
 
+/// The last write behind this one that deletes the node.
+fn undone(writes: &Writes<'_>, id: WriteId, path: &str) -> Option<WriteId> {
+    let zxid = writes.record(id)?.zxid();
+    let later = writes.transactions().filter(|it| it.zxid() > zxid);
+    let last = later.filter(|it| deletes(&it.txn.body, path)).last()?;
+    Some(writes.id_of(last))
+}
+
 impl Follow {
-    /// The write at the moment of `world`; nothing when there is no such client yet.
-    pub fn find(&self, world: &World, monitor: &Monitor) -> Option<Followed> {
-        let client = world.client_named(&self.client)?;
+    /// The write at that moment; nothing when there is no such client yet.
+    pub fn find(&self, writes: &Writes<'_>) -> Option<Followed> {
+        let client = writes.world().client_named(&self.client)?;
         let is = |asked: &Arc<Invocation>| asked.request.is_write() && self.is_of(&asked.request);
         let entry = client.history.iter().rposition(is);
-        let request = entry.map(|at| (client.history[at].session, client.history[at].cxid));
-        let (mut zxid, mut undone) = (None, None);
+        let entry = u32::try_from(entry.unwrap_or(client.history.len())).ok()?;
+        let id = WriteId::request(client.id, entry);
         // The server may have added a number to the name.
-        let mut path = &*self.path;
-        for (record, _) in monitor.seen().filter(|(_, seen)| seen.0 < world.steps()) {
-            if request == Some(record.txn.header.request()) {
-                (zxid, undone) = (Some(record.zxid()), None);
-                let mut made = record.txn.body.paths().into_iter();
-                path = made.find(|made| self.names(made)).unwrap_or(path);
-            } else if deletes(&record.txn.body, path) {
-                undone = zxid.and(Some(record.zxid()));
-            }
-        }
+        let made = writes.record(id).map(|record| record.txn.body.paths());
+        let made = made.into_iter().flatten().find(|made| self.names(made));
         Some(Followed {
             client: client.id,
-            entry,
-            zxid,
-            undone,
-            opens: false,
+            id,
+            undone: undone(writes, id, made.unwrap_or(&self.path)),
         })
     }
 
@@ -209,155 +211,139 @@ pub fn reads(world: &World, of: &[Follow]) -> Vec<ReadView> {
 }
 
 impl Followed {
-    /// The same, with what became of its node since.
-    pub fn of(record: &Record, world: &World, monitor: &Monitor) -> Option<Self> {
-        let found = Self::by_record(world, record)?;
-        let client = &world.clients()[usize::from(found.client.0)];
-        let Some(entry) = found.entry else {
-            return Some(found);
-        };
-        let request = &client.history[entry].request;
-        let follow = Follow {
-            client: client.name.clone(),
-            path: request.path()?.to_owned(),
-            data: written(request).map(|data| String::from_utf8_lossy(data).into()),
-        };
-        let same = follow
-            .find(world, monitor)
-            .filter(|same| same.zxid == found.zxid);
-        Some(same.unwrap_or(found))
+    /// The write that a zxid names, with what became of its node since.
+    pub fn named_by(zxid: Zxid, writes: &Writes<'_>) -> Option<Self> {
+        let found = Self::of(writes.named_by(zxid), writes)?;
+        let body = &writes.record(found.id)?.txn.body;
+        let path = body.path().filter(|path| !deletes(body, path));
+        Some(Self {
+            undone: path.and_then(|path| undone(writes, found.id, path)),
+            ..found
+        })
     }
 
-    /// The write that a transaction carries out; nothing when its client asked for it long ago, or never.
-    pub fn by_record(world: &World, record: &Record) -> Option<Self> {
-        let (zxid, header) = (record.zxid(), &record.txn.header);
-        let (session, cxid) = (header.session, header.cxid);
-        let found = |client: &Client, entry: Option<usize>| Self {
-            client: client.id,
-            entry,
-            zxid: Some(zxid),
+    /// A write can be followed when a client asked for it, or when it opens or closes the session of one.
+    pub(super) fn of(id: WriteId, writes: &Writes<'_>) -> Option<Self> {
+        let client = match id {
+            WriteId::Request { client, .. } => client,
+            WriteId::Other(_) | WriteId::Unread(_) => {
+                let txn = &writes
+                    .record(id)
+                    .filter(|it| it.txn.body.is_of_session())?
+                    .txn;
+                let mut clients = writes.world().clients().iter();
+                clients.find(|it| it.session == txn.header.session)?.id
+            }
+        };
+        Some(Self {
+            client,
+            id,
             undone: None,
-            opens: matches!(record.txn.body, TxnBody::CreateSession { .. }),
-        };
-        let asked = world.clients().iter().find_map(|client| {
-            let all = client.history.iter().enumerate().rev().take(HISTORY);
-            let mut theirs = all.filter(|(_, i)| (i.session, i.cxid) == (session, cxid));
-            Some(found(client, Some(theirs.next()?.0)))
-        });
-        let whose = || {
-            let mut clients = world.clients().iter();
-            let client = clients.find(|client| client.session == session)?;
-            Some(found(client, None))
-        };
-        match record.txn.body {
-            TxnBody::CloseSession { .. } | TxnBody::CreateSession { .. } => asked.or_else(whose),
-            _ => asked,
-        }
+        })
     }
 
-    /// Nobody asked for it: so it is only with the end of a session.
-    pub(super) const fn is_by_leader(&self) -> bool {
-        self.entry.is_none() && self.zxid.is_some() && !self.opens
-    }
-
-    /// For a reader. `column` is its place among the columns; the rest is what the ensemble makes of it.
+    /// For a reader. `columns` are the zxids of the frame's columns.
     pub(super) fn view(
         self,
-        world: &World,
-        (column, folded): (Option<usize>, bool),
-        rows: &[ServerRow],
-        committed: bool,
-        overruled: bool,
-        undone: Vec<ServerId>,
+        writes: &Writes<'_>,
+        columns: &[Zxid],
+        logs: &mut LogIndex,
     ) -> FollowedView {
-        let voters = &world.config().ensemble;
-        let holds = |row: &&ServerRow| cell(row, column, folded).state.is_held();
-        let holders = || rows.iter().filter(holds).map(|row| row.id);
-        let held = holders().next().is_some();
-        let few = !voters.is_quorum(holders());
+        let world = writes.world();
+        let write = writes.state(self.id, logs);
         let client = &world.clients()[usize::from(self.client.0)];
-        let asked = self.entry.map(|at| &client.history[at]);
-        let travels = self.zxid.is_none() && asked.is_some() && travels(world, client);
-        // Without a server its client keeps it, and sends it later.
-        let waits = |asked: &Invocation| {
-            client.state == ClientState::Connecting
-                && matches!(asked.outcome, RequestOutcome::Pending)
+        let asked = writes.invocation(self.id);
+        let zxid = write.zxid.map(Into::into);
+        let (request, answer) = match (self.id, asked, write.told) {
+            (WriteId::Request { entry, .. }, Some(asked), _) => (
+                caption::request(&asked.request),
+                answer(client, entry as usize),
+            ),
+            (WriteId::Request { .. }, None, _) => (String::new(), Answer::NotSent),
+            (.., Told::Session) => (
+                "createSession".to_owned(),
+                Answer::Asked(OutcomeView::Confirmed(zxid)),
+            ),
+            _ => ("closeSession".to_owned(), Answer::ByLeader),
         };
-        let sent = asked.is_some_and(|asked| {
-            !waits(asked) && !matches!(outcome(&asked.outcome), OutcomeView::NeverSent)
-        });
-        let own = asked.map_or_else(Vec::new, |asked| own_logs::places(world, asked));
-        let stands = own.iter().any(OwnPlace::stands);
-        let held = held && own.is_empty() || stands;
+        let undone = self.undone.map(|id| writes.state(id, logs).places);
+        let has_deleted = |it: &Place| match world.host(it.server).is_up() {
+            true => it.state == CellState::Applied,
+            false => it.durable,
+        };
+        let undone = undone.into_iter().flatten().filter(has_deleted);
+        let is_older = |zxid: Zxid| columns.first().is_some_and(|first| zxid < *first);
+        let backups = world.vault().iter();
+        let backups = backups.filter(|(_, backup)| writes.is_in_backup(self.id, backup));
         FollowedView {
             client: self.client,
             server: place(client),
-            request: match asked {
-                Some(asked) => caption::request(&asked.request),
-                None if self.opens => "createSession".to_owned(),
-                None if self.is_by_leader() => "closeSession".to_owned(),
-                None => String::new(),
-            },
-            zxid: self.zxid.map(Into::into),
-            column,
-            folded,
+            request,
+            zxid,
+            column: write
+                .zxid
+                .and_then(|zxid| columns.binary_search(&zxid).ok()),
+            folded: write.zxid.is_some_and(is_older) && write.fate.gone().is_none(),
             asked_us: asked.map(|asked| asked.invoked.0),
-            answer: match self.is_by_leader() {
-                true => Answer::ByLeader,
-                false if self.opens => {
-                    Answer::Asked(OutcomeView::Confirmed(self.zxid.map(Into::into)))
-                }
-                false => answer(client, self.entry),
+            answer,
+            fate: write.fate,
+            travels: write.fate == Fate::OnItsWay,
+            is_final: is_final(world, &write),
+            is_gone: write.fate == Fate::NeverProposed || write.fate.gone().is_some(),
+            undone: undone.map(|place| place.server).collect(),
+            told_by: match write.told {
+                Told::Ok(server) => Some(server),
+                _ => None,
             },
-            travels,
-            is_final: committed && !overruled && !few && own.is_empty() || stands,
-            is_gone: sent && (overruled || !held && !travels),
-            undone,
-            own,
+            backups: backups.map(|(name, _)| name.to_string()).collect(),
+            places: write.places,
+            durable_on: write.durable_on,
         }
+    }
+}
+
+fn is_final(world: &World, write: &WriteState) -> bool {
+    let config = world.config();
+    let holders = write.places.iter().filter(|it| it.is_held());
+    match write.fate {
+        Fate::Kept => true,
+        Fate::AtRisk => {
+            !config.protocol.has_leader() || config.ensemble.is_quorum(holders.map(|it| it.server))
+        }
+        Fate::NotSent
+        | Fate::OnItsWay
+        | Fate::NeverProposed
+        | Fate::Open
+        | Fate::Lost(_)
+        | Fate::Dropped(_) => false,
     }
 }
 
 impl FollowedView {
     /// What a server has of it.
     pub fn cell(&self, row: &ServerRow) -> Cell {
-        let own = self.own.iter().find(|own| own.server == row.id);
-        own.map_or_else(|| cell(row, self.column, self.folded), |own| own.cell)
+        let told = self.told_by.map_or(Told::Nobody, Told::Ok);
+        self.on(row.id)
+            .map(|place| place.cell(told))
+            .unwrap_or_default()
     }
 
     /// Its number on a server.
     pub fn number(&self, server: ServerId) -> Option<Zx> {
-        let own = self.own.iter().find(|own| own.server == server);
-        own.map_or(self.zxid, |own| own.zxid)
+        self.on(server)?.zxid
     }
 
     /// Does a server show other data, by a write that knew nothing of this one?
     pub fn is_displaced(&self, server: ServerId) -> bool {
-        self.own
-            .iter()
-            .any(|own| own.server == server && own.displaced)
+        self.on(server).is_some_and(|place| place.displaced)
+    }
+
+    fn on(&self, server: ServerId) -> Option<&Place> {
+        self.places.iter().find(|place| place.server == server)
     }
 }
 
-/// Is a request of that client on its way to its server, or on to the leader? A cut link only delays it.
-fn travels(world: &World, client: &Client) -> bool {
-    let mut all = world.in_flight().chain(world.held_back());
-    all.any(|message| match &message.payload {
-        Payload::ToServer(_) => message.from == End::Client(client.id),
-        Payload::Peer(packet) => {
-            matches!(
-                packet,
-                zablab_sim::protocol::zab::packet::Packet::Request { .. }
-            )
-        }
-        Payload::ToClient(_) => false,
-    })
-}
-
-fn answer(client: &Client, entry: Option<usize>) -> Answer {
-    let Some(at) = entry else {
-        return Answer::NotSent;
-    };
+fn answer(client: &Client, at: usize) -> Answer {
     let asked = &client.history[at];
     let known = outcome(&asked.outcome);
     let read = |later: &Arc<Invocation>| {
@@ -370,14 +356,5 @@ fn answer(client: &Client, entry: Option<usize>) -> Answer {
     match known {
         OutcomeView::Unknown if client.history.iter().skip(at + 1).any(read) => Answer::ReadBack,
         known => Answer::Asked(known),
-    }
-}
-
-/// What a server has of the write in a column, or of the older ones.
-fn cell(row: &ServerRow, column: Option<usize>, folded: bool) -> Cell {
-    match column {
-        Some(at) => row.cells.get(at).copied().unwrap_or_default(),
-        None if folded => row.fold,
-        None => Cell::default(),
     }
 }

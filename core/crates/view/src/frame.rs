@@ -9,6 +9,8 @@
 
 use serde::Serialize;
 
+use super::writes::Place;
+use zablab_sim::world::World;
 use zablab_store::base::{ServerId, Text};
 
 pub use super::backup_transfers::{CargoView, Course};
@@ -19,7 +21,6 @@ pub use super::clients::{
 pub use super::cover::{BackupView, GapView, SpanView};
 pub use super::followed::{Answer, FollowedView, ReadView};
 pub use super::log_index::Damage;
-pub use super::own_logs::OwnPlace;
 pub use super::phase::{PhaseView, Say};
 pub use super::server_row::{
     Ballot, Cell, CellState, DiskRow, InLog, Power, ServerRow, SnapshotView, SyncView, VoteView,
@@ -210,6 +211,15 @@ pub struct Slot {
 }
 
 impl Slot {
+    pub(super) fn of(place: &Place, world: &World) -> Self {
+        Self {
+            server: place.server,
+            state: place.state,
+            durable: place.durable,
+            down: !world.host(place.server).is_up(),
+        }
+    }
+
     /// What the cell of a server counts for.
     pub fn new(server: ServerId, cell: Cell, down: bool) -> Self {
         let Cell { state, durable, .. } = if cell.rival { Cell::default() } else { cell };

@@ -5,8 +5,8 @@
 //! front end picks one.
 //!
 //! ```text
-//!   World, Monitor ──► bench ──► Frame      what the stage shows at one instant
 //!   World, Monitor, Notes ──► writes        where each write is, what became of it, what its client was told
+//!   Writes ──► bench ──► Frame              what the stage shows at one instant
 //!   Step ──► caption ──► Text               one sentence per thing that happened
 //!   Timeline ──► moves ──► Move              like events together, each with one line
 //!   Violation ──► breach ──► Text         what is wrong, and which assumption did not hold
@@ -14,12 +14,12 @@
 //!   Target                                  a name for what a reader points at
 //!   Step ──► past_decisions ──► phase, election_step   why votes changed, how learners are brought up to date
 //!   World, Step ──► backup_transfers        what is on its way between the disks and the vault
-//!   World, Monitor ──► followed            one write, from its client to the disks
+//!   Writes ──► followed                     one write, from its client to the disks
 //!   Columns ──► strip                       as many log columns as a window has room for
 //!   World ──► tree, znode, difference       one server's znodes, or two compared: pulled by a panel
 //!   World, Step ──► space_time              lines, columns, arrows: a window of the run, pulled
 //!   Host, Anatomy ──► disk                  one server's bytes, field by field: pulled by a panel
-//!   World, Monitor ──► ledger               what clients were told of their writes: pulled by a panel
+//!   Writes ──► ledger                       what clients were told of their writes: pulled by a panel
 //!   World, Monitor ──► vault                backups, what they are worth, what a disaster cost: pulled
 //!   Recovery ──► findings, import          what a real disk holds, and what a server makes of it
 //! ```
@@ -47,7 +47,6 @@ pub mod ledger;
 pub mod log_index;
 pub mod moves;
 pub mod next_step;
-pub mod own_logs;
 pub mod past_decisions;
 pub mod phase;
 mod quorum;
@@ -56,6 +55,7 @@ mod said;
 mod server_row;
 pub mod space_time;
 pub mod stage;
+mod stamp;
 pub mod status;
 pub mod strip;
 pub mod target;

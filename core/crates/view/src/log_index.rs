@@ -21,8 +21,8 @@ use std::sync::Arc;
 
 use serde::Serialize;
 
-use super::writes::Stamp;
-use zablab_store::base::{Order, ServerId, SessionId};
+use super::stamp::Stamp;
+use zablab_store::base::{Order, ServerId};
 use zablab_store::model::Zxid;
 use zablab_store::storage::log_writer::{HEADER_LEN, RECORD_FRAME};
 use zablab_store::storage::scan::{log_files, zxid_in_name};
@@ -73,8 +73,6 @@ pub struct Tail {
 pub struct Shelved {
     /// Its zxid.
     pub zxid: Zxid,
-    /// Session and number of its request: a zxid may have been given twice.
-    pub request: (SessionId, i32),
     /// It survives a power loss.
     pub durable: bool,
 }
@@ -126,7 +124,6 @@ struct Index {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Entry {
     zxid: Zxid,
-    request: (SessionId, i32),
     stamp: Stamp,
     end: u64,
     damage: Option<Damage>,
@@ -177,10 +174,10 @@ impl WholeLog {
         sound.map(|it| it.zxid)
     }
 
-    /// The newest snapshot that a power loss leaves whole.
-    pub(super) fn durable_snapshot(&self) -> Option<Zxid> {
-        let safe = self.snapshots.iter().rfind(|it| it.durable && it.sound);
-        safe.map(|it| it.zxid)
+    /// The snapshots that a power loss leaves whole, newest first.
+    pub(super) fn durable_snapshots(&self) -> impl Iterator<Item = Zxid> {
+        let newest = self.snapshots.iter().rev();
+        newest.filter(|it| it.durable && it.sound).map(|it| it.zxid)
     }
 }
 
@@ -196,9 +193,9 @@ impl Entry {
 }
 
 impl LogIndex {
-    /// Everything on the disk of a server.
-    pub(super) fn whole(&mut self, server: ServerId, disk: &Disk) -> WholeLog {
-        let snapshots = self.snapshots(server, disk);
+    /// Everything on the disk of a server. Only some releases load a snapshot that still has its temporary name.
+    pub(super) fn whole(&mut self, server: ServerId, disk: &Disk, with_tmp: bool) -> WholeLog {
+        let snapshots = self.snapshots(server, disk, with_tmp);
         let file = |(_, name): (Zxid, FileName)| {
             let index = self.index(server, &name, disk.content(&name)?);
             Some((Arc::clone(&index.entries), durable_end(disk, &name)))
@@ -211,7 +208,7 @@ impl LogIndex {
     pub fn tail(&mut self, server: ServerId, disk: &Disk, most: usize, until: Zxid) -> Tail {
         let logs = log_files(disk);
         let mut tail = Tail {
-            snapshots: self.snapshots(server, disk),
+            snapshots: self.snapshots(server, disk, true),
             ..Tail::default()
         };
         for (at, (_, name)) in logs.iter().enumerate().rev() {
@@ -236,7 +233,6 @@ impl LogIndex {
             let sound = newest.iter().filter(|e| e.damage.is_none());
             let sound = sound.map(|e| Shelved {
                 zxid: e.zxid,
-                request: e.request,
                 durable: e.end <= durable,
             });
             tail.records.splice(0..0, sound);
@@ -271,11 +267,12 @@ impl LogIndex {
         found
     }
 
-    fn snapshots(&mut self, server: ServerId, disk: &Disk) -> Vec<Snapshot> {
+    fn snapshots(&mut self, server: ServerId, disk: &Disk, with_tmp: bool) -> Vec<Snapshot> {
         let mut found = Vec::new();
         for name in disk.names() {
             let (zxid, content) = (zxid_in_name(&name, "snapshot"), disk.content(&name));
-            let Some(content) = content.filter(|_| zxid >= Zxid::ZERO) else {
+            let counts = zxid >= Zxid::ZERO && (with_tmp || !name.ends_with(".tmp"));
+            let Some(content) = content.filter(|_| counts) else {
                 continue;
             };
             let known = self.read.entry((server, name.clone())).or_default();
@@ -337,7 +334,6 @@ impl Index {
                 Ok(Ok(found)) => {
                     Arc::make_mut(&mut self.entries).push(Entry {
                         zxid: found.record.zxid(),
-                        request: found.record.txn.header.request(),
                         stamp: Stamp::of(&found.record),
                         end: found.end,
                         damage: None,
@@ -356,7 +352,6 @@ impl Index {
             let zxid = self.number(name, at);
             Arc::make_mut(&mut self.entries).push(Entry {
                 zxid,
-                request: Default::default(),
                 stamp: Stamp::default(),
                 end,
                 damage: Some(damage),
@@ -405,15 +400,20 @@ fn durable_end(disk: &Disk, name: &FileName) -> u64 {
     file.map_or(0, |file| file.durable_end())
 }
 
-/// All of a file, its name included, survives a power loss.
+/// All of a snapshot survives a power loss. A new name need not be durable when a whole snapshot had it before.
 fn is_durable(disk: &Disk, name: &FileName) -> bool {
     let whole = |file: zablab_store::storage::FileView<'_>| file.durable_end() >= file.data_end();
-    disk.name_is_durable(name) && disk.file(name).is_some_and(whole)
+    let had_it = || {
+        let before = disk.durable_content(name);
+        before.is_some_and(|content| Packing::of_name(name).looks_whole(content))
+    };
+    (disk.name_is_durable(name) || had_it()) && disk.file(name).is_some_and(whole)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
+    use zablab_store::base::SessionId;
     use zablab_store::model::{Epoch, Txn, TxnBody, TxnHeader};
     use zablab_store::storage::{LogWriter, SyncTarget, record};
 

@@ -289,6 +289,14 @@ impl<'a> Recall<'a> {
         lasts.map_or(0, |loss| loss.bytes)
     }
 
+    /// Up to where the last snapshot of a server with that zxid may hold effects, if beyond its own.
+    pub(super) fn fuzzy_to(&self, server: ServerId, zxid: Zxid) -> Option<Zxid> {
+        let mut done = self.memory.snapshots.iter();
+        let last = done.rfind(|s| s.at <= self.at && s.server == server && s.zxid == zxid);
+        last.map(|s| s.to)
+            .filter(|to| *to > zxid && !to.is_epoch_start())
+    }
+
     /// Up to where the snapshots of a server may hold effects, by the zxid in their names.
     pub(super) fn fuzzy(&self, server: ServerId) -> BTreeMap<Zxid, Zxid> {
         let done = self.memory.snapshots.iter();

@@ -1,65 +1,45 @@
 //! The line under the lens: who holds one transaction, and what follows from it.
 
-use super::clients::HISTORY;
-use super::followed::Followed;
-use super::frame::{CellState, ServerRow, Slot, Verdict};
+use super::frame::{CellState, Slot, Verdict};
 use super::quorum::disks_needed;
-use super::rows::{Fate, serves};
+use super::writes::{Fate, Gone, Place, Told, WriteState};
 use zablab_sim::protocol::Protocol;
 use zablab_sim::protocol::zab::peer::Part;
-use zablab_sim::world::{Client, Invocation, RequestOutcome, World};
+use zablab_sim::world::World;
 use zablab_store::base::Text;
-use zablab_store::model::{ErrorCode, Record, TxnBody, Zxid};
+use zablab_store::model::{TxnBody, Zxid};
 
-/// The verdict on `zxid`, which stands at `column` of the rows.
-pub(super) fn verdict(
-    world: &World,
-    rows: &[ServerRow],
-    column: usize,
-    zxid: Zxid,
-    fate: &Fate,
-) -> Verdict {
-    let protocol = world.config().protocol;
-    let fate = &Fate {
-        committed: fate.committed && fate.won != Some(false),
-        ..fate.clone()
-    };
-    let slot = |row: &ServerRow| {
-        let cell = row.cells.get(column).copied().unwrap_or_default();
-        Slot::new(row.id, cell, !row.power.has_memory())
-    };
-    let voters = rows.iter().filter(|row| !row.observer);
-    let slots: Vec<Slot> = voters.map(slot).collect();
-    let held = slots.iter().filter(|slot| slot.durable).count();
-    let (disks, needed) = ((held, slots.len()), disks_needed(world));
-    let quorum = held >= needed;
-    let mut cells = rows.iter().filter_map(|row| row.cells.get(column));
-    let is_anywhere = cells.clone().any(|cell| cell.state.is_held());
-    let told = cells.any(|cell| cell.told && !cell.other);
+/// The verdict on the write of the column of `zxid`.
+pub(super) fn verdict(world: &World, zxid: Zxid, write: &WriteState) -> Verdict {
+    let voters = write.places.iter();
+    let voters = voters.filter(|it| world.config().ensemble.is_voter(it.server));
     Verdict {
         zxid: zxid.into(),
-        majority: u8::try_from(needed).unwrap_or(u8::MAX),
-        fact: stray(world, rows, column, fate)
-            .unwrap_or_else(|| fact(disks, (quorum, protocol), fate, is_anywhere)),
-        reason: match is_anywhere || fate.committed || fate.overruled.is_some() {
-            true => reason(world, zxid, fate, told, quorum),
-            false => text!("no server has it any more", "已经没有服务器保存它"),
+        slots: voters.map(|place| Slot::of(place, world)).collect(),
+        majority: u8::try_from(disks_needed(world)).unwrap_or(u8::MAX),
+        fact: stray(world, write).unwrap_or_else(|| fact(world, write)),
+        reason: match write.fate {
+            Fate::Kept | Fate::AtRisk | Fate::Lost(Gone::NoDisk) => answer(write),
+            Fate::Lost(gone) | Fate::Dropped(gone) => gone.text(),
+            Fate::Open if write.has_committed_rival => text!(
+                "the committed write with this number is another",
+                "这个编号下提交的是另一个写入"
+            ),
+            Fate::Open | Fate::NotSent | Fate::OnItsWay | Fate::NeverProposed => {
+                waiting(world, zxid, write)
+            }
         },
-        slots,
     }
 }
 
 /// A write that the leader does not have, and that somebody shows all the same.
-fn stray(world: &World, rows: &[ServerRow], column: usize, fate: &Fate) -> Option<Text> {
-    let cell = |row: &&ServerRow| row.cells.get(column).map(|cell| cell.state);
-    let uncommitted = fate.record.as_ref().filter(|_| !fate.committed);
-    let served = |id| uncommitted.is_some_and(|it| serves(world.host(id), it));
-    let shows = rows
-        .iter()
-        .filter(|row| cell(row) == Some(CellState::Stray) || served(row.id));
-    let who = Text::list(shows.map(|row| row.id));
-    match (who.is_empty(), fate.committed) {
+fn stray(world: &World, write: &WriteState) -> Option<Text> {
+    let committed = write.fate.was_committed();
+    let shows = |it: &&Place| it.state == CellState::Stray || !committed && it.is_served(world);
+    let who = Text::list(write.places.iter().filter(shows).map(|it| it.server));
+    match (who.is_empty(), committed) {
         (true, _) => None,
+        (_, true) if write.fate.gone().is_none() && !write.durable_on.is_empty() => None,
         (_, true) => Some(
             text!("committed, but only in the data of {who}", "已提交，却只在 {who} 的数据里"; who),
         ),
@@ -69,120 +49,82 @@ fn stray(world: &World, rows: &[ServerRow], column: usize, fate: &Fate) -> Optio
     }
 }
 
-fn fact(
-    (held, all): (usize, usize),
-    (enough, protocol): (bool, Protocol),
-    fate: &Fate,
-    is_anywhere: bool,
-) -> Text {
-    match (fate.committed, enough) {
-        (true, _) if fate.overruled.is_some() || !is_anywhere => text!(
+fn fact(world: &World, write: &WriteState) -> Text {
+    let (held, all) = (write.durable_on.len(), world.config().ensemble.voters.len());
+    match write.fate {
+        Fate::Lost(_) => text!(
             "committed, but lost; on {held} of {all} disks",
             "已提交却丢失；{held}/{all} 台已落盘";
             held, all
         ),
-        (false, _) if fate.overruled.is_some() => {
+        Fate::Dropped(Gone::Overruled { .. } | Gone::Declared) => {
             text!("on {held} of {all} disks: no effect", "{held}/{all} 台已落盘，未生效"; held, all)
         }
-        (false, _) if fate.won == Some(false) || !is_anywhere => {
+        Fate::Open if !write.has_committed_rival => progress(world, held, all),
+        Fate::Dropped(Gone::NoDisk | Gone::Replaced | Gone::Displaced)
+        | Fate::Open
+        | Fate::NotSent
+        | Fate::OnItsWay
+        | Fate::NeverProposed => {
             text!("not committed; {held} of {all} disks", "未提交；{held}/{all} 台已落盘"; held, all)
         }
-        (true, _) => {
+        Fate::Kept | Fate::AtRisk => {
             text!("committed; {held} of {all} disks", "已提交；{held}/{all} 台已落盘"; held, all)
         }
-        (false, true) if protocol == Protocol::WaitForAll => {
-            text!("on all {all} disks", "{all} 台全部落盘"; all)
-        }
-        (false, false) if protocol == Protocol::WaitForAll => {
+    }
+}
+
+fn progress(world: &World, held: usize, all: usize) -> Text {
+    let waits_for_all = world.config().protocol == Protocol::WaitForAll;
+    match held >= disks_needed(world) {
+        true if waits_for_all => text!("on all {all} disks", "{all} 台全部落盘"; all),
+        false if waits_for_all => {
             text!("on {held} of {all} disks: all are needed", "{held}/{all} 台已落盘，须全部落盘"; held, all)
         }
-        (false, true) if held * 2 <= all => {
+        true if held * 2 <= all => {
             text!("on {held} of {all} disks: enough here", "{held}/{all} 台已落盘，这里就够了"; held, all)
         }
-        (false, true) => {
+        true => {
             text!("on {held} of {all} disks: a majority", "{held}/{all} 台已落盘，过半"; held, all)
         }
-        (false, false) => {
+        false => {
             text!("on {held} of {all} disks: no majority yet", "{held}/{all} 台已落盘，未过半"; held, all)
         }
     }
 }
 
-/// The request of a client that got OK under this number.
-fn got_ok(client: &Client, zxid: Zxid) -> Option<&Invocation> {
-    let mut newest = client.history.iter().rev().take(HISTORY);
-    let found = newest.find(|asked| {
-        matches!(&asked.outcome, RequestOutcome::Told { reply, txn: Some(txn), .. }
-            if *txn == zxid && reply.outcome() == ErrorCode::Ok)
-    });
-    found.map(|asked| &**asked)
+/// What the client of a committed write knows.
+fn answer(write: &WriteState) -> Text {
+    let body = write.record.as_ref().map(|record| &record.txn.body);
+    let refused = || text!("refused: it changes nothing", "被拒绝，不改变数据");
+    match (write.told, body) {
+        (Told::Ok(_), _) => text!("a client got OK for it", "已向客户端返回成功"),
+        (Told::Refused(_), _) | (_, Some(TxnBody::Error { .. })) => refused(),
+        (Told::Session, _) => text!("its client has the session", "客户端已有会话"),
+        (Told::Nobody, Some(TxnBody::CloseSession { .. })) => text!(
+            "the leader ended a session",
+            "由领导者结束会话，并非客户端请求"
+        ),
+        (Told::Unknown | Told::Expired, _) => {
+            text!("its client got no answer", "客户端没有收到响应")
+        }
+        (Told::Nobody | Told::Waiting, _) => {
+            text!("no client got OK for it yet", "尚未向客户端返回成功")
+        }
+    }
 }
 
-/// Has its client stopped waiting for an answer?
-fn is_unknown(world: &World, record: &Record) -> bool {
-    let asked = |client: &Client| {
-        let newest = client.history.iter().rev().take(HISTORY);
-        let mut its = newest.filter(|it| (it.session, it.cxid) == record.txn.header.request());
-        its.any(|it| matches!(it.outcome, RequestOutcome::Unknown { .. }))
-    };
-    world.clients().iter().any(asked)
-}
-
-fn reason(world: &World, zxid: Zxid, fate: &Fate, told: bool, quorum: bool) -> Text {
-    let record = fate.record.as_deref();
-    if let Some((epoch, leader)) = fate.overruled {
-        return text!("{leader} began e{epoch} without it", "{leader} 开始 e{epoch} 时没有它"; leader, epoch);
-    }
-    if fate.won == Some(false) {
-        return text!(
-            "the committed write with this number is another",
-            "这个编号下提交的是另一个写入"
-        );
-    }
-    if fate.committed {
-        let mut clients = world.clients().iter();
-        let asked = clients.find_map(|client| got_ok(client, zxid));
-        let same = |asked: &Invocation| {
-            record.is_some_and(|record| record.txn.header.request() == (asked.session, asked.cxid))
-        };
-        let is = |what: fn(&Followed) -> bool| {
-            let found = record.and_then(|record| Followed::by_record(world, record));
-            found.as_ref().is_some_and(what)
-        };
-        let refused = record.is_some_and(|it| matches!(it.txn.body, TxnBody::Error { .. }));
-        return match asked {
-            _ if told => text!("a client got OK for it", "已向客户端返回成功"),
-            Some(asked) if same(asked) => text!("a client got OK for it", "已向客户端返回成功"),
-            // The number was given twice.
-            Some(_) => text!(
-                "a client got OK for a write with this number",
-                "客户端收到过这个编号的成功答复"
-            ),
-            None if refused => text!("refused: it changes nothing", "被拒绝，不改变数据"),
-            None if is(|it| it.opens) => {
-                text!("its client has the session", "客户端已有会话")
-            }
-            None if is(Followed::is_by_leader) => {
-                text!(
-                    "the leader ended a session",
-                    "由领导者结束会话，并非客户端请求"
-                )
-            }
-            None if record.is_some_and(|record| is_unknown(world, record)) => {
-                text!("its client got no answer", "客户端没有收到响应")
-            }
-            None => text!("no client got OK for it yet", "尚未向客户端返回成功"),
-        };
-    }
+/// What a write that is not committed waits for.
+fn waiting(world: &World, zxid: Zxid, write: &WriteState) -> Text {
     let needed = disks_needed(world);
-    let leading = world
-        .hosts()
-        .iter()
-        .find_map(|host| match host.process.as_ref()?.part() {
-            Part::Leading(leading) => Some((host.id, leading.outstanding.get(&zxid)?.acks.len())),
-            _ => None,
-        });
-    match (leading, quorum) {
+    let leading = world.hosts().iter().find_map(|host| {
+        let Part::Leading(leading) = host.process.as_ref()?.part() else {
+            return None;
+        };
+        let proposal = leading.outstanding.get(&zxid)?;
+        (Some(&proposal.record) == write.record.as_ref()).then_some((host.id, proposal.acks.len()))
+    });
+    match (leading, write.durable_on.len() >= needed) {
         (Some((leader, acks)), _) => text!(
             "{leader} has {acks} of {needed} ACKs; the client still waits",
             "{leader} 收到 {acks}/{needed} 个 ACK，客户端还在等";

@@ -5,8 +5,10 @@ use std::sync::Arc;
 use super::branch_index::BranchIndex;
 use zablab_script::scenario::{Action, print, recorded};
 use zablab_sim::history::Timeline;
+use zablab_sim::world::World;
 use zablab_sim::world::{Command, Refusal, Step};
 use zablab_store::base::{Instant, Text};
+use zablab_view::writes::Writes;
 
 /// A future of the run.
 #[derive(Clone, Debug)]
@@ -32,6 +34,11 @@ pub(crate) struct BranchState {
 }
 
 impl BranchState {
+    /// The state of the writes at a world of this branch.
+    pub(crate) fn writes<'a>(&'a self, world: &'a World) -> Writes<'a> {
+        Writes::at(world, self.timeline.monitor(), &self.index.notes)
+    }
+
     /// The line that left no other one.
     pub(crate) fn main(timeline: Timeline, index: BranchIndex) -> Self {
         Self {

@@ -140,7 +140,7 @@ fn what_another_belief_loses_zookeeper_had_not_promised() {
 /// What the servers show of the write that is followed: its number there, and whether another stands in its place.
 fn own_places(frame: &Frame) -> Vec<(Option<u32>, bool)> {
     let write = frame.followed.as_ref().expect("there is a write");
-    let places = write.own.iter();
+    let places = write.places.iter();
     places
         .map(|own| (own.zxid.map(|zxid| zxid.counter), own.displaced))
         .collect()
@@ -175,7 +175,11 @@ fn sorted_by_time_one_write_has_two_numbers() {
         [(Some(5), false), (Some(4), true), (Some(4), true)]
     );
     let beside = lab.beside().expect("it compares").frame;
-    assert_eq!(own_places(&beside), [], "a leader numbered it for all");
+    assert_eq!(
+        own_places(&beside),
+        [(Some(5), false); 3],
+        "a leader numbered it for all"
+    );
     let write = beside.followed.as_ref().expect("there is a write");
     assert!(write.is_final && write.undone.is_empty());
 }

@@ -28,6 +28,7 @@ mod truth;
 mod vault;
 mod what_if;
 mod work;
+mod writes;
 
 use std::sync::Arc;
 

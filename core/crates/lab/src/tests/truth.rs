@@ -20,7 +20,8 @@ use zablab_store::storage::scan::log_files;
 use zablab_store::storage::{LogFile, ReadFiles, recover};
 use zablab_store::tree::DataTree;
 use zablab_view::frame::{Cell, CellState, Frame, InLog, OutcomeView, ServerRow};
-use zablab_view::ledger::{Fate, in_column};
+use zablab_view::ledger::Fate;
+use zablab_view::writes::WriteId;
 
 /// What the newest write of each znode made of it.
 type Newest = BTreeMap<String, (Zxid, bool)>;
@@ -217,7 +218,6 @@ fn the_picture_says_what_data_disks_and_roles_say() {
 /// Where the bench, the story and the list of writes say different things of one write.
 fn disagreements(lab: &mut Lab) -> Vec<String> {
     let (frame, ledger) = (lab.frame(), lab.ledger());
-    let monitor = lab.run.branch().timeline.monitor();
     let world = &lab.run.branch().timeline.here().expect("a moment").world;
     let mut wrong = Vec::new();
     for story in frame.followed.iter().chain(frame.named.iter().flatten()) {
@@ -229,12 +229,9 @@ fn disagreements(lab: &mut Lab) -> Vec<String> {
         }
     }
     for (at, zx) in frame.columns.shown.iter().enumerate() {
-        let first = in_column(world, monitor, Zxid::from(*zx)).map(|it| it.txn.header.request());
-        let row = ledger.rows.iter().find(|row| {
-            let client = &world.clients()[usize::from(row.client.0)];
-            let asked = &client.history[row.entry as usize];
-            row.zxid == Some(*zx) && first == Some((asked.session, asked.cxid))
-        });
+        let named = lab.run.branch().writes(world).named_by(Zxid::from(*zx));
+        let mut rows = ledger.rows.iter();
+        let row = rows.find(|row| WriteId::request(row.client, row.entry) == named);
         let Some(row) = row.filter(|_| !frame.servers[0].alone) else {
             continue;
         };

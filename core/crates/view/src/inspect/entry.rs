@@ -1,12 +1,17 @@
 //! A transaction: on one server, and on all.
 
 use super::source::{Paper, Source};
-use super::{Inspection, Look, Txn, words};
-use crate::frame::{Cell, CellState, ServerRow, Zx};
+use super::{Inspection, Look, words};
+use crate::frame::{CellState, Zx};
+use crate::quorum;
 use crate::target::Target;
 use crate::text::packet;
+use crate::writes::{Fate, Told, WriteState};
+use zablab_sim::protocol::Protocol;
 use zablab_sim::protocol::zab::peer::Part;
+use zablab_sim::world::World;
 use zablab_store::base::{ServerId, Text};
+use zablab_store::model::Record;
 use zablab_store::storage::codec;
 
 /// Frame and end byte of a record in a log.
@@ -14,26 +19,24 @@ const FRAME: usize = 13;
 
 /// The transaction in the log of one server.
 pub(super) fn on_server(server: ServerId, zx: Zx, look: &Look<'_>) -> Option<Inspection> {
-    let row = look.frame.servers.iter().find(|row| row.id == server)?;
-    let txn = look.txn?;
-    let cell = cell(look, row, zx);
-    let about = cell.map_or_else(|| text!("decided long ago", "早已确定"), words::cell);
+    let write = look.write?;
+    let place = write.places.iter().find(|it| it.server == server)?;
+    let cell = place.cell(write.told);
+    let about = words::cell(cell);
     let title = text!("{zx} on {server}", "{server} 上的 {zx}"; zx, server);
     let mut it = Inspection::new(title, about.clone());
     it.row(text!("here", "此处"), about);
-    if let Some(cell) = cell {
-        it.row(
-            text!("survives a power loss", "断电后仍在"),
-            words::yes_no(cell.durable),
-        );
-        it.row(
-            text!("it returned OK to a client", "由它返回成功"),
-            words::yes_no(cell.told),
-        );
-        reason(&mut it, cell.state);
-    }
-    general(&mut it, zx, txn);
-    holders(&mut it, look, zx);
+    it.row(
+        text!("survives a power loss", "断电后仍在"),
+        words::yes_no(cell.durable),
+    );
+    it.row(
+        text!("it returned OK to a client", "由它返回成功"),
+        words::yes_no(cell.told),
+    );
+    reason(&mut it, cell.state);
+    general(&mut it, zx, write.record.as_ref()?, write);
+    holders(&mut it, look, write);
     it.near(
         text!("{zx} on all servers", "所有服务器上的 {zx}"; zx),
         Target::Transaction(zx),
@@ -44,22 +47,16 @@ pub(super) fn on_server(server: ServerId, zx: Zx, look: &Look<'_>) -> Option<Ins
 
 /// The transaction on all servers.
 pub(super) fn everywhere(zx: Zx, look: &Look<'_>) -> Option<Inspection> {
-    let txn = look.txn?;
-    let about = match (txn.committed, txn.told) {
-        (_, Some(_)) => text!("committed, client got OK", "已提交，已返回成功"),
-        (Some(_), None) => text!("committed, no client got OK yet", "已提交，尚未返回成功"),
-        (None, _) => text!("not committed", "未提交"),
-    };
-    let mut it = Inspection::new(Text::same(zx.to_string()), about);
-    general(&mut it, zx, txn);
-    for row in &look.frame.servers {
-        if let Some(cell) = cell(look, row, zx) {
-            it.row(Text::same(row.id.to_string()), words::cell(cell));
-        }
+    let write = look.write?;
+    let mut it = Inspection::new(Text::same(zx.to_string()), heading(write));
+    general(&mut it, zx, write.record.as_ref()?, write);
+    for place in &write.places {
+        let cell = place.cell(write.told);
+        it.row(Text::same(place.server.to_string()), words::cell(cell));
     }
-    holders(&mut it, look, zx);
+    holders(&mut it, look, write);
     it.because(
-        text!("It is committed when the leader has ACKs from a majority. Later leaders are elected by a majority too, and two majorities always share a server.", "领导者收到过半的 ACK，它就提交了。以后的领导者也要过半的服务器选出，而两个“过半”至少重叠一台服务器。"),
+        rule(look.world),
         Source::of_phase("Leader.tryToCommit", Paper::Broadcast),
     );
     for row in &look.frame.servers {
@@ -72,51 +69,87 @@ pub(super) fn everywhere(zx: Zx, look: &Look<'_>) -> Option<Inspection> {
     Some(it)
 }
 
-/// What the bench shows of it, when it has a column.
-fn cell(look: &Look<'_>, row: &ServerRow, zx: Zx) -> Option<Cell> {
-    let at = look.frame.columns.shown.iter().position(|z| *z == zx)?;
-    row.cells.get(at).copied()
+fn heading(write: &WriteState) -> Text {
+    let got_ok = matches!(write.told, Told::Ok(_));
+    match write.fate {
+        Fate::Kept | Fate::AtRisk if got_ok => {
+            text!("committed, client got OK", "已提交，已返回成功")
+        }
+        Fate::Kept | Fate::AtRisk => {
+            text!("committed, no client got OK yet", "已提交，尚未返回成功")
+        }
+        Fate::Lost(gone) if got_ok => {
+            text!("lost, although its client got OK: {why}", "已返回成功，却丢失了：{why}"; why = gone.text())
+        }
+        Fate::Lost(gone) => {
+            text!("committed, but lost: {why}", "已提交却丢失：{why}"; why = gone.text())
+        }
+        Fate::Dropped(gone) => text!("not committed: {why}", "未提交：{why}"; why = gone.text()),
+        Fate::Open | Fate::NotSent | Fate::OnItsWay | Fate::NeverProposed => {
+            text!("not committed", "未提交")
+        }
+    }
 }
 
-fn general(it: &mut Inspection, zx: Zx, txn: Txn<'_>) {
+/// When a write is committed in this run.
+fn rule(world: &World) -> Text {
+    match world.config().protocol {
+        Protocol::Zab if quorum::half_decides(world) => text!(
+            "In this run half of the voters are enough to commit it, and to elect a leader. Two halves may share no server, so a later leader may not have it.",
+            "这次运行中，半数的投票者就能提交，也能选出领导者。两个“半数”可能没有共同的服务器，所以以后的领导者可能没有它。"
+        ),
+        Protocol::Zab => text!(
+            "It is committed when the leader has ACKs from a majority. Later leaders are elected by a majority too, and two majorities always share a server.",
+            "领导者收到过半的 ACK，它就提交了。以后的领导者也要过半的服务器选出，而两个“过半”至少重叠一台服务器。"
+        ),
+        Protocol::WaitForAll => text!(
+            "In this run it is committed when the leader has ACKs from all voters.",
+            "这次运行中，领导者收到所有投票者的 ACK，它才提交。"
+        ),
+        Protocol::ByTimestamp | Protocol::Gossip => text!(
+            "This run has no leader. Each server carries it out by itself, under a number of its own.",
+            "这次运行没有领导者。每台服务器各自执行它，并各自编号。"
+        ),
+    }
+}
+
+fn general(it: &mut Inspection, zx: Zx, record: &Record, write: &WriteState) {
     it.zxid(Text::same("zxid"), zx);
-    it.plain(text!("what", "内容"), packet::txn(txn.record));
-    let header = &txn.record.txn.header;
+    it.plain(text!("what", "内容"), packet::txn(record));
+    let header = &record.txn.header;
     it.plain(
         text!("session, request", "会话，请求号"),
         format!("{}, {}", header.session, header.cxid),
     );
-    let bytes = codec::encode_txn(&txn.record.txn).len() + FRAME;
+    let bytes = codec::encode_txn(&record.txn).len() + FRAME;
     it.plain(text!("in a log", "在日志中"), format!("{bytes} B"));
-    let at =
-        |step: Option<u64>| step.map_or_else(words::none, |s| Text::same(format!("#{}", s + 1)));
-    it.row(text!("first seen in", "首次出现于"), at(Some(txn.seen)));
-    it.row(text!("committed in", "提交于"), at(txn.committed));
-    it.row(text!("client got OK in", "返回成功于"), at(txn.told));
+    let at = |step: Option<u64>| step.map_or_else(words::none, |s| Text::same(format!("#{s}")));
+    it.row(text!("first seen in", "首次出现于"), at(write.proposed_in));
+    it.row(text!("committed in", "提交于"), at(write.committed_in));
+    let ok = write
+        .answered_in
+        .filter(|_| matches!(write.told, Told::Ok(_)));
+    it.row(text!("client got OK in", "返回成功于"), at(ok));
 }
 
 /// Whose disks hold it, and whose acknowledgements a leader has.
-fn holders(it: &mut Inspection, look: &Look<'_>, zx: Zx) {
-    let voters = look.frame.servers.iter().filter(|row| !row.observer);
-    let held = voters.filter(|row| cell(look, row, zx).is_some_and(|c| c.durable));
-    let held: Vec<ServerId> = held.map(|row| row.id).collect();
-    if look.frame.columns.shown.contains(&zx) {
-        let (count, needed) = (held.len(), look.frame.ensemble.majority);
-        let names = words::list(held);
-        it.row(
-            text!("on disk at", "已落盘的服务器"),
-            text!(
-                "{names} ({count}; {needed} are needed)",
-                "{names}（{count} 台，需要 {needed} 台）";
-                names, count, needed
-            ),
-        );
-    }
+fn holders(it: &mut Inspection, look: &Look<'_>, write: &WriteState) {
+    let (count, needed) = (write.durable_on.len(), look.frame.ensemble.majority);
+    let names = words::list(write.durable_on.iter());
+    it.row(
+        text!("on disk at", "已落盘的服务器"),
+        text!(
+            "{names} ({count}; {needed} are needed)",
+            "{names}（{count} 台，需要 {needed} 台）";
+            names, count, needed
+        ),
+    );
     for host in look.world.hosts() {
         let Some(Part::Leading(leading)) = host.process.as_ref().map(|p| p.part()) else {
             continue;
         };
-        if let Some(proposal) = leading.outstanding.get(&zx.into()) {
+        let proposal = write.zxid.and_then(|zxid| leading.outstanding.get(&zxid));
+        if let Some(proposal) = proposal.filter(|it| Some(&it.record) == write.record.as_ref()) {
             let acks = words::list(proposal.acks.iter());
             let name = host.id;
             it.row(

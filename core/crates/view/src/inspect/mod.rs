@@ -26,19 +26,17 @@ mod step;
 mod vault;
 mod words;
 
-use std::sync::Arc;
-
 pub use operation::{Change, Offer, Offers, Operation};
 pub use source::Source;
 
 use super::caption::Caption;
 use super::frame::Frame;
 use super::target::Target;
+use crate::writes::WriteState;
 use zablab_sim::history::MessageTrace;
 use zablab_sim::protocol::Decision;
 use zablab_sim::world::{Step, World};
 use zablab_store::base::{ServerId, Text};
-use zablab_store::model::Record;
 
 /// Something looked at closely.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -119,8 +117,8 @@ pub struct Look<'a> {
     pub trace: Option<&'a MessageTrace>,
     /// The step, for a target that is one.
     pub step: Option<Seen<'a>>,
-    /// The transaction, for a target that is one.
-    pub txn: Option<Txn<'a>>,
+    /// The write, for a target that is a transaction.
+    pub write: Option<&'a WriteState>,
     /// Decisions that concern the target, oldest first, each with its step.
     pub decisions: &'a [(u64, ServerId, Decision)],
 }
@@ -134,19 +132,6 @@ pub struct Seen<'a> {
     pub sender: Option<u64>,
     /// The one before it on the same line of time.
     pub before: Option<u64>,
-}
-
-/// A transaction that is looked at, as far as it was known by then.
-#[derive(Clone, Copy)]
-pub struct Txn<'a> {
-    /// The transaction.
-    pub record: &'a Arc<Record>,
-    /// The step that showed it first.
-    pub seen: u64,
-    /// The step that committed it.
-    pub committed: Option<u64>,
-    /// The step in which a client was told of it.
-    pub told: Option<u64>,
 }
 
 impl Inspection {

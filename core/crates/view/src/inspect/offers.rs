@@ -408,7 +408,7 @@ fn what_if(message: u64) -> Offers {
 
 /// What if this server had died around this transaction? The trap is set before anybody knew of it.
 fn fates(server: ServerId, zx: Zx, look: &Look<'_>) -> Vec<Offers> {
-    let Some(txn) = look.txn else {
+    let Some(seen) = look.write.and_then(|write| write.proposed_in) else {
         return Vec::new();
     };
     let around = [
@@ -430,7 +430,7 @@ fn fates(server: ServerId, zx: Zx, look: &Look<'_>) -> Vec<Offers> {
             zxid: Some(zx.into()),
         };
         let change = Change::Done {
-            after: txn.seen,
+            after: seen - 1,
             command,
         };
         let id = format!("what-if-{}", point.word());

@@ -288,7 +288,7 @@ impl Reader<'_> {
         });
         let state = last.map(|entry| self.writes.of_request(client.id, entry, self.logs));
         Client {
-            view: clients::views(self.world, None, &[]).swap_remove(usize::from(client.id.0)),
+            view: clients::as_it_believes(self.world, client),
             has_lost: state.is_some_and(|it| it.is_broken_promise()),
             whole: client.clone(),
         }

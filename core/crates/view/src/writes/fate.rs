@@ -3,25 +3,27 @@
 //! A committed write is kept as long as a majority of disks would bring it back. It is lost when no server has it, or when
 //! the newest established leader began without it: then no server that follows this leader will ever have it.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use serde::Serialize;
 
 use super::Writes;
 use super::holder::has_in_data;
-use super::id::{Stamp, WriteId};
+use super::id::WriteId;
 use super::notes::{Leader, key};
 use super::place::Place;
 use crate::log_index::LogIndex;
 use crate::quorum;
-use zablab_sim::protocol::ClientPacket;
+use crate::stamp::Stamp;
+use zablab_sim::protocol::Protocol;
 use zablab_sim::protocol::zab::Peer;
-use zablab_sim::protocol::zab::packet::{Caller, Packet};
-use zablab_sim::protocol::zab::peer::Part;
 use zablab_sim::protocol::zab::state::{Phase, Role};
-use zablab_sim::world::{End, Host, Invocation, Payload, RequestOutcome};
-use zablab_store::base::{ClientId, ServerId};
+use zablab_sim::world::vault::Backup;
+use zablab_sim::world::{Host, RequestOutcome};
+use zablab_store::base::{Gather, ServerId, Text};
 use zablab_store::model::{Epoch, ErrorCode, Record, TxnBody, Zxid};
+use zablab_store::storage::{LastLog, scan};
 
 /// One write at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -40,6 +42,8 @@ pub struct WriteState {
     pub places: Vec<Place>,
     /// The voters whose disks have it after a power loss.
     pub durable_on: Vec<ServerId>,
+    /// Another write with its zxid is committed.
+    pub has_committed_rival: bool,
     /// The number of steps after which it was proposed, or found on a disk.
     pub proposed_in: Option<u64>,
     /// The number of steps after which it was committed in this run.
@@ -128,10 +132,35 @@ impl Fate {
     }
 }
 
+impl Gone {
+    /// The reason as a part of a sentence.
+    pub fn text(self) -> Text {
+        match self {
+            Self::NoDisk => text!("no server has it any more", "已经没有服务器保存它"),
+            Self::Declared => text!("a restore gave it up", "还原时已放弃它"),
+            Self::Replaced => text!(
+                "another write has its zxid now",
+                "它的 zxid 已属于另一个写入"
+            ),
+            Self::Displaced => text!(
+                "a write that knew nothing of it replaced it",
+                "它被另一个不知情的写入覆盖"
+            ),
+            Self::Overruled { leader, epoch } => {
+                text!("{leader} began e{epoch} without it", "{leader} 开始 e{epoch} 时没有它"; leader, epoch)
+            }
+        }
+    }
+}
+
 impl WriteState {
-    /// Whether it is lost although its client got an OK.
-    pub const fn is_broken_promise(&self) -> bool {
-        matches!((self.fate, self.told), (Fate::Lost(_), Told::Ok(_)))
+    /// Whether it is lost although its client got an OK. The end of a session is nothing to lose.
+    pub fn is_broken_promise(&self) -> bool {
+        let is_of_session = self
+            .record
+            .as_ref()
+            .is_some_and(|it| it.txn.body.is_of_session());
+        matches!((self.fate, self.told), (Fate::Lost(_), Told::Ok(_))) && !is_of_session
     }
 
     /// What a server has of it.
@@ -166,12 +195,14 @@ impl<'a> Writes<'a> {
         };
         let place = |host: &Host| match &txn {
             None => Place::missing(host.id),
-            Some(txn) if self.has_leader() => self.place_of(self.holder(host.id, logs), txn),
-            Some(_) => self.place_without_leader(self.holder(host.id, logs), id),
+            Some(txn) if self.has_leader() => self.place_of(&self.holder(host.id, logs), txn),
+            Some(_) => self.place_without_leader(&self.holder(host.id, logs), id),
         };
         let places: Vec<Place> = self.world.hosts().iter().map(place).collect();
         let ensemble = &self.world.config().ensemble;
-        let durable = places.iter().filter(|it| it.durable && !it.displaced);
+        // Once a write is displaced everywhere, its records bring nothing back.
+        let stands = places.iter().any(Place::stands);
+        let durable = places.iter().filter(|it| it.durable && stands);
         let durable = durable.map(|it| it.server);
         let durable_on: Vec<ServerId> = durable.filter(|it| ensemble.is_voter(*it)).collect();
         let records = self.notes.records(id, self.steps());
@@ -199,6 +230,7 @@ impl<'a> Writes<'a> {
             told: self.told(id),
             places,
             durable_on,
+            has_committed_rival: txn.is_some_and(|txn| self.has_committed_rival(&txn)),
             proposed_in: records.first().map(|(at, _)| *at),
             committed_in,
             answered_in: self.notes.answered_in(id, self.steps()),
@@ -246,11 +278,35 @@ impl<'a> Writes<'a> {
         record.map_or(WriteId::Unread(zxid), |record| self.id_of(record))
     }
 
-    /// Whether a write is part of the history that ends at `end`, as that of a snapshot or a backup does. A lower zxid
-    /// alone proves nothing, because the leader of a later epoch may have begun without it.
-    pub fn is_in_history(&self, id: WriteId, end: Zxid) -> bool {
-        let record = self.record(id);
-        record.is_some_and(|record| self.leads_to(&self.txn(record), end))
+    /// Whether a backup has a write. A lower zxid alone proves nothing: the leader of a later epoch may have begun without
+    /// the write, and another write may have its zxid.
+    pub fn is_in_backup(&self, id: WriteId, backup: &Backup) -> bool {
+        let Some(record) = self.record(id) else {
+            return false;
+        };
+        let zxid = record.zxid();
+        let has_another = || {
+            let mut logged = scan::records(&backup.files, zxid, LastLog::MayBeTorn);
+            let first = logged.next().and_then(Result::ok);
+            first.is_some_and(|it| it.record.zxid() == zxid && self.id_of(&it.record) != id)
+        };
+        let is_shared = self.with_zxid(zxid).nth(1).is_some();
+        self.leads_to(&self.txn(record), backup.zxid) && !(is_shared && has_another())
+    }
+
+    /// Of the newest `most` committed writes, those that a client was told of, and all such that a restore gave up.
+    pub fn confirmed(&self, most: usize) -> Vec<WriteId> {
+        let newest = self
+            .notes
+            .commit_order(self.steps())
+            .iter()
+            .rev()
+            .take(most);
+        let given_up = self.notes.given_up(self.steps());
+        let all = newest.map(|(_, key)| key).chain(given_up);
+        let ids = all.map(|(_, stamp)| self.notes.id_of(*stamp));
+        let told = ids.filter(|id| matches!(self.told(*id), Told::Ok(_) | Told::Session));
+        told.gather::<BTreeSet<WriteId>>().into_iter().collect()
     }
 
     pub(super) fn leads_to(&self, txn: &Txn<'_>, end: Zxid) -> bool {
@@ -306,6 +362,9 @@ impl<'a> Writes<'a> {
         let leaders = self.notes.leaders(self.steps()).iter();
         let newest = leaders.max_by_key(|(_, leader)| leader.epoch);
         let lacks = newest.filter(|it| txn.zxid.epoch() < it.1.epoch && !began_with(it, &txn));
+        // A joint restore brings back what the leaders before it went on without.
+        let restored_in = self.notes.restored_in(self.steps());
+        let lacks = lacks.filter(|(since, _)| !txn.is_committed || restored_in < Some(*since));
         let lacks = lacks.filter(|_| !self.is_kept_by_older_leader(txn.zxid));
         txn.overruled = lacks.map(|(_, leader)| (leader.epoch, leader.id));
         txn
@@ -326,8 +385,12 @@ impl<'a> Writes<'a> {
     fn gone(&self, txn: &Txn<'a>, places: &[Place]) -> Option<Gone> {
         let is_anywhere = places.iter().any(Place::stands);
         if !self.has_leader() {
+            // A server that has not had it yet carries it out last, whatever its time is.
+            let is_awaited = self.world.config().protocol == Protocol::ByTimestamp
+                && !places.iter().all(Place::is_held);
             return match places.iter().any(|it| it.displaced) {
                 _ if is_anywhere => None,
+                true if is_awaited => None,
                 true => Some(Gone::Displaced),
                 false => Some(Gone::NoDisk),
             };
@@ -338,11 +401,7 @@ impl<'a> Writes<'a> {
         };
         // A backup that every server has loaded decides between two writes with one zxid, whatever the logs say.
         let is_in_all_data = |record: &Arc<Record>| {
-            let mut up = self
-                .world
-                .hosts()
-                .iter()
-                .filter_map(|it| it.process.as_ref());
+            let mut up = self.peers();
             let has = |peer| has_in_data(peer, record) == Some(true);
             up.next().is_some_and(has) && up.all(has)
         };
@@ -357,7 +416,7 @@ impl<'a> Writes<'a> {
             return Some(Gone::Replaced);
         }
         match txn.overruled {
-            None if is_anywhere || self.is_being_proposed(txn) => None,
+            None if is_anywhere || txn.record.is_some_and(|it| self.is_being_proposed(it)) => None,
             _ if txn.is_given_up => Some(Gone::Declared),
             _ if has_rival && !is_anywhere && !self.is_newest(txn) => Some(Gone::Replaced),
             Some((epoch, leader)) => Some(Gone::Overruled {
@@ -368,60 +427,15 @@ impl<'a> Writes<'a> {
         }
     }
 
+    fn has_committed_rival(&self, txn: &Txn<'a>) -> bool {
+        let mut rivals = self
+            .with_zxid(txn.zxid)
+            .filter(|it| Some(Stamp::of(it)) != txn.stamp);
+        self.has_leader() && rivals.any(|it| self.txn(it).is_committed)
+    }
+
     fn is_newest(&self, txn: &Txn<'a>) -> bool {
         self.with_zxid(txn.zxid).next().map(|it| Stamp::of(it)) == txn.stamp
-    }
-
-    /// A proposal still arrives when its leader has died, and a follower that waits for its disk reads it later.
-    fn is_being_proposed(&self, txn: &Txn<'a>) -> bool {
-        let carries = |packet: &Packet| match packet {
-            Packet::Proposal(record) | Packet::Inform(record) => Some(record) == txn.record,
-            _ => false,
-        };
-        let is_unread = |host: &Host| match host.process.as_ref().map(Peer::part) {
-            Some(Part::Learning(learning)) => learning.stalled.iter().any(carries),
-            _ => false,
-        };
-        let mut flying = self.world.in_flight();
-        flying.any(|it| matches!(&it.payload, Payload::Peer(packet) if carries(packet)))
-            || self.world.hosts().iter().any(is_unread)
-    }
-
-    fn before_proposal(&self, id: WriteId) -> Fate {
-        let (WriteId::Request { client, .. }, Some(asked)) = (id, self.invocation(id)) else {
-            return Fate::NotSent;
-        };
-        let Some(server) = asked.server else {
-            return Fate::NotSent;
-        };
-        let host = self.world.host(server);
-        let is_connected = !self.world.clients()[usize::from(client.0)].holds_dead_connection();
-        let may_be_queued = match asked.outcome {
-            RequestOutcome::Told { .. } => return Fate::NeverProposed,
-            RequestOutcome::Pending => is_connected && host.is_up(),
-            RequestOutcome::Unknown { .. } | RequestOutcome::Expired { .. } => false,
-        };
-        // A paused process reads what has reached it when it goes on.
-        let leader = host.process.as_ref().and_then(|peer| peer.status().leader);
-        let is_paused = host.paused || leader.is_some_and(|it| self.world.host(it).paused);
-        match may_be_queued || is_paused || self.is_on_a_wire(client, asked) {
-            true => Fate::OnItsWay,
-            false => Fate::NeverProposed,
-        }
-    }
-
-    /// A link that is cut only delays a message.
-    fn is_on_a_wire(&self, client: ClientId, asked: &Invocation) -> bool {
-        let is_it = |caller: &Caller| (caller.session, caller.cxid) == (asked.session, asked.cxid);
-        let mut all = self.world.in_flight().chain(self.world.held_back());
-        all.any(|message| match &message.payload {
-            Payload::ToServer(ClientPacket::Request { cxid, .. }) => {
-                message.from == End::Client(client) && *cxid == asked.cxid
-            }
-            Payload::Peer(Packet::Request { caller, .. }) => is_it(caller),
-            Payload::Peer(Packet::Stamped(write)) => is_it(&write.caller),
-            _ => false,
-        })
     }
 }
 

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use crate::log_index::{Damage, LogIndex, Logged, WholeLog};
 use crate::past_decisions::Recall;
+use zablab_sim::protocol::Config;
 use zablab_sim::protocol::zab::Peer;
 use zablab_sim::protocol::zab::peer::Part;
 use zablab_sim::protocol::zab::state::Status;
@@ -13,26 +14,66 @@ use zablab_store::base::Gather;
 use zablab_store::model::{Epoch, Record, TxnBody, Zxid};
 use zablab_store::storage::epochs;
 
+/// What is costly to find out about a server. It borrows nothing, so that [`super::Writes`] can keep it and stay covariant.
+pub(super) struct Contents {
+    log: WholeLog,
+    durable_snapshot: Option<Zxid>,
+    queued: BTreeMap<Zxid, Arc<Record>>,
+    cut: Vec<Zxid>,
+}
+
 /// One server at one moment.
 pub(super) struct Holder<'a> {
     pub(super) host: &'a Host,
     pub(super) status: Option<Status>,
-    pub(super) log: WholeLog,
+    pub(super) log: &'a WholeLog,
+    /// The snapshot that a recovery after a power loss would begin with.
+    pub(super) durable_snapshot: Option<Zxid>,
     /// Transactions that its process has received and not yet applied or appended.
-    pub(super) queued: BTreeMap<Zxid, &'a Arc<Record>>,
+    pub(super) queued: &'a BTreeMap<Zxid, Arc<Record>>,
     /// Zxids that it cut from its log lately.
-    pub(super) cut: Vec<Zxid>,
+    pub(super) cut: &'a [Zxid],
+}
+
+impl Contents {
+    pub(super) fn of(
+        host: &Host,
+        config: &Config,
+        recall: Recall<'_>,
+        logs: &mut LogIndex,
+    ) -> Self {
+        let options = config.recover_options();
+        let log = logs.whole(host.id, &host.disk, options.tmp_counts);
+        // A recovery may refuse a fuzzy snapshot when the log ends before the last write that is in it.
+        let is_repaired = |zxid: &Zxid| {
+            let to = recall
+                .fuzzy_to(host.id, *zxid)
+                .filter(|_| options.snapshot_must_be_repaired);
+            to.is_none_or(|to| {
+                log.records()
+                    .rfind(|it| it.durable)
+                    .is_some_and(|it| it.zxid >= to)
+            })
+        };
+        let durable_snapshot = log.durable_snapshots().find(is_repaired);
+        Self {
+            log,
+            durable_snapshot,
+            queued: host.process.as_ref().map(queued).unwrap_or_default(),
+            cut: recall.ghosts(host.id),
+        }
+    }
 }
 
 impl<'a> Holder<'a> {
-    pub(super) fn of(host: &'a Host, recall: Recall<'_>, logs: &mut LogIndex) -> Self {
-        let peer = host.process.as_ref();
+    pub(super) fn new(host: &'a Host, contents: &'a Contents) -> Self {
         Self {
             host,
-            status: peer.map(Peer::status),
-            log: logs.whole(host.id, &host.disk),
-            queued: peer.map(queued).unwrap_or_default(),
-            cut: recall.ghosts(host.id),
+            status: host.process.as_ref().map(Peer::status),
+            log: &contents.log,
+            durable_snapshot: contents.durable_snapshot,
+            queued: &contents.queued,
+            cut: &contents.cut,
         }
     }
 
@@ -78,7 +119,7 @@ impl<'a> Holder<'a> {
     }
 }
 
-fn queued(peer: &Peer) -> BTreeMap<Zxid, &Arc<Record>> {
+fn queued(peer: &Peer) -> BTreeMap<Zxid, Arc<Record>> {
     let mut records: Vec<&Arc<Record>> = peer.pipeline().queued().map(|it| &it.record).collect();
     match peer.part() {
         Part::Looking => {}
@@ -87,7 +128,10 @@ fn queued(peer: &Peer) -> BTreeMap<Zxid, &Arc<Record>> {
             records.extend(learning.pending.iter().chain(learning.not_logged.iter()));
         }
     }
-    records.into_iter().map(|it| (it.zxid(), it)).gather()
+    records
+        .into_iter()
+        .map(|it| (it.zxid(), Arc::clone(it)))
+        .gather()
 }
 
 /// Whether a write to one znode is in the data of a server. There is no answer when a later write hides it, or when it

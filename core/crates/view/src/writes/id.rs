@@ -2,8 +2,9 @@
 
 use std::fmt;
 
-use zablab_store::base::{ClientId, Mix};
-use zablab_store::model::{Record, Zxid};
+use crate::stamp::Stamp;
+use zablab_store::base::ClientId;
+use zablab_store::model::Zxid;
 
 /// A write, from before it is sent until after it is lost. It is not [`zablab_store::base::WriteId`], which numbers fsyncs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -22,10 +23,6 @@ pub enum WriteId {
     Unread(Zxid),
 }
 
-/// A hash of those parts of a transaction that every server keeps, also where each gives it a zxid of its own.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
-pub struct Stamp(u64);
-
 impl WriteId {
     /// The request at `entry` of a client's history.
     pub const fn request(client: ClientId, entry: u32) -> Self {
@@ -41,24 +38,5 @@ impl fmt::Display for WriteId {
             Self::Other(Stamp(hash)) => write!(f, "t{hash:x}"),
             Self::Unread(zxid) => write!(f, "z{:x}", zxid.0),
         }
-    }
-}
-
-impl Stamp {
-    /// Two transactions have the same stamp when they carry out the same write.
-    pub fn of(record: &Record) -> Self {
-        let (header, body) = (&record.txn.header, &record.txn.body);
-        let mix = Mix::new()
-            .add(header.session.0 as u64)
-            .add(header.cxid as u64)
-            .add(header.time_ms as u64);
-        // All that a server asks for by itself has the cxid 0, and it may delete several containers in one millisecond.
-        let mix = match header.cxid {
-            0 => mix
-                .add(body.type_code() as u64)
-                .bytes(body.path().unwrap_or_default().as_bytes()),
-            _ => mix,
-        };
-        Self(mix.value())
     }
 }

@@ -24,21 +24,24 @@ mod id;
 mod leaderless;
 mod notes;
 mod place;
+mod transit;
 
 use std::cell::OnceCell;
 use std::sync::Arc;
 
 use super::log_index::LogIndex;
 use super::past_decisions::Recall;
-use holder::Holder;
+use holder::{Contents, Holder};
 use zablab_sim::check::Monitor;
+use zablab_sim::protocol::zab::Peer;
 use zablab_sim::world::{Invocation, World};
 use zablab_store::base::{ClientId, ServerId};
 use zablab_store::model::{Record, Zxid};
 
+pub use super::stamp::Stamp;
 pub use commits::Commits;
 pub use fate::{Fate, Gone, Told, WriteState};
-pub use id::{Stamp, WriteId};
+pub use id::WriteId;
 pub use notes::Notes;
 pub use place::{Entry, Place, ServerLog};
 
@@ -48,7 +51,7 @@ pub struct Writes<'a> {
     monitor: &'a Monitor,
     notes: &'a Notes,
     /// One for each server, in id order.
-    holders: Vec<OnceCell<Holder<'a>>>,
+    contents: Vec<OnceCell<Contents>>,
 }
 
 impl<'a> Writes<'a> {
@@ -58,7 +61,7 @@ impl<'a> Writes<'a> {
             world,
             monitor,
             notes,
-            holders: world.hosts().iter().map(|_| OnceCell::new()).collect(),
+            contents: world.hosts().iter().map(|_| OnceCell::new()).collect(),
         }
     }
 
@@ -89,9 +92,30 @@ impl<'a> Writes<'a> {
         self.monitor.claimants(zxid, steps).filter(move |_| is_seen)
     }
 
+    /// Every transaction that has been seen so far, ascending by zxid.
+    pub fn transactions(&self) -> impl Iterator<Item = &'a Arc<Record>> + use<'a> {
+        let steps = self.steps();
+        let seen = self.monitor.seen().filter(move |(_, step)| step.0 < steps);
+        seen.map(|(record, _)| record)
+    }
+
+    /// The committed sequence of the whole run. Its methods take the number of steps.
+    pub(crate) const fn commits(&self) -> &'a Commits {
+        self.notes.commits()
+    }
+
     /// The state of the request at `entry` of a client's history.
     pub fn of_request(&self, client: ClientId, entry: u32, logs: &mut LogIndex) -> WriteState {
         self.state(WriteId::request(client, entry), logs)
+    }
+
+    /// Whether the history that ends at `end` has the write that [`Self::named_by`] gives for a zxid.
+    pub(crate) fn is_before(&self, zxid: Zxid, end: Zxid) -> bool {
+        let id = self.named_by(zxid);
+        let txn = self
+            .record(id)
+            .map_or_else(|| self.unread(id, zxid), |it| self.txn(it));
+        self.leads_to(&txn, end)
     }
 
     /// The request behind a write, if a client has asked for it by now.
@@ -107,12 +131,23 @@ impl<'a> Writes<'a> {
         self.world.steps()
     }
 
+    fn peers(&self) -> impl Iterator<Item = &'a Peer> + use<'a> {
+        self.world
+            .hosts()
+            .iter()
+            .filter_map(|it| it.process.as_ref())
+    }
+
     fn has_leader(&self) -> bool {
         self.world.config().protocol.has_leader()
     }
 
-    fn holder(&self, server: ServerId, logs: &mut LogIndex) -> &Holder<'a> {
-        let read = || Holder::of(self.world.host(server), self.recall(), logs);
-        self.holders[usize::from(server.0) - 1].get_or_init(read)
+    fn holder(&self, server: ServerId, logs: &mut LogIndex) -> Holder<'_> {
+        let host = self.world.host(server);
+        let read = || Contents::of(host, self.world.config(), self.recall(), logs);
+        Holder::new(
+            host,
+            self.contents[usize::from(server.0) - 1].get_or_init(read),
+        )
     }
 }

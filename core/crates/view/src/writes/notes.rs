@@ -4,20 +4,24 @@
 //! again, and a loss that a later restore takes back. So each fact is noted here with the number of steps after which it
 //! is true.
 
+use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use super::commits::Commits;
 use super::holder::has_in_data;
-use super::id::{Stamp, WriteId};
+use super::id::WriteId;
+use super::transit::Unread;
 use crate::past_decisions::{PastDecisions, Recall};
+use crate::stamp::Stamp;
 use zablab_sim::check::Monitor;
 use zablab_sim::history::Timeline;
 use zablab_sim::history::classify::{self, Weight};
 use zablab_sim::protocol::zab::Peer;
+use zablab_sim::protocol::zab::state::Role;
 use zablab_sim::protocol::{Decision, Effect};
 use zablab_sim::world::vault::VaultEvent;
-use zablab_sim::world::{Actor, Cause, Client, Outcome, Step, World};
+use zablab_sim::world::{Actor, Cause, Client, Command, Outcome, Step, World};
 use zablab_store::base::{Gather, ServerId, StepLog};
 use zablab_store::model::{Epoch, Record, TxnHeader, Zxid};
 
@@ -29,13 +33,16 @@ pub(super) type Key = (Zxid, Stamp);
 pub struct Notes {
     decisions: PastDecisions,
     commits: Commits,
+    unread: Unread,
     /// The requests behind transactions.
     requests: BTreeMap<Stamp, (u64, WriteId)>,
     /// The transactions of each write. There are several only without a leader.
     records: BTreeMap<WriteId, Vec<(u64, Numbered)>>,
     committed: BTreeMap<Key, u64>,
+    commit_order: Vec<(u64, Key)>,
     answered: BTreeMap<WriteId, u64>,
     leaders: Vec<(u64, Leader)>,
+    undone: Vec<(u64, Undone)>,
     /// All that is given up after each joint restore. A later one can bring some of it back.
     given_up: Vec<(u64, Arc<BTreeSet<Key>>)>,
 }
@@ -46,6 +53,10 @@ pub(super) struct Numbered {
     pub(super) by: Option<ServerId>,
     pub(super) record: Arc<Record>,
 }
+
+/// An operator has loaded an older tree into a server, which then lacks the writes behind the first zxid and up to the
+/// second. Without zxids, the server has got another history since.
+type Undone = (ServerId, Option<(Zxid, Zxid)>);
 
 /// An established leader and the history that it began with.
 #[derive(Clone, Debug)]
@@ -82,6 +93,10 @@ impl Notes {
         }
         let at = step.id.0 + 1;
         self.commits.note(step, monitor);
+        self.unread.note(step, world);
+        self.note_undone(at, step);
+        // A learner's commit only says that it has heard of one.
+        let leads = step.before.is_some_and(|it| it.role == Role::Leading);
         let mut committing = None;
         for outcome in &step.outcomes {
             match (outcome, step.actor) {
@@ -89,12 +104,12 @@ impl Notes {
                     self.note_request(at, record, world);
                     self.note_record(at, Some(server), record);
                 }
-                (Outcome::Effect(Effect::Commit(zxid)), _) => committing = Some(*zxid),
+                (Outcome::Effect(Effect::Commit(zxid)), _) if leads => committing = Some(*zxid),
                 // The checker has one transaction for each zxid, so it misses the commit of a second one.
                 (Outcome::Effect(Effect::Apply(record)), _)
                     if committing == Some(record.zxid()) =>
                 {
-                    self.committed.entry(key(record)).or_insert(at);
+                    self.note_commit(at, record);
                 }
                 (
                     Outcome::Effect(Effect::Decide(Decision::Established { epoch, .. })),
@@ -108,8 +123,9 @@ impl Notes {
             }
         }
         let newest = monitor.ledger().rev();
-        for (record, ..) in newest.take_while(|(_, committed, _)| *committed == step.id) {
-            self.committed.entry(key(record)).or_insert(at);
+        let new: Vec<_> = newest.take_while(|it| it.1 == step.id).collect();
+        for (record, ..) in new.into_iter().rev() {
+            self.note_commit(at, record);
         }
         let reads_disk = match &step.cause {
             Cause::Command(command) => command.server().is_some(),
@@ -134,6 +150,13 @@ impl Notes {
         });
         if let Some((.., id)) = asked.max() {
             self.requests.insert(stamp, (at, id));
+        }
+    }
+
+    fn note_commit(&mut self, at: u64, record: &Record) {
+        if let Entry::Vacant(entry) = self.committed.entry(key(record)) {
+            self.commit_order.push((at, *entry.key()));
+            entry.insert(at);
         }
     }
 
@@ -175,7 +198,7 @@ impl Notes {
             }
             history = history.max(zxid);
             if own.is_some() {
-                self.committed.entry(key(record)).or_insert(at);
+                self.note_commit(at, record);
             }
         }
         let without = Arc::new(without);
@@ -188,13 +211,44 @@ impl Notes {
         self.leaders.push((at, leader));
     }
 
+    fn note_undone(&mut self, steps: u64, step: &Step) {
+        let mut note = |server, zxids| self.undone.push((steps, (server, zxids)));
+        if let Cause::Command(command) = &step.cause
+            && let Command::Copy { to: server, .. } | Command::Wipe(server) = **command
+        {
+            note(server, None);
+        }
+        for outcome in &step.outcomes {
+            match (outcome, step.actor) {
+                (Outcome::Effect(Effect::Decide(decision)), Actor::Server(server)) => {
+                    match *decision {
+                        Decision::Restored {
+                            zxid,
+                            at,
+                            durable: true,
+                        } => note(server, Some((zxid, at))),
+                        Decision::LoadedSnap { .. } => note(server, None),
+                        _ => {}
+                    }
+                }
+                (Outcome::Vault(VaultEvent::Restored { declared, .. }), _) => {
+                    declared
+                        .servers
+                        .iter()
+                        .for_each(|server| note(*server, None));
+                }
+                _ => {}
+            }
+        }
+    }
+
     fn note_restore(&mut self, at: u64, monitor: &Monitor) {
         let all = monitor.seen().map(|(record, _)| key(record));
         let ended = all.filter(|(zxid, _)| monitor.is_declared(*zxid, at));
         self.given_up.push((at, Arc::new(ended.gather())));
         // What nobody had committed is committed when the restored history has it.
         for (record, ..) in monitor.ledger() {
-            self.committed.entry(key(record)).or_insert(at);
+            self.note_commit(at, record);
         }
     }
 
@@ -204,10 +258,13 @@ impl Notes {
         let mut kept = Self {
             decisions: self.decisions.before(steps),
             commits: self.commits.before(steps),
+            unread: self.unread.before(steps),
             requests: self.requests.clone(),
             records: self.records.clone(),
             committed: self.committed.clone(),
+            commit_order: self.commit_order.up_to(steps).to_vec(),
             answered: self.answered.clone(),
+            undone: self.undone.up_to(steps).to_vec(),
             leaders: self.leaders.up_to(steps).to_vec(),
             given_up: self.given_up.up_to(steps).to_vec(),
         };
@@ -229,6 +286,10 @@ impl Notes {
     /// What servers had decided after `steps` steps.
     pub const fn recall(&self, steps: u64) -> Recall<'_> {
         self.decisions.at(steps)
+    }
+
+    pub(super) const fn unread(&self) -> &Unread {
+        &self.unread
     }
 
     pub(super) fn id_of(&self, stamp: Stamp) -> WriteId {
@@ -254,6 +315,25 @@ impl Notes {
 
     pub(super) fn leaders(&self, steps: u64) -> &[(u64, Leader)] {
         self.leaders.up_to(steps)
+    }
+
+    pub(super) fn commit_order(&self, steps: u64) -> &[(u64, Key)] {
+        self.commit_order.up_to(steps)
+    }
+
+    pub(super) fn undone(&self, server: ServerId, steps: u64) -> Option<(Zxid, Zxid)> {
+        let mut all = self.undone.up_to(steps).iter();
+        all.rfind(|(_, (of, _))| *of == server)
+            .and_then(|(_, (_, zxids))| *zxids)
+    }
+
+    pub(super) fn restored_in(&self, steps: u64) -> Option<u64> {
+        self.given_up.up_to(steps).last().map(|(at, _)| *at)
+    }
+
+    pub(super) fn given_up(&self, steps: u64) -> impl Iterator<Item = &Key> {
+        let last = self.given_up.up_to(steps).last();
+        last.into_iter().flat_map(|(_, ended)| ended.iter())
     }
 
     pub(super) fn is_given_up(&self, key: Key, steps: u64) -> bool {

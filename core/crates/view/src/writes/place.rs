@@ -6,12 +6,14 @@ use std::sync::Arc;
 use serde::Serialize;
 
 use super::Writes;
-use super::fate::Txn;
+use super::fate::{Told, Txn};
 use super::holder::Holder;
-use super::id::{Stamp, WriteId};
+use super::id::WriteId;
 use crate::log_index::{Damage, LogIndex};
-use crate::server_row::{CellState, InLog};
+use crate::server_row::{Cell, CellState, InLog};
+use crate::stamp::Stamp;
 use zablab_sim::protocol::zab::state::Phase;
+use zablab_sim::world::World;
 use zablab_store::base::{Gather, ServerId};
 use zablab_store::model::{Record, Zx, Zxid};
 
@@ -80,6 +82,25 @@ impl Place {
         self.state.is_held()
     }
 
+    /// Whether a client can read it from this server now.
+    pub fn is_served(&self, world: &World) -> bool {
+        let peer = world.host(self.server).process.as_ref();
+        self.in_data && peer.is_some_and(|peer| peer.status().phase == Phase::Broadcast)
+    }
+
+    /// Its cell in a row of the frame.
+    pub(crate) fn cell(&self, told: Told) -> Cell {
+        Cell {
+            state: self.state,
+            durable: self.durable,
+            told: self.is_held() && told == Told::Ok(self.server),
+            record: self.record,
+            other: self.contradicted,
+            rival: false,
+            displaced: self.displaced,
+        }
+    }
+
     /// Whether it is held and not displaced.
     pub fn stands(&self) -> bool {
         self.is_held() && !self.displaced
@@ -89,7 +110,7 @@ impl Place {
 impl<'a> Writes<'a> {
     /// The newest `most` writes that a server has in its log or its memory.
     pub fn log_of(&self, server: ServerId, most: usize, logs: &mut LogIndex) -> ServerLog {
-        let holder = self.holder(server, logs);
+        let holder = &self.holder(server, logs);
         let logged = holder.log.records().rev().take(most).map(|it| it.zxid);
         // What was cut from the log may still be in the data.
         let others = holder.queued.keys().copied().chain(self.recall().all_cut());
@@ -123,7 +144,7 @@ impl<'a> Writes<'a> {
 
     /// What a server has of a write. `zxid` is only needed for an [`Entry`] without a record.
     pub fn place(&self, server: ServerId, id: WriteId, zxid: Zxid, logs: &mut LogIndex) -> Place {
-        let holder = self.holder(server, logs);
+        let holder = &self.holder(server, logs);
         match self.record(id) {
             Some(_) if !self.has_leader() => self.place_without_leader(holder, id),
             Some(record) => self.place_of(holder, &self.txn(record)),
@@ -133,7 +154,7 @@ impl<'a> Writes<'a> {
 
     /// The write that a server has under a zxid, and its place there.
     pub fn own(&self, server: ServerId, zxid: Zxid, logs: &mut LogIndex) -> Option<Entry> {
-        let holder = self.holder(server, logs);
+        let holder = &self.holder(server, logs);
         let txn = self.own_txn(holder, zxid)?;
         Some(Entry {
             id: txn.id,
@@ -144,15 +165,15 @@ impl<'a> Writes<'a> {
     }
 
     /// The zxids of the transactions that a server has only in memory, or has cut from its log lately.
-    pub fn outside_log(&self, server: ServerId, logs: &mut LogIndex) -> Vec<Zxid> {
-        let holder = self.holder(server, logs);
-        holder.queued.keys().chain(&holder.cut).copied().collect()
+    pub(crate) fn outside_log(&self, server: ServerId, logs: &mut LogIndex) -> Vec<Zxid> {
+        let holder = &self.holder(server, logs);
+        holder.queued.keys().chain(holder.cut).copied().collect()
     }
 
     /// Whether a server that runs has a transaction with this zxid in its data.
-    pub fn is_in_any_data(&self, zxid: Zxid, logs: &mut LogIndex) -> bool {
+    pub(crate) fn is_in_any_data(&self, zxid: Zxid, logs: &mut LogIndex) -> bool {
         self.world.hosts().iter().any(|host| {
-            let holder = self.holder(host.id, logs);
+            let holder = &self.holder(host.id, logs);
             self.with_zxid(zxid)
                 .any(|it| holder.shows(it) == Some(true))
         })
@@ -162,7 +183,7 @@ impl<'a> Writes<'a> {
     fn own_txn(&self, holder: &Holder<'a>, zxid: Zxid) -> Option<Txn<'a>> {
         let all = || self.with_zxid(zxid);
         let in_data = || all().find(|it| holder.shows(it) == Some(true));
-        let in_memory = || holder.queued.get(&zxid).copied();
+        let in_memory = || holder.queued.get(&zxid);
         if let Some(record) = in_data().or_else(in_memory) {
             return Some(self.txn(record));
         }
@@ -207,28 +228,43 @@ impl<'a> Writes<'a> {
         let is_record = |record: &Arc<Record>| is_it(Stamp::of(record));
         let is_shared = self.with_zxid(zxid).nth(1).is_some();
         let is_own = !is_shared || self.own_txn(holder, zxid).is_some_and(|it| it.id == txn.id);
-        let covers = |end: Option<Zxid>| is_own && end.is_some_and(|end| self.leads_to(txn, end));
+        let undone = self.notes.undone(holder.host.id, self.steps());
+        // The snapshot of a tree that an operator loaded is named after the newest zxid, and lacks what the tree lacks.
+        let is_undone = |end: Option<Zxid>| {
+            undone.is_some_and(|(after, to)| after < zxid && zxid <= to && Some(to) <= end)
+        };
+        let covers = |end: Option<Zxid>| {
+            is_own && !is_undone(end) && end.is_some_and(|end| self.leads_to(txn, end))
+        };
         let logged = holder.logged(zxid).filter(|it| is_it(it.stamp));
+        let was_logged = logged.is_some();
+        // No recovery reads a record that a snapshot with another history has passed.
+        let is_passed = !is_own && holder.log.snapshot() >= Some(zxid);
+        let logged = logged.filter(|_| !is_passed && !is_undone(holder.log.snapshot()));
         let in_snapshot = covers(holder.log.snapshot());
-        let is_last_applied = holder.status.is_some_and(|it| it.applied == zxid);
+        let is_last_applied =
+            holder.status.is_some_and(|it| it.applied == zxid) && !is_undone(Some(zxid));
         Evidence {
+            is_own,
             logged: logged.map(|it| it.durable),
             damage: holder.damage(zxid).filter(|_| is_own),
             in_snapshot,
-            in_durable_snapshot: covers(holder.log.durable_snapshot()),
-            queued: holder.queued.get(&zxid).is_some_and(|it| is_record(it)),
+            in_durable_snapshot: covers(holder.durable_snapshot),
+            queued: holder.queued.get(&zxid).is_some_and(is_record),
             // A tree that came in whole has no list of transactions, only its end.
             applied: logged.is_none()
                 && !in_snapshot
                 && (holder.applied(zxid).is_some_and(is_record) || is_own && is_last_applied),
             shown: txn.record.and_then(|record| holder.shows(record)),
-            cut: is_own && holder.cut.contains(&zxid),
+            cut: is_own && holder.cut.contains(&zxid) || was_logged,
         }
     }
 }
 
 /// Each trace of one write on one server.
 struct Evidence {
+    /// The server does not go by another write with the same zxid.
+    is_own: bool,
     /// It has a whole record, and whether that is durable.
     logged: Option<bool>,
     damage: Option<Damage>,
@@ -258,7 +294,7 @@ impl Evidence {
             state,
             durable: self.is_durable(),
             record: self.record(),
-            contradicted: has_passed && committed && self.shown == Some(false),
+            contradicted: has_passed && committed && self.is_own && self.shown == Some(false),
             ..Place::missing(holder.host.id)
         }
     }
@@ -316,7 +352,7 @@ impl Evidence {
 
     fn state(&self, holder: &Holder<'_>, zxid: Zxid, committed: bool) -> CellState {
         let stored = self.stored();
-        if !committed || !stored.is_held() {
+        if !committed || !stored.is_held() || !self.is_own {
             return stored;
         }
         // What a server has only read from its log may not be committed, for all it knows.
