@@ -58,7 +58,7 @@ impl Lab {
         );
         focus.elections = !is_of_data && !matches!(group, Some(Group::Sync | Group::Museum));
         focus.catch_ups = !is_of_data && group != Some(Group::Start);
-        focus.sessions = group == Some(Group::Reads);
+        focus.preparations = group == Some(Group::Reads);
         story
     }
 

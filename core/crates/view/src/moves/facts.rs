@@ -168,6 +168,13 @@ impl Facts {
         })
     }
 
+    /// Does it happen before anything was written, when there is nothing to catch up with?
+    pub(super) fn is_of_first_epoch(&self) -> bool {
+        let status = self.first.as_ref().and_then(|it| it.after);
+        status.is_some_and(|it| it.accepted <= Epoch(1) && it.logged.counter() == 0)
+            && self.records.is_none()
+    }
+
     /// True when the same servers do the same in both.
     pub(super) fn is_like(&self, other: &Self) -> bool {
         let commits = |it: &Self| it.committed.map(|(.., acks)| acks);

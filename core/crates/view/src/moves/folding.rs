@@ -23,8 +23,8 @@ pub struct Focus {
     pub elections: bool,
     /// The way from an election to a follower that serves: epochs, DIFF, TRUNC and SNAP.
     pub catch_ups: bool,
-    /// How clients get their sessions.
-    pub sessions: bool,
+    /// What only prepares a run: how clients get their sessions, and how servers with empty logs come together.
+    pub preparations: bool,
     /// The requests of clients that only read. Without them the answer stands for the whole read.
     pub reads: bool,
     /// Repetitions are shown, and long ways between two stops stay as long as they are.
@@ -46,7 +46,7 @@ impl Focus {
         writes: None,
         elections: true,
         catch_ups: true,
-        sessions: true,
+        preparations: true,
         reads: true,
         is_strict: true,
     };
@@ -54,8 +54,8 @@ impl Focus {
     /// The same with one topic less; nothing when all are folded already.
     fn narrowed(&self) -> Option<Self> {
         let mut next = self.clone();
-        if next.sessions {
-            next.sessions = false;
+        if next.preparations {
+            next.preparations = false;
         } else if next.writes.is_none() {
             next.writes = Some(Vec::new());
         } else if next.reads {
@@ -83,12 +83,14 @@ impl Focus {
         };
         let is_shown = match topic {
             Topic::Election => self.elections,
-            Topic::CatchUp => self.catch_ups,
-            Topic::Session => self.sessions,
+            Topic::CatchUp => {
+                self.catch_ups && (self.preparations || !draft.facts.is_of_first_epoch())
+            }
+            Topic::Session => self.preparations,
             Topic::Repetition => true,
             // A request has no zxid yet, so it goes with the next move that has one.
             Topic::Write => match (drafts.iter().find_map(|it| it.facts.writes()), &self.writes) {
-                (Some(writes), _) if writes.are_of_sessions => self.sessions,
+                (Some(writes), _) if writes.are_of_sessions => self.preparations,
                 (Some(writes), Some(shown)) => shown.iter().any(|it| writes.contains(*it)),
                 _ => true,
             },

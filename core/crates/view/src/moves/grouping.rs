@@ -233,10 +233,18 @@ impl<'a> Grouping<'a> {
                 _ => way.push(draft),
             }
             if ends_way {
+                let mut waited = Vec::new();
                 for draft in folding::fold(std::mem::take(&mut way), self.focus) {
                     let is_folded = matches!(draft.subject, Subject::Folded(_));
                     let kind = if is_folded { Kind::Folded } else { draft.kind };
-                    drafts.extend(draft.silence().filter(|_| kind == Kind::Plain));
+                    // A leader that gives up on one follower after the other has waited only once.
+                    let silence = draft
+                        .silence()
+                        .filter(|it| kind == Kind::Plain && it.facts.actors != waited);
+                    waited = silence
+                        .as_ref()
+                        .map_or(waited, |it| it.facts.actors.clone());
+                    drafts.extend(silence);
                     drafts.push(Draft { kind, ..draft });
                 }
             }

@@ -214,7 +214,7 @@ impl Subjects {
                     ..
                 },
             )) => !focus.is_strict,
-            Subject::Alone(Caption::TurnedAway { .. } | Caption::Lost(_)) => !focus.sessions,
+            Subject::Alone(Caption::TurnedAway { .. } | Caption::Lost(_)) => !focus.preparations,
             Subject::Alone(Caption::Decided(
                 server,
                 Decision::TooFewVotes { leader, votes, .. },

@@ -11,7 +11,7 @@ use zablab_sim::world::End;
 use zablab_store::base::{ClientId, Order, ServerId};
 
 /// A column that shows a comparison is so wide at least.
-const BALLOTS: f32 = 132.0;
+const BALLOTS: f32 = 120.0;
 /// No column is made narrower for the sake of another.
 const SQUEEZED: f32 = 19.0;
 
@@ -86,7 +86,7 @@ impl Columns {
         let (mut granted, mut left_over): (Vec<(ServerId, f32)>, f32) = (Vec::new(), room);
         for (id, compares) in wide(scene, outline) {
             let wanted = if compares {
-                BALLOTS * m.either(1.25, 1.0)
+                BALLOTS * m.either(1.4, 1.0)
             } else {
                 for_count
             };
@@ -94,7 +94,7 @@ impl Columns {
             let least = if granted.is_empty() {
                 SQUEEZED
             } else {
-                2.0 * SQUEEZED
+                3.3 * SQUEEZED
             };
             if wanted > even && left_over - wanted >= least * others {
                 granted.push((id, wanted));

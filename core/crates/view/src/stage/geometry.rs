@@ -156,6 +156,16 @@ impl Route {
         self.pieces().map(|(.., length)| length).sum()
     }
 
+    /// Do both run in the same lane for more than some distance?
+    pub(super) fn shares_lane(&self, other: &Self, distance: f32) -> bool {
+        let (left, right) = (
+            |it: &Self| it.from.x.min(it.to.x),
+            |it: &Self| it.from.x.max(it.to.x),
+        );
+        self.lane == other.lane
+            && right(self).min(right(other)) - left(self).max(left(other)) > distance
+    }
+
     /// The point so far along it.
     pub(super) fn at(&self, mut distance: f32) -> Point {
         for (a, b, length) in self.pieces() {

@@ -118,6 +118,10 @@ fn busy_with(client: &Client, earlier: usize, story: &Story) -> (Vec<Text>, Vec<
         _ => request_name(asked, story),
     };
     let (status, tone) = status(asked, story);
+    let does = match client.view.pending {
+        n @ 2.. => vec![text!("{n} requests", "{n} 个请求"; n)],
+        _ => does,
+    };
     (does, status, tone)
 }
 

@@ -78,6 +78,8 @@ const UPRIGHT: Metrics = Metrics {
     memory: (110.0, 160.0),
     ..TIGHT
 };
+/// How far a token with its crown reaches above memory, as a share of its size.
+const CROWN: f32 = 0.64;
 /// Narrower pictures are made smaller as a whole.
 const WIDTH_MIN: f32 = 320.0;
 
@@ -193,7 +195,8 @@ impl Plan {
             0.0
         };
         let fixed = above
-            + (m.token + m.tag) / 2.0
+            + m.token * CROWN
+            + m.tag / 2.0
             + m.either(8.0, 2.0)
             + neck
             + epochs
@@ -232,7 +235,8 @@ impl Plan {
         let memory_top = spare
             + above
             + (lanes + own_lane) as f32 * m.lane
-            + (m.token + m.tag) / 2.0
+            + m.token * CROWN
+            + m.tag / 2.0
             + m.either(8.0, 2.0);
         let log_bottom = memory_top + memory + neck + row * rows as f32;
         let plan = Self {
@@ -273,7 +277,7 @@ impl Plan {
 
     pub(super) fn lane_y(&self, lane: usize) -> f32 {
         let m = &self.metrics;
-        self.memory_top - m.token / 2.0 - m.lane * (lane + 1) as f32
+        self.memory_top - m.token * CROWN - m.lane * (lane + 1) as f32
     }
 
     /// The height of a record, and the room between two.

@@ -95,6 +95,8 @@ pub(super) struct Znode {
     /// The children of its parent, itself included.
     pub(super) siblings: usize,
     pub(super) is_ephemeral: bool,
+    /// Its value comes from a record that the server has replayed and does not know to be committed.
+    pub(super) is_undecided: bool,
     /// The move has created or changed it.
     pub(super) is_fresh: bool,
     /// The move has deleted it.
@@ -146,6 +148,9 @@ impl Scene {
                     && (it.is_durable || server.role.is_down())
             };
             now.gone.extend(earlier.gone.iter().filter(stays).cloned());
+            now.cut = now
+                .cut
+                .or(earlier.cut.filter(|_| server.role == Role::Joining));
             let arrived = self
                 .sends
                 .iter()
@@ -339,6 +344,10 @@ fn znode(before: &Server, after: &Server, path: &Arc<str>) -> Option<Znode> {
         siblings: children.saturating_sub(usize::from(parent == "/")),
         path: Arc::clone(path),
         value: shown,
+        is_undecided: after.records.iter().any(|it| {
+            it.zxid == node.stat.mzxid
+                && matches!(it.look, Look::Volatile | Look::Durable | Look::Stray)
+        }),
         is_ephemeral: node.stat.ephemeral_owner != 0,
         is_fresh: had.is_some()
             && old.map(|it| (it.stat.mzxid, &it.data)) != Some((node.stat.mzxid, &node.data)),

@@ -501,7 +501,14 @@ fn by_activity(active: impl Iterator<Item = End>, before: &Scene, state: &State)
 
 fn touched(step: &Step) -> Option<Zxid> {
     match &step.cause {
-        Cause::Delivered(message) => message.payload.zxid(),
+        Cause::Delivered(message)
+            if matches!(
+                message.payload.word(),
+                "proposal" | "ack" | "commit" | "inform"
+            ) =>
+        {
+            message.payload.zxid()
+        }
         Cause::Synced { records, .. } => records.last().map(|it| it.zxid()),
         _ => None,
     }

@@ -33,7 +33,7 @@ impl Default for Story {
     fn default() -> Self {
         Self {
             focus: Focus {
-                sessions: false,
+                preparations: false,
                 is_strict: false,
                 ..Focus::EVERYTHING
             },

@@ -126,7 +126,20 @@ pub(super) fn of(
             .sends
             .iter()
             .filter_map(|it| Some((*it, columns.route(plan, (it.from, it.to), bundle.lane)?)));
-        wires.extend(routed.map(|(send, route)| Wire::new(send, route, (plan, columns), outline)));
+        // What is only under way gives way to what the line tells of.
+        let is_taken = |route: &Route| {
+            let told = wires.iter().filter(|it| it.send.course != Course::UnderWay);
+            told.into_iter()
+                .any(|it| it.route.shares_lane(route, plan.metrics.token))
+        };
+        let routed: Vec<_> = routed
+            .filter(|(send, route)| send.course != Course::UnderWay || !is_taken(route))
+            .collect();
+        wires.extend(
+            routed
+                .into_iter()
+                .map(|(send, route)| Wire::new(send, route, (plan, columns), outline)),
+        );
         members.push(first..wires.len());
     }
     for (phase, (start, flight)) in timing.phases.into_iter().enumerate() {
@@ -156,7 +169,7 @@ pub(super) fn of(
             &mut taken,
         );
     }
-    // What is only under way gives way to what the line tells of.
+    // A wire that ends nowhere says nothing without its name.
     wires.retain(|it| it.send.course != Course::UnderWay || it.resting.is_some());
     wires
 }
@@ -181,7 +194,14 @@ fn name(
         _ => [it.route.from.x, it.route.to.x],
     };
     let mut legs: Vec<f32> = Vec::new();
-    for x in wires.iter().flat_map(ends) {
+    // A name belongs where its message has been, so that a lost one does not seem to have passed.
+    let some_arrive = wires.iter().any(|it| it.send.course == Course::Arrives);
+    let is_lost = !some_arrive && first.send.course == Course::Lost;
+    for x in wires
+        .iter()
+        .filter(|it| !some_arrive || it.send.course == Course::Arrives)
+        .flat_map(ends)
+    {
         if legs.iter().all(|it| (it - x).abs() > m.token) {
             legs.insert(legs.partition_point(|it| *it < x), x);
         }
@@ -191,6 +211,7 @@ fn name(
     let is_star = !fans_in || wires.iter().all(|it| it.send.to == first.send.to);
     let need = Tag::of(&first.send, false, (plan, outline)).width(m) + m.lane * 1.2;
     let has_room = is_star
+        && wires.iter().all(|it| it.send.course == first.send.course)
         && wires.len() <= 4
         && legs.len() > wires.len()
         && legs.windows(2).all(|it| it[1] - it[0] > need);
@@ -226,6 +247,9 @@ fn name(
         let wanted = match () {
             () if is_under_way => wire.route.at(wire.distances.1).x,
             () if has_room => (own + next) / 2.0,
+            () if is_lost && (to - from).abs() < need => {
+                to - within(to - from, -1.0, 1.0) * (need - m.lane * 0.3) / 2.0
+            }
             // A tag on a wire that is shorter than itself would hide it.
             () if legs.len() == 1 => {
                 legs[0] + within(plan.width / 2.0 - legs[0], -1.0, 1.0) * need / 2.0
@@ -410,7 +434,16 @@ impl Wire {
             tag.hue
         ));
         match send.course {
-            Course::Arrives => {
+            Course::Arrives | Course::UnderWay => {
+                let tip = route.to;
+                if send.course == Course::UnderWay {
+                    end.path(&route, &format!("flow flow-ahead {}", tag.hue));
+                }
+                let class = if send.course == Course::Arrives {
+                    "fill-hue"
+                } else {
+                    "pill"
+                };
                 let (size, back) = (m.either(12.0, 8.0), route.at(length - m.either(12.0, 8.0)));
                 let (dx, dy) = ((tip.x - back.x) * 0.55, (tip.y - back.y) * 0.55);
                 let tip = point(tip.x + dx / size * 4.0, tip.y + dy / size * 4.0);
@@ -419,15 +452,15 @@ impl Wire {
                         tip,
                         point(back.x - dy, back.y + dx),
                         point(back.x + dy, back.y - dx),
+                        tip,
                     ],
-                    &format!("fill-hue {}", tag.hue),
+                    &format!("{class} {}", tag.hue),
                 );
             }
             Course::Lost => {
                 end.circle(tip, m.tag * 0.42, "fill-paper");
                 end.icon(Icon::Cross.markup(), tip, m.tag * 0.72, "hue-loss");
             }
-            Course::UnderWay => end.path(&route, &format!("flow flow-ahead {}", tag.hue)),
         }
         let width = tag.width(m);
         Self {

@@ -36,6 +36,8 @@ pub(super) enum Shape {
     /// The line between memory and disk.
     Boundary,
     Highlight,
+    /// Interrupts a highlight where a server has another write in that row.
+    Exception,
     Bracket,
     Entry(Entry),
     Snapshot(&'static str),
@@ -66,6 +68,7 @@ pub(super) struct Node {
     /// Where its branch begins, seen from the middle of its upper edge.
     pub(super) root: Point,
     pub(super) is_ephemeral: bool,
+    pub(super) is_undecided: bool,
     pub(super) is_fresh: bool,
     pub(super) is_gone: bool,
 }
@@ -154,6 +157,7 @@ impl Shape {
             }
             Self::Boundary => c.line(&[top_left, top_right], "boundary"),
             Self::Highlight => c.rect(place, 3.0, "highlight"),
+            Self::Exception => c.rect(place, 0.0, "exception"),
             Self::Bracket => {
                 let up = place.y - m.either(9.0, 5.0);
                 c.line(
@@ -238,6 +242,7 @@ impl Node {
         }
         let (class, text) = match () {
             () if self.is_gone => ("znode-gone", "hue-loss text-hue"),
+            () if self.is_undecided => ("record-durable", "text-on-durable"),
             () if self.is_fresh => ("znode-fresh", ""),
             () => ("", ""),
         };

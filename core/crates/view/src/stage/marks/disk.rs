@@ -64,6 +64,9 @@ impl Sheet<'_> {
             );
         }
         let mut pile = Pile::of(self.scene, (server, activity), &self.rows);
+        if let Some(snapshot) = server.snapshot.filter(|_| pillar > 0.0) {
+            pile.rest_on(snapshot, &self.rows);
+        }
         pile.limit_floating((inner.width / m.either(64.0, 44.0)) as usize);
         let floating = pile.stacks.iter().filter(|it| !it.is_durable).count();
         let (tray, share) = (plan.tray(), (inner.width + 4.0) / floating.max(1) as f32);
@@ -75,7 +78,10 @@ impl Sheet<'_> {
                 x += share;
             }
             let name = match stack.last() {
-                Some(last) if stack.row > 0 || stack.single().is_some() || !stack.is_durable => {
+                Some(last)
+                    if !stack.records.is_empty()
+                        && (stack.row > 0 || stack.single().is_some() || !stack.is_durable) =>
+                {
                     last.on_page().to_string()
                 }
                 _ => format!("older{}", stack.row),
@@ -98,6 +104,29 @@ impl Sheet<'_> {
             ));
         }
         for row in self.highlighted_rows() {
+            let mut own = pile
+                .stacks
+                .iter()
+                .filter(|it| it.row == row)
+                .filter_map(Stack::single);
+            if own
+                .next()
+                .is_some_and(|it| !self.scene.highlighted.contains(&it.id))
+            {
+                let band = area(
+                    column.x,
+                    plan.log_bottom - plan.row * (row + 1) as f32,
+                    column.width,
+                    plan.row,
+                );
+                self.add(
+                    owner,
+                    &format!("exception{row}"),
+                    (Layer::Exception, band.inset(0.0, -1.0)),
+                    Shape::Exception,
+                );
+                continue;
+            }
             self.add(
                 owner,
                 &format!("empty{row}"),
@@ -179,6 +208,7 @@ impl Sheet<'_> {
             Some(record) if !tells_state && !self.overlay.is_quiet => {
                 texts.extend(words::operation(record, lang))
             }
+            None if stack.look == Look::InSnapshot => texts.extend(state.map(str::to_owned)),
             None if single.is_none() && stack.row == 0 && stack.is_durable && !story.is_bare => {
                 texts.push(lang.pick("older writes", "更早的写入").to_owned());
             }

@@ -63,10 +63,10 @@ impl Sheet<'_> {
             .filter(|it| Some(it.id) == id)
             .filter_map(|it| it.record.as_deref());
         match write.head.get(lang) {
-            "" => own
-                .next()
-                .map(|it| words::operation(it, lang))
-                .unwrap_or_default(),
+            "" => own.next().map_or_else(
+                || vec![lang.pick("to come", "待写入").to_owned()],
+                |it| words::operation(it, lang),
+            ),
             head => vec![head.to_owned(), write.label.get(lang).to_owned()],
         }
     }

@@ -126,6 +126,14 @@ impl Sheet<'_> {
             .iter()
             .filter(|it| paths.contains(&&it.path))
             .collect();
+        if shown.is_empty() {
+            // An empty memory would be taken for a loss.
+            shown.extend(znodes.first());
+            pitch = shown
+                .first()
+                .map_or(0.0, |it| wanted(&it.path) + m.either(32.0, 18.0))
+                .min(card.width);
+        }
         shown.order_by_key(|it| split(&it.path));
         let tall = card.height.min(height + m.small + m.either(30.0, 16.0));
         let has_parents = card.height >= height + m.small + 16.0
@@ -180,6 +188,7 @@ impl Sheet<'_> {
                     },
                     root: point(root.x - place.center().x, root.y - y),
                     is_ephemeral: znode.is_ephemeral,
+                    is_undecided: znode.is_undecided,
                     is_fresh: znode.is_fresh,
                     is_gone: znode.is_gone,
                 };
@@ -202,7 +211,10 @@ impl Sheet<'_> {
             let words = fitting(
                 font,
                 room,
-                &[format!("+{hidden}"), "+…".to_owned()],
+                &[
+                    say!(self.plan.lang, "{hidden} more", "另 {hidden} 个"; hidden),
+                    format!("+{hidden}"),
+                ],
                 "text-quiet",
             );
             let at = point(x + 2.0 + font.width(&words.text) / 2.0, y + height / 2.0);
@@ -220,6 +232,11 @@ impl Sheet<'_> {
             .iter()
             .find(|(data, _)| *data == znode.value);
         let value = named.map_or(&*znode.value, |(_, name)| name.get(self.plan.lang));
+        let value = if znode.is_undecided && !value.is_empty() {
+            format!("{value}?")
+        } else {
+            value.to_owned()
+        };
         match value.is_empty() || self.overlay.is_quiet || is_sequential {
             true if is_sequential => [name.clone(), name.clone(), name],
             true => [znode.path.to_string(), name.clone(), name],
@@ -463,7 +480,7 @@ impl Sheet<'_> {
             true => {
                 say!(lang, "the vote for {it} wins", "投给 {it} 的选票胜出"; it = it.received.leader)
             }
-            false => lang.pick("mine wins", "我的选票胜出").to_owned(),
+            false => lang.pick("keeps its vote", "保持原票").to_owned(),
         };
         let short = say!(lang, "{it} wins", "{it} 胜出"; it = vote.leader);
         if note.bottom() <= card.bottom()

@@ -53,6 +53,7 @@ pub(super) struct Mark {
 pub(super) enum Layer {
     Machine,
     Highlight,
+    Exception,
     Outline,
     Card,
     Record,

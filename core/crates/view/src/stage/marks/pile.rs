@@ -76,6 +76,26 @@ impl<'a> Pile<'a> {
         Self { stacks }
     }
 
+    /// Fills the rows below the log with what only the snapshot holds, so that they do not look lost.
+    pub(in crate::stage) fn rest_on(&mut self, snapshot: Zxid, rows: &Rows) {
+        let is_logged = |it: &&Stack<'_>| it.look != Look::InSnapshot && !it.look.is_gone();
+        let lowest = self.stacks.iter().filter(is_logged).map(|it| it.row).min();
+        let covered = (rows.reach_of(snapshot) as usize).min(lowest.unwrap_or(usize::MAX));
+        for row in 0..covered {
+            if self.stacks.iter().all(|it| it.row != row) {
+                let last = rows.last_of(row).filter(|it| *it <= snapshot);
+                self.stacks.push(Stack {
+                    row,
+                    records: Vec::new(),
+                    first: None,
+                    last,
+                    look: Look::InSnapshot,
+                    is_durable: true,
+                });
+            }
+        }
+    }
+
     /// Joins the oldest of the boxes that are not forced, until there are so many.
     pub(in crate::stage) fn limit_floating(&mut self, most: usize) {
         loop {

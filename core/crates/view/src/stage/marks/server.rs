@@ -148,7 +148,11 @@ impl Sheet<'_> {
                 } else {
                     format!("{ms} ms")
                 };
-                let silence = lang.pick("silence", "无消息");
+                let silence = if server.role == Role::Leader {
+                    lang.pick("hears too few", "回应不足")
+                } else {
+                    lang.pick("silence", "无消息")
+                };
                 texts = [
                     if server.role == Role::Follower {
                         format!("{silence} {time}")
