@@ -243,7 +243,9 @@ fn is_as(shown: &Server, host: &Host, has_unforced: bool) -> Result<(), &'static
     )?;
     let logged =
         scan::records(&host.disk, status.applied, LastLog::MayBeTorn).map_while(Result::ok);
+    // A record below the snapshot may be one that a restore has left behind.
     let last = logged.last().map(|it| it.record.zxid());
+    let last = last.filter(|it| Some(*it) > shown.snapshot);
     same(
         last.is_none_or(|last| shown.records.iter().any(|it| it.zxid == last)),
         "the end of the log",

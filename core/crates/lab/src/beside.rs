@@ -15,7 +15,6 @@
 use std::sync::Arc;
 
 use super::Lab;
-use super::picture::Picture;
 use super::run::BranchIndex;
 use super::run::BranchState;
 use super::scenarios::Scenario;
@@ -36,8 +35,6 @@ pub struct Beside {
     pub there: Text,
     /// The other one at the same time.
     pub frame: Arc<Frame>,
-    /// What a lesson shows there beside the servers.
-    pub picture: Picture,
     /// The move that its stage shows, in a view that tells a story.
     pub shot: Option<Arc<Shot>>,
     /// Where the write that is told about has gone two ways.
@@ -287,7 +284,6 @@ impl Lab {
             here,
             there,
             frame: lab.frame(),
-            picture: lab.picture(),
             shot: self.other_shot(),
             parting: self.parting(lab),
         })

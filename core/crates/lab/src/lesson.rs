@@ -60,9 +60,9 @@ pub(super) struct Write {
     pub(super) follow: Follow,
     /// What it is, in plain words.
     pub(super) name: Text,
-    /// What stands over its column; empty for "your write".
+    /// What stands beside its row; empty for "your write".
     pub(super) head: Text,
-    /// What stands in its cells; empty for its number.
+    /// What stands in its records beside their state.
     pub(super) label: Text,
     /// The lesson turns to it when the run goes on from this beat. Empty: it only stands beside.
     pub(super) after: String,

@@ -9,7 +9,6 @@ use super::gallery::{Card, Group};
 use super::glossary;
 use super::lesson::{Choice, Question, Write};
 use super::open_question::Given;
-use super::picture::Picture;
 use super::scenarios::Scenario;
 use super::staging::MoveProgress;
 use super::tools::ToolButton;
@@ -45,8 +44,6 @@ pub struct Telling {
     pub text: Text,
     /// What the main button says; empty for "Continue".
     pub next: Text,
-    /// What a lesson shows beside the servers.
-    pub picture: Picture,
     /// What the reader can do to servers, while he plays freely.
     pub tool_buttons: Vec<ToolButton>,
     /// It is a lesson: its client is "you".
@@ -142,7 +139,6 @@ impl Lab {
             moves: self.move_progress(),
             own,
             plays,
-            picture: self.picture(),
             tool_buttons: if plays {
                 self.tool_buttons()
             } else {

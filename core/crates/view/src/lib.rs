@@ -6,9 +6,10 @@
 //!
 //! ```text
 //!   World, Monitor, Notes ──► writes        where each write is, what became of it, what its client was told
-//!   Writes ──► bench ──► Frame              what the stage shows at one instant
+//!   Writes ──► bench ──► Frame              what the full view shows at one instant
 //!   Step ──► caption ──► Text               one sentence per thing that happened
 //!   Timeline ──► moves ──► Move              like events together, each with one line
+//!   Move, Writes ──► stage ──► Picture      the picture of a story, as SVG
 //!   Violation ──► breach ──► Text         what is wrong, and which assumption did not hold
 //!   Step ──► text                       the captions, messages and bytes as lines
 //!   Target                                  a name for what a reader points at

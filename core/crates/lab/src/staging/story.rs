@@ -29,12 +29,19 @@ impl Lab {
             };
             story.people = lesson.people.iter().map(called).collect();
             (story.values, story.read) = (lesson.values.clone(), lesson.read.clone());
-            let mut texts = entries
-                .keys()
-                .filter(|key| key.ends_with(".en"))
-                .filter_map(|key| entries.get(key));
-            story.hides_epoch = !texts.any(|text| text.contains("epoch") || text.contains('·'));
         }
+        let texts = entries
+            .keys()
+            .filter(|key| key.ends_with(".en"))
+            .filter_map(|key| entries.get(key));
+        let texts = texts.collect::<Vec<_>>().join(" ").to_lowercase();
+        (story.shows_epochs, story.shows_snapshots) =
+            (texts.contains("epoch"), texts.contains("snapshot"));
+        // Of two runs one may have a second epoch, and both must write their zxids alike.
+        story.hides_epoch = lesson.is_some()
+            && self.beside.is_none()
+            && !story.shows_epochs
+            && !texts.contains('·');
         let mut questions = self.lesson.iter().flat_map(|it| &it.questions);
         story.has_brackets = questions.any(|it| !it.joins.is_empty());
         story.is_bare = entries.get("bare") == Some("true");

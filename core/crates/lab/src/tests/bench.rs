@@ -296,16 +296,12 @@ fn a_session_is_no_write_that_a_backup_lacks() {
 }
 
 #[test]
-fn two_writes_that_a_chapter_points_at_stand_side_by_side() {
-    let heads = |scenario: &str, beat: &str| -> Vec<String> {
-        let mut lab = Lab::open(Some(scenario));
-        at_beat(&mut lab, beat);
-        let columns = lab.telling().picture.columns;
-        columns.into_iter().map(|column| column.head.en).collect()
-    };
-    assert_eq!(heads("fuzzy-replay", "fuzzy"), ["/m01", "/z"]);
-    assert_eq!(heads("happy-path", "sessions"), ["client a", "client b"]);
-    assert_eq!(heads("happy-path", "in-flight"), [""; 0]);
+fn two_writes_that_a_chapter_points_at_are_both_named_on_the_stage() {
+    let mut lab = Lab::open_story(Some("fuzzy-replay"));
+    lab.dispatch(Action::Go("beat:fuzzy".to_owned()));
+    let labels = moves::labels(&lab);
+    let is_named = |path: &str| labels.iter().any(|it| it == path);
+    assert!(is_named("/m01") && is_named("/z"), "{labels:?}");
 }
 
 #[test]

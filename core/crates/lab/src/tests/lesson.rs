@@ -204,11 +204,22 @@ fn the_way_to_a_chapter_is_short_and_can_be_cut_short() {
     assert_eq!((lab.is_playing(), lab.telling().number), (false, 6));
 }
 
-/// What stands over the column that is told about.
+/// What stands beside the highlighted row.
 fn told_about(lab: &Lab) -> String {
-    let columns = lab.telling().picture.columns;
-    let lit = columns.into_iter().find(|column| column.lit);
-    lit.expect("a lesson is about a write").head.en
+    let mut story = lab.clone();
+    story.ask_questions(true);
+    let picture = story
+        .shot()
+        .expect("it tells a story")
+        .animation(1220, 600, zablab_view::Lang::En)
+        .at(u32::MAX);
+    let heads = picture
+        .groups
+        .iter()
+        .filter(|it| it.key.starts_with("head") && it.content.contains("text-bold"));
+    heads
+        .filter_map(|it| Some(it.content.split_once('>')?.1.split_once('<')?.0))
+        .collect()
 }
 
 #[test]

@@ -16,6 +16,7 @@ mod gallery;
 mod lesson;
 mod lesson_check;
 mod motion;
+mod moves;
 mod places;
 mod risk;
 mod service;

@@ -131,7 +131,8 @@ impl Facts {
 
     fn add_record(&mut self, record: &Record) {
         self.records = widened(self.records, Some((record.zxid(), record.zxid())));
-        match record.txn.body.is_of_session() {
+        // The end of a session that takes ephemeral znodes along changes data.
+        match record.txn.body.is_of_session() && record.txn.body.paths().is_empty() {
             true => self.has_sessions = true,
             false => self.has_data = true,
         }

@@ -269,6 +269,12 @@ impl Subjects {
         let alone = || caption::main(said).cloned().map(Subject::Alone);
         match (&message.payload, message.from) {
             (Payload::Peer(Packet::Notification { .. }), _) => vote(step, said, world),
+            // An observer answers NEWLEADER too, but that does not count towards the quorum.
+            (Payload::Peer(Packet::Ack { .. }), End::Server(from))
+                if !world.config().ensemble.is_voter(from) =>
+            {
+                None
+            }
             (Payload::Peer(packet), End::Server(from)) => self.packet(step, packet, from, said),
             (Payload::ToServer(ClientPacket::Request { cxid, .. }), client) => {
                 // Negative numbers are the library's own: identities and watches on a new connection.

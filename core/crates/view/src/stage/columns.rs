@@ -273,6 +273,7 @@ fn seats(plan: &Plan, scene: &Scene, outline: &Outline) -> Vec<Seat> {
             all if all <= seats => *place,
             _ => nth,
         };
+        let seats = seats.max(slot + 1);
         let share = (plan.width - 4.0) / seats as f32;
         let width = within(named, m.either(52.0, 30.0), share * 0.45);
         let is_mirrored = seats == 2 && slot == 1;

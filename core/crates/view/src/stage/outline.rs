@@ -93,7 +93,12 @@ impl Outline {
                 .flat_map(|it| &it.counts)
         };
         let mut outline = Self {
-            clients: clients(scenes, &story, &order),
+            clients: clients(
+                scenes,
+                &story,
+                &order,
+                parted.map_or(order.len(), |it| it.sides[0].len()),
+            ),
             voters: config.ensemble.voters.len(),
             needed: state::needed(world),
             criteria: Criterion::order(config.switches),
@@ -104,10 +109,13 @@ impl Outline {
                 .iter()
                 .map(|it| wires::lanes_needed(&it.sends, &order))
                 .fold(1, usize::max),
-            has_snapshots: commands.any(is_of_snapshots) || servers().any(rests_on_snapshot),
-            has_epochs: !story.is_bare
-                && story.focus.catch_ups
-                && sends().any(|it| it.word == "leaderinfo" && it.course == Course::Arrives),
+            has_snapshots: story.shows_snapshots
+                || commands.any(is_of_snapshots)
+                || servers().any(rests_on_snapshot),
+            has_epochs: story.shows_epochs
+                || !story.is_bare
+                    && story.focus.catch_ups
+                    && sends().any(|it| it.word == "leaderinfo" && it.course == Course::Arrives),
             has_counts: !story.is_bare && counts().any(|it| !matches!(it.of, Counted::Votes(_))),
             has_comparisons: scenes
                 .iter()
@@ -206,8 +214,13 @@ fn settled(scene: &Scene) -> Zxid {
     newest.min().unwrap_or(Zxid::ZERO)
 }
 
-/// Those that the story names or that act. Where none does, the one that was there first stands for all.
-fn clients(scenes: &[Arc<Scene>], story: &Story, order: &[ServerId]) -> Vec<(ClientId, bool)> {
+/// Those that the story names or that act. `first_side` is the number of servers before the first partition.
+fn clients(
+    scenes: &[Arc<Scene>],
+    story: &Story,
+    order: &[ServerId],
+    first_side: usize,
+) -> Vec<(ClientId, bool)> {
     let mut acting: Vec<End> = Vec::new();
     for send in scenes
         .iter()
@@ -235,7 +248,7 @@ fn clients(scenes: &[Arc<Scene>], story: &Story, order: &[ServerId]) -> Vec<(Cli
     }
     let side = |(id, place): &(ClientId, usize)| {
         let is_last = found.iter().all(|(other, at)| (at, other) <= (place, id));
-        (*id, found.len() > 1 && is_last)
+        (*id, is_last && (found.len() > 1 || *place >= first_side))
     };
     found.iter().map(side).collect()
 }

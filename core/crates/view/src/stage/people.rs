@@ -2,6 +2,7 @@
 
 use super::state::Client;
 use super::story::{NamedWrite, Story, Which};
+use super::words;
 use crate::clients::{self, ClientState, OutcomeView};
 use crate::{Text, caption};
 use zablab_sim::world::{Invocation, RequestOutcome};
@@ -73,9 +74,20 @@ impl Person {
 
 fn busy_with(client: &Client, earlier: usize, story: &Story) -> (Vec<Text>, Vec<Text>, Tone) {
     if let Some(recipe) = &client.view.recipe {
-        let short = recipe
-            .standing
-            .map(|it| it.split(" /").next().unwrap_or(it).to_owned());
+        let without_path = |text: &str, it: &str| {
+            let words = text.split(' ').map(|word| {
+                if word.starts_with('/') && !word.ends_with(':') {
+                    it
+                } else {
+                    word
+                }
+            });
+            words.collect::<Vec<_>>().join(" ").trim().to_owned()
+        };
+        let short = Text::new(
+            without_path(&recipe.standing.en, "it"),
+            without_path(&recipe.standing.zh, ""),
+        );
         return (
             vec![recipe.standing.clone(), short],
             Vec::new(),
@@ -140,9 +152,9 @@ fn request_name(asked: &Invocation, story: &Story) -> Vec<Text> {
     let Some(path) = asked.request.path() else {
         return vec![Text::same(caption::request(&asked.request)), word];
     };
-    let name = path.rsplit('/').next().unwrap_or(path);
+    let name = words::short_path(path);
     let with = |what: &str| word.map(|word| format!("{word} {what}"));
-    vec![with(path), with(name), word.clone()]
+    vec![with(path), with(&name), word.clone()]
 }
 
 fn status(asked: &Invocation, story: &Story) -> (Vec<Text>, Tone) {

@@ -20,6 +20,7 @@ pub(super) const ROWS_MAX: usize = 6;
 
 /// How much it matters that a height keeps a row of its own.
 const HIGHLIGHTED: u32 = 200;
+const DAMAGED: u32 = 150;
 const NAMED: u32 = 70;
 const UNUSUAL: u32 = 60;
 const TOUCHED: u32 = 50;
@@ -70,7 +71,7 @@ impl Rows {
         for (place, ((server, _), log)) in scene.servers().zip(&logs).enumerate() {
             rows.weigh(scene, outline, (server, log), 1 << place);
         }
-        let named = rows.place_named(scene, outline, &logs);
+        let named = rows.place_named(scene, outline);
         rows.join(most);
         rows.named = named.into_iter().map(|it| Some(rows.row_at(it?))).collect();
         rows
@@ -96,6 +97,14 @@ impl Rows {
                     0.5
                 }
         })
+    }
+
+    /// Does a row stand for one height only?
+    pub(super) fn is_single(&self, row: usize) -> bool {
+        self.rows[row].top
+            == row
+                .checked_sub(1)
+                .map_or(0, |below| self.rows[below].top + 1)
     }
 
     /// The newest zxid of a row, if all servers that have a record there have the same.
@@ -146,6 +155,7 @@ impl Rows {
                 .as_ref()
                 .is_some_and(|it| it.txn.body.is_of_session());
             let weight = match held.look {
+                Look::Torn | Look::Corrupt => DAMAGED,
                 _ if is_rival => UNUSUAL,
                 Look::Volatile | Look::Durable if held.zxid > outline.settled => UNUSUAL,
                 look if look > Look::InSnapshot => UNUSUAL,
@@ -160,29 +170,25 @@ impl Rows {
         }
     }
 
-    /// The heights of the story's writes. One that is highlighted and that no server has gets an empty row on top.
-    fn place_named(
-        &mut self,
-        scene: &Scene,
-        outline: &Outline,
-        logs: &[Vec<&Held>],
-    ) -> Vec<Option<usize>> {
+    /// The heights of the story's writes. One that is highlighted and has no zxid yet gets an empty row on top.
+    fn place_named(&mut self, scene: &Scene, outline: &Outline) -> Vec<Option<usize>> {
         let mut heights = Vec::new();
-        for (write, id) in outline.story.writes.iter().zip(&scene.named) {
+        for (write, zxid) in outline.story.writes.iter().zip(&scene.named_zxids) {
             let is_highlighted = write.highlighted.contains(&scene.steps);
-            let held = logs.iter().flatten().find(|it| Some(it.id) == *id);
             let is_to_come = match write.which {
-                Which::Request(_) => {
-                    id.is_none() || scene.state.servers.iter().all(|it| it.older.is_none())
-                }
+                Which::Request(_) => true,
                 Which::Zxid(zxid) => self.heights.last().is_none_or(|(newest, _)| *newest < zxid),
             };
-            let height = match held.and_then(|it| self.height_of(it.zxid)) {
+            let height = match zxid {
                 None if is_highlighted && is_to_come => {
                     self.rows.push(Row::at(self.rows.len()));
                     Some(self.rows.len() - 1)
                 }
-                height => height,
+                _ => self
+                    .heights
+                    .iter()
+                    .find(|(it, _)| Some(*it) == *zxid)
+                    .map(|(_, height)| *height),
             };
             if let Some(row) = height.map(|it| &mut self.rows[it]) {
                 let weight = match (is_highlighted, &write.which) {
@@ -254,6 +260,9 @@ fn heights(scene: &Scene, logs: &[Vec<&Held>], outline: &Outline) -> Vec<(Zxid, 
         let before = |at: usize| Some(zxids[at.checked_sub(1)?]).filter(|_| is_logged(&zxids[at]));
         links.extend((0..zxids.len()).map(|at| (zxids[at], before(at))));
     }
+    let named = outline.story.writes.iter().zip(&scene.named_zxids);
+    let highlighted = named.filter(|(it, _)| it.highlighted.contains(&scene.steps));
+    links.extend(highlighted.filter_map(|(_, zxid)| Some(((*zxid)?, None))));
     links.order();
     let mut heights: Vec<(Zxid, usize)> = Vec::new();
     for same in links.chunk_by(|a, b| a.0 == b.0) {

@@ -37,6 +37,8 @@ pub struct Scene {
     pub(super) touched: Vec<Zxid>,
     /// For each write that the story names, which one that is by now.
     pub(super) named: Vec<Option<WriteId>>,
+    /// The zxid that each of them has, or had before it was lost everywhere.
+    pub(super) named_zxids: Vec<Option<Zxid>>,
     /// Those of them that are highlighted.
     pub(super) highlighted: Vec<WriteId>,
     /// The run stops here.
@@ -134,6 +136,18 @@ impl Scene {
 
     /// Keeps what the text at the next stop will speak of: the loss of a highlighted write, and how a server caught up.
     pub(super) fn keep_from(&mut self, before: &Self) {
+        let zxid = |(at, id): (usize, &Option<WriteId>)| {
+            let mut records = self.state.servers.iter().flat_map(|it| &it.records);
+            let earlier = before
+                .named_zxids
+                .get(at)
+                .filter(|_| before.named.get(at) == Some(id));
+            records
+                .find(|it| Some(it.id) == *id)
+                .map(|it| it.zxid)
+                .or(earlier.copied().flatten())
+        };
+        self.named_zxids = self.named.iter().enumerate().map(zxid).collect();
         for ((server, now), earlier) in self
             .state
             .servers
@@ -155,7 +169,10 @@ impl Scene {
                 .sends
                 .iter()
                 .filter(|it| it.to == End::Server(server.id) && it.course == Course::Arrives);
-            let by = arrived.filter_map(|it| match it.word {
+            let has_data = server.snapshot.is_some_and(|it| it.counter() > 0)
+                || !server.records.is_empty()
+                || now.cut.is_some();
+            let mut by = arrived.filter_map(|it| match it.word {
                 "diff" if !it.cargo.is_empty() => Some("DIFF"),
                 "trunc" => Some("TRUNC"),
                 "snap" => Some("SNAP"),
@@ -164,7 +181,7 @@ impl Scene {
             let earlier = earlier
                 .caught_up_by
                 .filter(|_| !before.is_stop && !server.role.is_down());
-            now.caught_up_by = by.last().or(earlier);
+            now.caught_up_by = by.next_back().filter(|_| has_data).or(earlier);
         }
     }
 }
@@ -197,10 +214,7 @@ impl Activity {
             ),
             comparison: comparison(before, after, &own, config)
                 .filter(|_| told.kind == Kind::Plain),
-            znodes: paths
-                .iter()
-                .filter_map(|it| znode(before, after, it))
-                .collect(),
+            znodes: znodes(before, after, paths),
             gone,
             cut,
             caught_up_by: None,
@@ -314,6 +328,19 @@ fn comparison(
         by,
         is_adopted,
     })
+}
+
+/// A tree that has none of the znodes that were used last shows another, because it is not empty.
+fn znodes(before: &Server, after: &Server, paths: &[Arc<str>]) -> Vec<Znode> {
+    let used: Vec<Znode> = paths
+        .iter()
+        .filter_map(|it| znode(before, after, it))
+        .collect();
+    let Some(tree) = after.tree.as_ref().filter(|_| used.is_empty()) else {
+        return used;
+    };
+    let other = tree.iter_children("/").find(|name| &***name != "zookeeper");
+    Vec::from_iter(other.and_then(|name| znode(before, after, &Arc::from(format!("/{name}")))))
 }
 
 fn znode(before: &Server, after: &Server, path: &Arc<str>) -> Option<Znode> {

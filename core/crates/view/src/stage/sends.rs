@@ -78,6 +78,8 @@ pub(super) struct Traffic {
     arrivals: BTreeMap<u64, usize>,
     /// The move in which each message is found to be lost.
     losses: BTreeMap<u64, usize>,
+    /// Messages that a cut has taken off the wire, with the move of that cut.
+    taken: Vec<(usize, Arc<Message>)>,
     /// The move of each step that sent something.
     senders: Vec<(usize, StepId)>,
     /// Kinds of messages, by the step that sent them, of which a move shows one arriving.
@@ -95,7 +97,7 @@ pub(super) struct Turn<'a> {
     pub(super) kind: Kind,
     pub(super) told: &'a [Step],
     pub(super) state: &'a State,
-    /// What is on the wire after it, if the run stops there or a fault follows.
+    /// What is on the wire after it, if the run stops there, or if it is a fault or leads to one.
     pub(super) in_flight: Option<&'a [Arc<Message>]>,
 }
 
@@ -120,6 +122,9 @@ impl Traffic {
             };
             if matches!(outcome, Outcome::Lost(_)) {
                 self.losses.entry(message.id).or_insert(index);
+            }
+            if message.step != step.id && matches!(outcome, Outcome::Lost(_)) {
+                self.taken.push((index, Arc::clone(message)));
             }
             if message.step == step.id && is_worth_drawing(message) {
                 self.sent
@@ -158,6 +163,16 @@ impl Traffic {
                 !self.shown.contains(&(it.step, it.payload.word())) && self.is_lost(it, turn)
             });
             all.extend(alone.map(|it| (Arc::clone(it), Course::Lost, later)));
+        }
+        if turn.kind == Kind::Fault {
+            let taken = self
+                .taken
+                .iter()
+                .filter(|(index, _)| *index == turn.index)
+                .map(|(_, it)| it);
+            let hit = taken.chain(turn.in_flight.unwrap_or_default());
+            let hit = hit.filter(|it| is_worth_drawing(it) && self.is_lost(it, turn));
+            all.extend(hit.map(|it| (Arc::clone(it), Course::Lost, 0)));
         }
         let before = std::mem::take(&mut self.under_way);
         let newly = turn.in_flight.unwrap_or_default().iter();

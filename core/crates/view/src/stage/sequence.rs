@@ -14,6 +14,7 @@ use super::sends::{Traffic, Turn};
 use super::shot::Shot;
 use super::state::{Client, Held, Look, Reader, Server, State};
 use super::story::{Overlay, Story, Which};
+use super::words;
 use crate::log_index::LogIndex;
 use crate::moves::{self, Kind, Move, Position, acts};
 use crate::writes::{Notes, WriteId, Writes};
@@ -342,6 +343,7 @@ impl Replay<'_> {
                     .collect(),
                 touched: found.told.iter().flat_map(touched).collect(),
                 named,
+                named_zxids: Vec::new(),
                 paths,
                 sends,
                 state,
@@ -477,7 +479,12 @@ fn recent_paths(
     let leaves = paths
         .iter()
         .filter(|path| !paths.iter().any(|it| is_below(it, path)));
-    leaves.take(ZNODES).cloned().collect()
+    let mut leaves: Vec<Arc<str>> = leaves.take(ZNODES).cloned().collect();
+    // Of sequential znodes the lowest matters most, because it holds the lock or is next in the queue.
+    if leaves.iter().all(|it| words::znode_name(it).1) {
+        leaves.order_by_key(|it| it[it.len() - 10..].to_owned());
+    }
+    leaves
 }
 
 /// All clients: those of this move, then the others as they stood before.

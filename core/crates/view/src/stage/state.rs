@@ -39,6 +39,8 @@ pub struct State {
     pub sides: Vec<Vec<ServerId>>,
     /// Links on which nothing passes.
     pub cuts: Vec<(End, End)>,
+    /// Two leaders can both commit, because half of the voters are enough.
+    half_decides: bool,
 }
 
 /// A server.
@@ -116,7 +118,7 @@ pub struct Held {
     pub record: Option<Arc<Record>>,
     /// How far it has come here.
     pub look: Look,
-    /// A power loss leaves it here.
+    /// It is drawn in the disk, and not floating above it.
     pub is_durable: bool,
 }
 
@@ -305,6 +307,7 @@ impl Reader<'_> {
                 .collect(),
             sides: cover::groups(world),
             cuts: world.cuts().collect(),
+            half_decides: quorum::half_decides(world),
         }
     }
 }
@@ -323,10 +326,10 @@ impl State {
         matches!(end, End::Server(id) if self.server(id).is_some_and(|it| it.role.is_down()))
     }
 
-    /// Does it lead although another server leads a newer epoch?
+    /// Does it lead although another server leads a newer epoch, so that it can commit nothing?
     pub(super) fn is_overtaken(&self, server: &Server) -> bool {
         let is_newer = |it: &Arc<Server>| it.role == Role::Leader && it.current > server.current;
-        server.role == Role::Leader && self.servers.iter().any(is_newer)
+        !self.half_decides && server.role == Role::Leader && self.servers.iter().any(is_newer)
     }
 }
 
@@ -342,8 +345,8 @@ fn held(id: WriteId, zxid: Zxid, record: Option<Arc<Record>>, place: &Place) -> 
         zxid,
         record,
         look,
-        // What is left of a damaged record lies on the disk, although it is of no use.
-        is_durable: place.durable || matches!(look, Look::Torn | Look::Corrupt),
+        // A damaged record is drawn in the disk although it is of no use, and so is a snapshot that is not forced yet.
+        is_durable: place.durable || matches!(look, Look::Torn | Look::Corrupt | Look::InSnapshot),
     })
 }
 

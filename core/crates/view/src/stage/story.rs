@@ -25,6 +25,10 @@ pub struct Story {
     pub is_bare: bool,
     /// The texts never mention an epoch, so zxids may be bare numbers as long as all records have the same.
     pub hides_epoch: bool,
+    /// The texts speak of epochs, so the disks show them whatever happens.
+    pub shows_epochs: bool,
+    /// The same for snapshots.
+    pub shows_snapshots: bool,
     /// An explanation will point at servers, which needs room below them.
     pub has_brackets: bool,
 }
@@ -43,6 +47,8 @@ impl Default for Story {
             read: None,
             is_bare: false,
             hides_epoch: false,
+            shows_epochs: false,
+            shows_snapshots: false,
             has_brackets: false,
         }
     }
@@ -77,7 +83,7 @@ pub enum Which {
 pub struct Overlay {
     /// A question is open, so the picture does not say that a write is lost.
     pub asks: bool,
-    /// The question is about what the servers hold, so that is not put in words, and trees show no values.
+    /// The question is about what the servers hold, so that is not put in words, and memory shows no tree.
     pub is_quiet: bool,
     /// The servers that an explanation points at, with its words.
     pub bracket: Option<(Vec<ServerId>, Text)>,

@@ -330,7 +330,12 @@ impl Tag {
         };
         let (name, about) = (send.name.get(plan.lang), send.about.get(plan.lang));
         let text = match () {
-            () if is_short || about.is_empty() => name.to_owned(),
+            () if is_short
+                || about.is_empty()
+                || outline.story.is_bare && send.word == "newleader" =>
+            {
+                name.to_owned()
+            }
             // In Chinese the verb says that it is a vote.
             () if send.word == "notification" && plan.lang == crate::Lang::Zh => about.to_owned(),
             () => format!("{name} {about}"),

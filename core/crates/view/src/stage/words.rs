@@ -155,6 +155,12 @@ pub(super) fn znode_name(path: &str) -> (String, bool) {
     }
 }
 
+/// `/orders/3` as `…/3`. The slash stays, or a znode such as `/lost` would be read as a word.
+pub(super) fn short_path(path: &str) -> String {
+    let is_top = path.rfind('/') == Some(0);
+    format!("{}/{}", if is_top { "" } else { "…" }, znode_name(path).0)
+}
+
 /// What a record does: `/orders/3: paid`, `delete /orders/3`, `session`.
 pub(super) fn operation(record: &Record, lang: Lang) -> Vec<String> {
     let body = &record.txn.body;
@@ -175,7 +181,7 @@ pub(super) fn operation(record: &Record, lang: Lang) -> Vec<String> {
         .map(str::to_owned)
         .collect();
     };
-    let name = znode_name(path).0;
+    let name = short_path(path);
     let value = body
         .data()
         .and_then(|data| std::str::from_utf8(data.as_deref()?).ok());

@@ -11,6 +11,7 @@ use super::super::words;
 use super::pile::{Pile, Stack};
 use super::{Entrance, Layer, Sheet, fitting};
 use zablab_sim::world::End;
+use zablab_store::model::TxnBody;
 
 /// `data-state`, as in the full view.
 const fn state_word(look: Look) -> &'static str {
@@ -188,6 +189,10 @@ impl Sheet<'_> {
         let tells_state =
             !self.overlay.is_quiet && (is_highlighted || !is_final && stack.look != Look::Durable);
         let mut texts: Vec<String> = Vec::new();
+        let record = single.and_then(|it| it.record.as_deref());
+        // What became of a write matters more than its name when it is refused, lost or damaged.
+        let is_refused = record.is_some_and(|it| matches!(it.txn.body, TxnBody::Error { .. }));
+        let (tells_state, label) = (tells_state && !is_refused, label.filter(|_| !is_refused));
         if let Some(label) = label.filter(|_| tells_state) {
             let comma = lang.pick(", ", "，");
             texts.extend(
@@ -197,6 +202,7 @@ impl Sheet<'_> {
                     .map(|it| format!("{label}{comma}{it}")),
             );
         }
+        let label = label.filter(|_| stack.look <= Look::InSnapshot);
         texts.extend(label.map(str::to_owned));
         texts.extend(
             state
@@ -204,7 +210,7 @@ impl Sheet<'_> {
                 .filter(|_| tells_state)
                 .map(|it| (*it).to_owned()),
         );
-        match single.and_then(|it| it.record.as_deref()) {
+        match record {
             Some(record) if !tells_state && !self.overlay.is_quiet => {
                 texts.extend(words::operation(record, lang))
             }

@@ -83,7 +83,9 @@ impl Sheet<'_> {
             .zip(&self.rows.named)
         {
             let is_highlighted = write.highlighted.contains(&self.scene.steps);
-            let Some(row) = row.filter(|_| is_highlighted || !write.head.is_empty()) else {
+            let Some(row) = row.filter(|row| {
+                is_highlighted || !write.head.is_empty() && self.rows.is_single(*row)
+            }) else {
                 continue;
             };
             let texts = self.head(write, *id);

@@ -66,6 +66,7 @@ impl Sheet<'_> {
                     ),
                 );
             }
+            (_, []) if self.overlay.is_quiet => {}
             (_, []) => self.tree(server.id, card, &activity.znodes),
             (_, [count]) => self.count(server.id, card, count),
             (_, counts) => self.counts(server.id, card, counts),
@@ -237,7 +238,7 @@ impl Sheet<'_> {
         } else {
             value.to_owned()
         };
-        match value.is_empty() || self.overlay.is_quiet || is_sequential {
+        match value.is_empty() || is_sequential {
             true if is_sequential => [name.clone(), name.clone(), name],
             true => [znode.path.to_string(), name.clone(), name],
             false => [

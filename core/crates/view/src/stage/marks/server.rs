@@ -132,6 +132,14 @@ impl Sheet<'_> {
         (y + m.font / 2.0 + card <= plan.disk_top - m.rim).then_some(y)
     }
 
+    /// Can it reach no other server, without a gap in the picture that says so?
+    fn is_cut_off(&self, server: &Server) -> bool {
+        let sides = &self.scene.state.sides;
+        self.columns.gaps.is_empty()
+            && sides.len() > 1
+            && sides.iter().any(|it| it[..] == [server.id])
+    }
+
     fn role(&mut self, column: &Column, server: &Server, activity: &Activity) {
         let Some(y) = self.role_y(column, server, activity) else {
             return;
@@ -160,6 +168,14 @@ impl Sheet<'_> {
                         String::new()
                     },
                     silence.to_owned(),
+                ];
+                "hue-loss text-hue"
+            }
+            _ if self.is_cut_off(server) => {
+                let word = lang.pick("cut off", "被隔离");
+                texts = [
+                    say!(lang, "{role}, {word}", "{role}，{word}"; role = texts[1], word),
+                    word.to_owned(),
                 ];
                 "hue-loss text-hue"
             }
