@@ -8,7 +8,7 @@ for (const clock of [Date, performance]) {
   clock.now = () => now() + (late += 4);
 }
 // Frames do not fly with it. One of the readers has a slow machine.
-window.requestAnimationFrame = draw => setTimeout(() => draw(performance.now()), reply === 'c' ? 700 : 20);
+window.requestAnimationFrame = draw => setTimeout(() => draw(performance.now()), reply === 'c' ? 700 : 60);
 window.cancelAnimationFrame = asked => clearTimeout(asked);
 
 const reply = new URLSearchParams(location.search).get('reply');
@@ -70,8 +70,8 @@ for (let turn = 1; turn < 40 && !ended(); turn += 1) {
     await type([reply]);
     await click(seen('[data-kind=sure]').at(-1));
   }
-  // Who wants no motion jumps from chapter to chapter, or else goes move by move, as this reader does.
-  if (reply === 'skip' && !ended()) {
+  // Who wants no motion jumps from chapter to chapter, or goes move by move. This reader takes turns.
+  if (reply === 'skip' && turn % 2) {
     await click(seen('[data-id=steps]')[0] ?? seen('[data-kind=move][data-id=next]')[0]);
     for (let move = 0; move < 60 && seen('.ticks').length; move += 1) await type([',', '.', '.']);
     continue;

@@ -4,7 +4,7 @@ use zablab_core::lab::{Card, Group, Lab};
 use zablab_tests::browser::{Browser, Page, Site, View, in_browser};
 
 use super::lessons::play;
-use super::story::wait_for_chapter;
+use super::story::{row, wait_for_chapter};
 use super::{assert_sound, of};
 
 /// Plays every lesson of a theme to its end, in both languages, and hands the last page of each over.
@@ -73,16 +73,14 @@ fn after_a_second_one_half_waits_and_the_other_has_its_ok() {
             .await;
         wait_for_chapter(&page, 3).await;
         let half = |id: &str| format!("[data-kind=half][data-id={id}]");
+        assert!(page.text(&half("here")).await.contains("waiting"));
+        assert!(row(&page, &half("here"), "You").await.contains("waiting"));
+        assert!(row(&page, &half("there"), "You").await.contains("OK"));
+        assert_eq!(page.count("[data-kind=half] [data-kind=stage]").await, 2);
         assert!(
-            page.text(&half("here"))
+            page.text("[data-kind=parting]")
                 .await
-                .contains("waiting for an answer")
-        );
-        assert!(page.text(&half("there")).await.contains("2 are enough"));
-        assert_eq!(
-            page.count("[data-kind=parting]").await,
-            2,
-            "the leader, in both"
+                .contains("differs after")
         );
         // The full view has both, too; only the first can be touched.
         page.press("story", "full").await;
@@ -102,7 +100,14 @@ fn a_defect_is_compared_with_the_corrected_run_by_button_and_by_link() {
             .open(&site.page(), query, "at=beat:end", &view)
             .await;
         let there = "[data-kind=half][data-id=there]";
-        assert!(page.text(there).await.contains("On 3 of 3 disks"));
+        for server in ["S1", "S2", "S3"] {
+            assert!(row(&page, there, server).await.contains("/final"));
+            assert!(
+                !row(&page, "[data-id=here]", server)
+                    .await
+                    .contains("/final")
+            );
+        }
         let button = of("story", "compare");
         assert_eq!(page.value(&format!("{button}.ariaPressed")).await, "true");
         page.press("story", "compare").await;

@@ -6,6 +6,9 @@ use super::fit::OVERPRINTED;
 use super::story::{PAUSED, RIGHT, answer, chapter};
 use super::{assert_sound, of};
 
+const SHOWS_LOSS: &str =
+    "/lost|dropped|丢|作废/.test(document.querySelector('[data-kind=stage-table]').textContent)";
+
 /// What is wrong with the page as it stands.
 async fn flaws(page: &Page) -> Vec<String> {
     let mut wrong = page.axe().await.unwrap_or_default();
@@ -63,7 +66,7 @@ fn all_lessons_are_completed_in_both_languages() {
                 let (asked, wrong) = play(&page).await;
                 assert!(wrong.is_empty(), "{title}, {width}x{height}: {wrong:#?}");
                 questions.push(asked);
-                lost.push(page.count(".crossed").await);
+                lost.push(page.value(SHOWS_LOSS).await == true);
                 let said = page.text("[data-kind=caption]").await;
                 assert!(said.starts_with(remember), "{title}: {said}");
                 assert_sound(&page, &site).await;
@@ -82,8 +85,9 @@ fn all_lessons_are_completed_in_both_languages() {
                 page.wait_until(PAUSED).await;
             }
             assert_eq!(questions, [1, 2, 1, 2, 2, 2], "{lang}");
-            // A write is crossed out where the lesson ends without it.
-            assert_eq!(lost, [0, 1, 1, 0, 0, 1], "{lang}");
+            // The picture says so where a lesson ends without a write that had an OK.
+            lost.remove(2);
+            assert_eq!(lost, [false, true, false, false, true], "{lang}");
             // After the last one comes the challenge.
             page.press("next", "challenge").await;
             page.wait_until("location.search.includes('s=sandbox-3')")

@@ -38,6 +38,13 @@ pub(super) async fn wait_for_chapter(page: &Page, number: u32) {
     page.wait_until(PAUSED).await;
 }
 
+/// What the table of the stage in `part` of the page says of a server or a client.
+pub(super) async fn row(page: &Page, part: &str, who: &str) -> String {
+    let rows = format!("[...document.querySelectorAll('{part} [data-kind=stage-table] tr')]");
+    let said = format!("{rows}.find(row => row.cells[0].textContent === '{who}').textContent");
+    page.value(&said).await.as_str().expect("a text").to_owned()
+}
+
 /// The keyboard alone: a letter chooses, Enter answers.
 pub(super) async fn answer(page: &Page) {
     page.keys("a").await;
@@ -336,8 +343,12 @@ fn every_client_stands_at_its_own_server() {
         let page = browser
             .open(&site.page(), "s=stale-read&ui=story", hash, &view)
             .await;
-        let stand = "[...document.querySelectorAll('.you')].map(e => e.dataset.id + e.querySelector('.athome').textContent).join()";
-        assert_eq!(page.value(stand).await, "bS1,aS3");
+        let clients = "[...document.querySelectorAll('[data-kind=stage] [data-kind=client]')].map(e => e.dataset.id).sort().join()";
+        assert_eq!(page.value(clients).await, "a,b");
+        for (client, server) in [("a", "S3"), ("b", "S1")] {
+            let said = row(&page, "main", client).await;
+            assert!(said.contains(&format!("connected to {server}")), "{said}");
+        }
         assert_sound(&page, &site).await;
     });
 }

@@ -47,9 +47,9 @@ pub(crate) fn Stops(props: &Props) -> Html {
                 { chapters(lang, told, &props.tell) }
                 if asks(told) { <span class="rest-hidden">{ Word::Hidden.get(lang) }</span> }
             }
+            <div class="more home">if props.home == Some(true) { { button("home", Icon::Undo, Word::Home, Tell::Home) } }</div>
             { keys(lang, told, &props.tell) }
             <div class="more">
-                if props.home == Some(true) { { button("home", Icon::Undo, Word::Home, Tell::Home) } }
                 if let Some(shown) = props.timeline {
                     if shown { { button("less", Icon::Close, Word::ShowLess, Tell::Less) } } else { { button("more", Icon::Plus, Word::ShowTimeline, Tell::More) } }
                 }
