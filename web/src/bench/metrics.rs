@@ -79,7 +79,6 @@ impl Metrics {
                 span: 3,
                 span_label: false,
                 drop: if many { 10 } else { 9 },
-                ..roomy
             },
         }
     }
