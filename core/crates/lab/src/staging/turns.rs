@@ -200,6 +200,9 @@ impl Turns {
                 story,
             ));
         }
+        if let Some(other) = &mut self.other {
+            self.stage.align(other);
+        }
         let (own, others) = (
             self.stage.moves(),
             self.other.as_ref().map_or(&[][..], Stage::moves),

@@ -51,13 +51,28 @@ impl Focus {
         is_strict: true,
     };
 
-    /// The same with one topic less; nothing when all are folded already.
-    fn narrowed(&self) -> Option<Self> {
+    /// The same with less in it; nothing when all of this way is folded already. Of several writes the first stays longest.
+    fn narrowed(&self, way: &[Draft]) -> Option<Self> {
         let mut next = self.clone();
+        let numbered = way
+            .iter()
+            .filter(|it| it.facts.writes().is_some_and(|it| !it.are_of_sessions));
+        let mut zxids = numbered
+            .filter_map(|it| it.facts.numbered)
+            .map(|(_, first, _)| first);
+        let first = zxids.find(|zxid| {
+            self.writes
+                .as_ref()
+                .is_none_or(|shown| shown.contains(zxid))
+        });
         if next.preparations {
             next.preparations = false;
-        } else if next.writes.is_none() {
-            next.writes = Some(Vec::new());
+        } else if next
+            .writes
+            .as_ref()
+            .is_none_or(|it| it.len() > 1 && first.is_some())
+        {
+            next.writes = Some(Vec::from_iter(first));
         } else if next.reads {
             next.reads = false;
         } else if next.catch_ups {
@@ -115,7 +130,7 @@ pub(super) fn fold(mut way: Vec<Draft>, focus: &Focus) -> Vec<Draft> {
     loop {
         let groups = grouped(&way, &focus);
         let shown = groups.iter().filter(|(it, _)| *it != Treatment::Skipped);
-        match focus.narrowed().filter(|_| shown.count() > WAY_MAX) {
+        match focus.narrowed(&way).filter(|_| shown.count() > WAY_MAX) {
             Some(narrower) => focus = narrower,
             None => return joined(groups, way),
         }

@@ -90,7 +90,7 @@ impl Animation {
             animation.pan.iter_mut().for_each(|it| it.length = PAN);
         }
         let mut changes = paired(before, after);
-        animation.schedule(&mut changes, &timing);
+        animation.schedule(&mut changes, &shot.after, &timing);
         Self {
             changes,
             ..animation
@@ -188,7 +188,7 @@ impl Animation {
             .or_else(|| arriving.map(|it| it.times.1).reduce(f32::max))
     }
 
-    fn schedule(&self, changes: &mut [Change], timing: &Timing) {
+    fn schedule(&self, changes: &mut [Change], scene: &Scene, timing: &Timing) {
         let mut records: BTreeMap<End, f32> = BTreeMap::new();
         for change in changes.iter_mut().filter(|it| it.differs()) {
             let Some(mark) = change
@@ -203,6 +203,14 @@ impl Animation {
                 .owner
                 .and_then(|owner| self.arrival(owner, mark.sender));
             let is_new = change.from.is_none();
+            let forces = scene
+                .servers()
+                .any(|(server, it)| it.forces && mark.owner == Some(End::Server(server.id)));
+            // The name of an fsync comes before its effects, and goes before anything else happens.
+            let is_name = matches!(mark.shape, Shape::Pill(..)) && (forces || change.to.is_none());
+            let cause = cause
+                .or(forces.then_some(timing.forced))
+                .filter(|_| !is_name);
             let mut start = cause.unwrap_or(if is_new { REST / 2.0 } else { 0.0 });
             start += if change.to.is_some() { mark.delay } else { 0.0 };
             if let (Entrance::Arrives, Some(owner @ End::Server(id)), true) =
@@ -221,14 +229,10 @@ impl Animation {
                 });
             }
             (change.start, change.length) = match mark.entrance {
-                _ if change.falls() && cause.is_none() => (timing.forced - CHANGE, CHANGE),
+                _ if change.falls() && forces => (timing.forced - CHANGE, CHANGE),
                 _ if change.is_thrown() => (start, LOSS),
                 Entrance::Grows if is_new => (start, LOSS),
                 Entrance::RunsDown if is_new => (start, TIMEOUT),
-                // A count that the leader's own fsync fills waits for that fsync.
-                _ if cause.is_none() && mark.sender.is_some() && !is_new => {
-                    (timing.arrived, CHANGE)
-                }
                 _ => (start, CHANGE),
             };
         }

@@ -127,6 +127,7 @@ impl Outline {
             order,
             story,
         };
+        outline.only_epoch.take_if(|_| outline.has_epochs);
         let is_far = |(id, is_right): &(ClientId, bool)| {
             let nearest = if *is_right {
                 outline.order.last()
@@ -145,6 +146,16 @@ impl Outline {
             .map(|it| Rows::of(it, &outline, ROWS_MAX).len());
         outline.rows = rows.fold(2, usize::max);
         outline
+    }
+
+    /// Makes room for whatever another run needs, so that the rows of both are level.
+    pub(super) fn make_room_for(&mut self, other: &Self) {
+        (self.rows, self.lanes) = (self.rows.max(other.rows), self.lanes.max(other.lanes));
+        self.has_snapshots |= other.has_snapshots;
+        self.has_epochs |= other.has_epochs;
+        self.has_comparisons |= other.has_comparisons;
+        self.has_disk_faults |= other.has_disk_faults;
+        self.has_far_clients |= other.has_far_clients;
     }
 
     /// The line of a move, with the names and numbers that the picture has.

@@ -214,6 +214,9 @@ impl Plan {
         let mut memory = m.memory.0;
         let least_memory = memory.min(m.token / 2.0 + m.either(120.0, 66.0));
         let free = |lanes: usize| height - fixed - lanes as f32 * m.lane;
+        if lanes > 1 && free(lanes + own_lane) < memory + rows as f32 * (m.row.0 + 10.0) {
+            own_lane = 0;
+        }
         while free(lanes + own_lane) < memory + rows as f32 * m.row.0 {
             match () {
                 () if rows > 4 => rows -= 1,

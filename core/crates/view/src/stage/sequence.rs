@@ -94,6 +94,12 @@ impl Stage {
         }
     }
 
+    /// Gives two stages that stand side by side the same plan.
+    pub fn align(&mut self, other: &mut Self) {
+        Arc::make_mut(&mut self.outline).make_room_for(&other.outline);
+        Arc::make_mut(&mut other.outline).make_room_for(&self.outline);
+    }
+
     /// The steps that it covers.
     pub fn span(&self) -> Range<u64> {
         self.span.clone()
@@ -442,7 +448,7 @@ fn paths(step: &Step) -> Vec<Arc<str>> {
         paths.extend(request.path().map(Arc::from));
     }
     for outcome in &step.outcomes {
-        if let Outcome::Effect(Effect::Apply(record)) = outcome {
+        if let Outcome::Effect(Effect::Apply(record) | Effect::Propose(record)) = outcome {
             paths.extend(record.txn.body.paths().into_iter().map(Arc::from));
         }
     }

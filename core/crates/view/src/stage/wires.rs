@@ -256,7 +256,10 @@ fn name(
             }
             () => for_all,
         };
-        for is_short in [is_mixed && !has_room, true] {
+        // The messages of a catch-up have long names, which would hide a short wire with all that they carry.
+        let is_long = matches!(wire.send.word, "followerinfo" | "observerinfo" | "ackepoch");
+        let hides_wire = is_long && need - m.lane * 0.6 > (to - from).abs();
+        for is_short in [is_mixed && !has_room || hides_wire, true] {
             let tag = Tag::of(&wire.send, is_short, (plan, outline));
             let reach = match () {
                 () if is_under_way => (to - from).abs() / 2.0,

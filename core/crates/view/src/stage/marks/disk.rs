@@ -37,7 +37,10 @@ impl Sheet<'_> {
             column.width - 2.0 * m.pad,
             plan.record_height().0,
         );
-        let pillar = if self.outline.has_snapshots {
+        let has_snapshot = server
+            .snapshot
+            .is_some_and(|it| self.rows.reach_of(it) > 0.0);
+        let pillar = if self.outline.has_snapshots && (has_snapshot || inner.width > 100.0) {
             (inner.width * 0.22).max(inner.width.min(24.0) * 0.3)
         } else {
             0.0
@@ -273,7 +276,7 @@ impl Sheet<'_> {
             return;
         };
         let (reach, between) = (self.rows.reach_of(zxid), self.plan.record_height().1);
-        let height = self.plan.row * reach - between;
+        let height = (self.plan.row * reach - between).max(self.plan.row * reach.min(0.55));
         if height > 0.0 {
             let place = Area {
                 y: foot.y - between / 2.0 - height,
@@ -315,7 +318,7 @@ impl Sheet<'_> {
         let lower = if server.disk_fault.is_some() {
             m.small / 2.0
         } else {
-            1.0
+            m.either(1.0, 2.5)
         };
         let place = Area::around(
             point(column.middle(), plan.disk_top + lower),

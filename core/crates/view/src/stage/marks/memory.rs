@@ -1,9 +1,9 @@
-//! What memory shows: one card, the first that applies of ballots, a leader's count and the tree.
+//! What memory shows: one card, the first that applies of ballots, a leader's count and the [tree](super::tree).
 
 use super::super::columns::Column;
-use super::super::draw::{Ballot, Icon, Node, Shape};
+use super::super::draw::{Ballot, Shape};
 use super::super::geometry::{Area, area, point, within};
-use super::super::scene::{Activity, Comparison, Count, Counted, Znode};
+use super::super::scene::{Activity, Comparison, Count, Counted};
 use super::super::state::{Role, Server};
 use super::super::timing::FIELD;
 use super::super::width::{bold, regular};
@@ -11,7 +11,7 @@ use super::super::words;
 use super::{Layer, Sheet, fitting};
 use zablab_sim::protocol::zab::election::{Criterion, Vote};
 use zablab_sim::world::End;
-use zablab_store::base::{Order, ServerId};
+use zablab_store::base::ServerId;
 
 impl Sheet<'_> {
     pub(super) fn memory(&mut self, column: &Column, server: &Server, activity: &Activity) {
@@ -77,176 +77,6 @@ impl Sheet<'_> {
     pub(super) fn shows_ballots(&self, column: &Column) -> bool {
         !self.outline.story.is_bare
             && column.width - 2.0 * self.plan.metrics.pad >= self.plan.metrics.either(130.0, 100.0)
-    }
-
-    fn tree(&mut self, server: ServerId, card: Area, znodes: &[Znode]) {
-        let (m, owner) = (self.plan.metrics, Some(End::Server(server)));
-        let (height, font) = (m.either(32.0, 19.0), regular(m.small));
-        if card.width < m.either(64.0, 44.0) || card.height < height {
-            let size = card.width.min(card.height).min(26.0);
-            if !znodes.is_empty() {
-                self.add(
-                    owner,
-                    "tree",
-                    (Layer::Card, Area::around(card.center(), size, size)),
-                    Shape::Icon(Icon::Tree, "hue-slate"),
-                );
-            }
-            return;
-        }
-        // Every server shows the same znodes, so that a difference between two trees is a difference in the picture.
-        let wanted = |path: &str| {
-            let all = self.scene.activities.iter().flat_map(|it| &it.znodes);
-            let widths = all
-                .filter(|it| &*it.path == path)
-                .map(|it| bold(m.small).width(&self.znode_texts(it)[1]));
-            widths.fold(0.0, f32::max).min(m.either(170.0, 120.0))
-        };
-        // Where a parent has more children than are shown, their number stands at the end.
-        let all = self.scene.activities.iter().flat_map(|it| &it.znodes);
-        let is_crowded = all.map(|it| it.siblings).max() > Some(2);
-        let more = if is_crowded && card.width > 120.0 {
-            font.width("+99")
-        } else {
-            0.0
-        };
-        let card = Area {
-            width: card.width - more,
-            ..card
-        };
-        let (mut paths, mut pitch) = (Vec::new(), m.either(56.0, 36.0));
-        for path in &self.scene.paths {
-            let width = wanted(path);
-            let next = pitch.max(width + m.either(32.0, 18.0));
-            if width > 0.0 && (paths.is_empty() || next * (paths.len() + 1) as f32 <= card.width) {
-                paths.push(path);
-                pitch = next.min(card.width);
-            }
-        }
-        let mut shown: Vec<&Znode> = znodes
-            .iter()
-            .filter(|it| paths.contains(&&it.path))
-            .collect();
-        if shown.is_empty() {
-            // An empty memory would be taken for a loss.
-            shown.extend(znodes.first());
-            pitch = shown
-                .first()
-                .map_or(0.0, |it| wanted(&it.path) + m.either(32.0, 18.0))
-                .min(card.width);
-        }
-        shown.order_by_key(|it| split(&it.path));
-        let tall = card.height.min(height + m.small + m.either(30.0, 16.0));
-        let has_parents = card.height >= height + m.small + 16.0
-            && shown.iter().any(|it| split(&it.path).0 != "/");
-        let top = card.y + (card.height - if has_parents { tall } else { height }) / 2.0;
-        let y = if has_parents {
-            top + tall - height
-        } else {
-            top
-        };
-        let mut x = card.center().x - pitch * shown.len() as f32 / 2.0;
-        let mut hidden = 0;
-        for siblings in shown.chunk_by(|a, b| split(&a.path).0 == split(&b.path).0) {
-            let (parent, width) = (split(&siblings[0].path).0, pitch * siblings.len() as f32);
-            let root = point(
-                x + width / 2.0,
-                if has_parents { top + m.small + 3.0 } else { y },
-            );
-            if has_parents {
-                let room = if siblings.len() == shown.len() {
-                    card.width
-                } else {
-                    width - 4.0
-                };
-                let texts = [parent, split(parent).1, "…"];
-                let at = point(root.x, top + m.small / 2.0);
-                self.label(
-                    (owner, &format!("parent{parent}")),
-                    at,
-                    fitting(font, room, &texts, "text-quiet"),
-                );
-            }
-            for znode in siblings {
-                let place = area(x, y, pitch, height).inset(m.either(3.0, 1.5), 0.0);
-                let (texts, room) = (self.znode_texts(znode), place.width - m.either(12.0, 7.0));
-                // A znode that stands alone needs no name to be told from others, and its value is what changes.
-                let value = texts[1]
-                    .strip_prefix(&texts[2])
-                    .and_then(|it| it.strip_prefix(": "));
-                let choices = [
-                    &*texts[0],
-                    &texts[1],
-                    value.filter(|_| paths.len() == 1).unwrap_or_default(),
-                    &texts[2],
-                ];
-                let text = bold(m.small).fitting(room, &choices[usize::from(has_parents)..]);
-                let node = Node {
-                    text: if text.is_empty() {
-                        bold(m.small).shortened(room, &texts[2])
-                    } else {
-                        text
-                    },
-                    root: point(root.x - place.center().x, root.y - y),
-                    is_ephemeral: znode.is_ephemeral,
-                    is_undecided: znode.is_undecided,
-                    is_fresh: znode.is_fresh,
-                    is_gone: znode.is_gone,
-                };
-                let state = if znode.is_gone { "deleted" } else { "present" };
-                self.add(
-                    owner,
-                    &format!("znode{}", znode.path),
-                    (Layer::Card, place),
-                    Shape::Node(node),
-                )
-                .data = Some(("znode", format!("{server}{}", znode.path), state));
-                x += pitch;
-            }
-            hidden += siblings[0]
-                .siblings
-                .saturating_sub(siblings.iter().filter(|it| !it.is_gone).count());
-        }
-        if hidden > 0 {
-            let room = card.right() + more - x;
-            let words = fitting(
-                font,
-                room,
-                &[
-                    say!(self.plan.lang, "{hidden} more", "另 {hidden} 个"; hidden),
-                    format!("+{hidden}"),
-                ],
-                "text-quiet",
-            );
-            let at = point(x + 2.0 + font.width(&words.text) / 2.0, y + height / 2.0);
-            self.label((owner, "more"), at, words);
-        }
-    }
-
-    /// With its whole path, with its name, and without its value.
-    fn znode_texts(&self, znode: &Znode) -> [String; 3] {
-        let (name, is_sequential) = words::znode_name(&znode.path);
-        let named = self
-            .outline
-            .story
-            .values
-            .iter()
-            .find(|(data, _)| *data == znode.value);
-        let value = named.map_or(&*znode.value, |(_, name)| name.get(self.plan.lang));
-        let value = if znode.is_undecided && !value.is_empty() {
-            format!("{value}?")
-        } else {
-            value.to_owned()
-        };
-        match value.is_empty() || is_sequential {
-            true if is_sequential => [name.clone(), name.clone(), name],
-            true => [znode.path.to_string(), name.clone(), name],
-            false => [
-                format!("{}: {value}", znode.path),
-                format!("{name}: {value}"),
-                name,
-            ],
-        }
     }
 
     const fn need(&self, count: &Count) -> usize {
@@ -556,13 +386,5 @@ impl Sheet<'_> {
                 count,
             );
         }
-    }
-}
-
-/// The parent of a znode and its name.
-fn split(path: &str) -> (&str, &str) {
-    match path.rsplit_once('/') {
-        Some(("", name)) => ("/", name),
-        parts => parts.unwrap_or(("/", path)),
     }
 }

@@ -7,6 +7,7 @@ mod margin;
 mod memory;
 mod pile;
 mod server;
+mod tree;
 
 pub(super) use client::client_status;
 pub(super) use pile::Pile;

@@ -144,14 +144,15 @@ impl<'a> Stack<'a> {
     }
 
     /// Its zxids, the longest form first.
-    pub(in crate::stage) fn number(&self) -> [String; 3] {
+    pub(in crate::stage) fn number(&self) -> [String; 4] {
         let Some(last) = self.last else {
-            return ["…", "", ""].map(str::to_owned);
+            return ["…", "", "", ""].map(str::to_owned);
         };
         match self.first {
             Some(first) if first == last => [
                 last.on_page().to_string(),
                 last.counter().to_string(),
+                String::new(),
                 String::new(),
             ],
             first => {
@@ -159,6 +160,10 @@ impl<'a> Stack<'a> {
                 [
                     first.map_or_else(|| up_to.clone(), |first| words::range((first, last))),
                     up_to,
+                    first
+                        .filter(|it| it.epoch() == last.epoch())
+                        .map(|it| format!("{}–{}", it.counter(), last.counter()))
+                        .unwrap_or_default(),
                     "…".to_owned(),
                 ]
             }

@@ -1,0 +1,293 @@
+//! The tree in memory: the few znodes that were used last, side by side below their parent, or as a list where a server is
+//! too narrow for that.
+
+use std::sync::Arc;
+
+use super::super::draw::{Icon, Node, Shape};
+use super::super::geometry::{Area, Point, area, point};
+use super::super::scene::Znode;
+use super::super::width::{bold, regular};
+use super::super::words;
+use super::{Layer, Sheet, fitting};
+use zablab_sim::world::End;
+use zablab_store::base::{Order, ServerId};
+
+/// The forms of a znode's text, from the longest.
+const WITH_PATH: usize = 0;
+const WITH_NAME: usize = 1;
+const VALUE: usize = 2;
+const NAME: usize = 3;
+
+impl Sheet<'_> {
+    pub(super) fn tree(&mut self, server: ServerId, card: Area, znodes: &[Znode]) {
+        let m = self.plan.metrics;
+        let height = m.either(32.0, 19.0);
+        if znodes.is_empty() {
+            return;
+        }
+        if card.width < m.either(64.0, 44.0) || card.height < height {
+            let size = card.width.min(card.height).min(26.0);
+            let place = Area::around(card.center(), size, size);
+            self.add(
+                Some(End::Server(server)),
+                "tree",
+                (Layer::Card, place),
+                Shape::Icon(Icon::Tree, "hue-slate"),
+            );
+            return;
+        }
+        // Every server shows the same znodes, so that a difference between two trees is a difference in the picture.
+        let paths: Vec<&Arc<str>> = self
+            .scene
+            .paths
+            .iter()
+            .filter(|it| self.pitch_for(it).is_some())
+            .collect();
+        let all = self.scene.activities.iter().flat_map(|it| &it.znodes);
+        let is_crowded = all.map(|it| it.siblings).max() > Some(2) && card.width > 120.0;
+        let room = card.width
+            - if is_crowded {
+                regular(m.small).width("+99")
+            } else {
+                0.0
+            };
+        let (mut across, mut pitch) = (0, 0.0);
+        for wanted in paths.iter().filter_map(|it| self.pitch_for(it)) {
+            if across > 0 && wanted.max(pitch) * (across + 1) as f32 > room {
+                break;
+            }
+            (across, pitch) = (across + 1, wanted.max(pitch));
+        }
+        let down = (((card.height + 3.0) / (height + 3.0)) as usize).min(paths.len());
+        let chosen = &paths[..across.max(down)];
+        let mut shown: Vec<&Znode> = znodes
+            .iter()
+            .filter(|it| chosen.contains(&&it.path))
+            .collect();
+        if shown.is_empty() {
+            // An empty memory would be taken for a loss.
+            shown.push(&znodes[0]);
+            pitch = self.pitch_for(&znodes[0].path).unwrap_or(room);
+        }
+        shown.order_by_key(|it| split(&it.path));
+        let last = match down > across {
+            true => self.list(
+                server,
+                Area {
+                    width: room,
+                    ..card
+                },
+                &shown,
+            ),
+            false => self.fan(
+                server,
+                Area {
+                    width: room,
+                    ..card
+                },
+                &shown,
+                pitch.min(room),
+            ),
+        };
+        let families = shown.chunk_by(|a, b| split(&a.path).0 == split(&b.path).0);
+        let hidden = |all: &[&Znode]| {
+            all[0]
+                .siblings
+                .saturating_sub(all.iter().filter(|it| !it.is_gone).count())
+        };
+        if let hidden @ 1.. = families.map(hidden).sum::<usize>() {
+            let texts = [
+                say!(self.plan.lang, "{hidden} more", "另 {hidden} 个"; hidden),
+                format!("+{hidden}"),
+            ];
+            let words = fitting(
+                regular(m.small),
+                card.right() - last.right() - 3.0,
+                &texts,
+                "text-quiet",
+            );
+            let at = point(
+                last.right() + 4.0 + words.font.width(&words.text) / 2.0,
+                last.center().y,
+            );
+            self.label((Some(End::Server(server)), "more"), at, words);
+        }
+    }
+
+    /// The width that a znode wants on the server where its text is longest; none if no server has it.
+    fn pitch_for(&self, path: &str) -> Option<f32> {
+        let m = &self.plan.metrics;
+        let all = self.scene.activities.iter().flat_map(|it| &it.znodes);
+        let widths = all
+            .filter(|it| &*it.path == path)
+            .map(|it| bold(m.small).width(&self.znode_texts(it)[WITH_NAME]));
+        let widest = widths.reduce(f32::max)?.min(m.either(170.0, 120.0));
+        Some((widest + m.either(32.0, 18.0)).max(m.either(56.0, 36.0)))
+    }
+
+    /// One znode below the other. Gives the place of the last.
+    fn list(&mut self, server: ServerId, card: Area, znodes: &[&Znode]) -> Area {
+        let m = self.plan.metrics;
+        let (height, padding) = (m.either(32.0, 19.0), m.either(28.0, 14.0));
+        let widths = znodes
+            .iter()
+            .map(|it| bold(m.small).width(&self.znode_texts(it)[WITH_PATH]) + padding);
+        let width = widths.fold(0.0, f32::max).min(card.width);
+        let mut place = Area::around(card.center(), width, height);
+        place.y -= (height + 3.0) * (znodes.len() + 1) as f32 / 2.0;
+        for znode in znodes {
+            place.y += height + 3.0;
+            self.znode(
+                server,
+                znode,
+                (place, Point::default()),
+                &[WITH_PATH, WITH_NAME, NAME],
+            );
+        }
+        place
+    }
+
+    /// Znodes side by side, below their parents if there is room. Gives the place of the last.
+    fn fan(&mut self, server: ServerId, card: Area, znodes: &[&Znode], pitch: f32) -> Area {
+        let m = self.plan.metrics;
+        let height = m.either(32.0, 19.0);
+        let has_parents = card.height >= height + m.small + 16.0
+            && znodes.iter().any(|it| split(&it.path).0 != "/");
+        let tall = if has_parents {
+            card.height.min(height + m.small + m.either(30.0, 16.0))
+        } else {
+            height
+        };
+        let top = card.center().y - tall / 2.0;
+        let mut slot = area(
+            card.center().x - pitch * (znodes.len() + 2) as f32 / 2.0,
+            top + tall - height,
+            pitch,
+            height,
+        );
+        // A znode that stands alone needs no name to be told from others, and its value is what changes.
+        let forms = [
+            WITH_PATH,
+            WITH_NAME,
+            if znodes.len() == 1 { VALUE } else { NAME },
+            NAME,
+        ];
+        for family in znodes.chunk_by(|a, b| split(&a.path).0 == split(&b.path).0) {
+            let (parent, width) = (split(&family[0].path).0, pitch * family.len() as f32);
+            let root = point(
+                slot.right() + width / 2.0,
+                if has_parents {
+                    top + m.small + 3.0
+                } else {
+                    slot.y
+                },
+            );
+            if has_parents {
+                let room = if family.len() == znodes.len() {
+                    card.width
+                } else {
+                    width - 4.0
+                };
+                let words = fitting(
+                    regular(m.small),
+                    room,
+                    &[parent, split(parent).1, "…"],
+                    "text-quiet",
+                );
+                self.label(
+                    (Some(End::Server(server)), &format!("parent{parent}")),
+                    point(root.x, top + m.small / 2.0),
+                    words,
+                );
+            }
+            for znode in family {
+                slot.x += pitch;
+                let (place, root) = (
+                    slot.inset(m.either(3.0, 1.5), 0.0),
+                    point(root.x - slot.center().x, root.y - slot.y),
+                );
+                self.znode(
+                    server,
+                    znode,
+                    (place, root),
+                    &forms[usize::from(has_parents)..],
+                );
+            }
+        }
+        slot
+    }
+
+    fn znode(
+        &mut self,
+        server: ServerId,
+        znode: &Znode,
+        (place, root): (Area, Point),
+        forms: &[usize],
+    ) {
+        let m = self.plan.metrics;
+        let (texts, font, room) = (
+            self.znode_texts(znode),
+            bold(m.small),
+            place.width - m.either(12.0, 7.0),
+        );
+        let text = font.fitting(
+            room,
+            &forms.iter().map(|form| &texts[*form]).collect::<Vec<_>>(),
+        );
+        let node = Node {
+            text: if text.is_empty() {
+                font.shortened(room, &texts[NAME])
+            } else {
+                text
+            },
+            root,
+            is_ephemeral: znode.is_ephemeral,
+            is_undecided: znode.is_undecided,
+            is_fresh: znode.is_fresh,
+            is_gone: znode.is_gone,
+        };
+        let state = if znode.is_gone { "deleted" } else { "present" };
+        let mark = self.add(
+            Some(End::Server(server)),
+            &format!("znode{}", znode.path),
+            (Layer::Card, place),
+            Shape::Node(node),
+        );
+        mark.data = Some(("znode", format!("{server}{}", znode.path), state));
+    }
+
+    /// All forms of its text. The value of a sequential znode is left out, because its number is what matters.
+    fn znode_texts(&self, znode: &Znode) -> [String; 4] {
+        let (path, (name, is_sequential)) = (&znode.path, words::znode_name(&znode.path));
+        let named = self
+            .outline
+            .story
+            .values
+            .iter()
+            .find(|(data, _)| *data == znode.value);
+        let value = named.map_or(&*znode.value, |(_, name)| name.get(self.plan.lang));
+        let doubt = if znode.is_undecided && !value.ends_with('?') {
+            "?"
+        } else {
+            ""
+        };
+        match () {
+            () if is_sequential => [name.clone(), name.clone(), String::new(), name],
+            () if value.is_empty() => [path.to_string(), name.clone(), String::new(), name],
+            () => [
+                format!("{path}: {value}{doubt}"),
+                format!("{name}: {value}{doubt}"),
+                format!("{value}{doubt}"),
+                name,
+            ],
+        }
+    }
+}
+
+/// The parent of a znode and its name.
+fn split(path: &str) -> (&str, &str) {
+    match path.rsplit_once('/') {
+        Some(("", name)) => ("/", name),
+        parts => parts.unwrap_or(("/", path)),
+    }
+}
