@@ -5,6 +5,7 @@
 
 use std::mem::discriminant;
 
+use super::facts::Writes;
 use super::grouping::Draft;
 use super::subject::{Subject, Topic, decided};
 use zablab_store::model::Zxid;
@@ -54,12 +55,13 @@ impl Focus {
     /// The same with less in it; nothing when all of this way is folded already. Of several writes the first stays longest.
     fn narrowed(&self, way: &[Draft]) -> Option<Self> {
         let mut next = self.clone();
-        let numbered = way
+        let is_start =
+            |it: &&Draft| it.facts.numbered.is_some() || matches!(it.subject, Subject::Proposal(_));
+        let writes = way
             .iter()
-            .filter(|it| it.facts.writes().is_some_and(|it| !it.are_of_sessions));
-        let mut zxids = numbered
-            .filter_map(|it| it.facts.numbered)
-            .map(|(_, first, _)| first);
+            .filter(is_start)
+            .filter_map(|it| it.facts.writes());
+        let mut zxids = writes.filter(|it| !it.are_of_sessions).map(|it| it.first);
         let first = zxids.find(|zxid| {
             self.writes
                 .as_ref()
@@ -85,8 +87,19 @@ impl Focus {
         Some(next)
     }
 
-    /// What becomes of the first of these moves.
-    fn treatment(&self, drafts: &[Draft]) -> Treatment {
+    /// What becomes of one move of a way.
+    fn treatment(&self, way: &[Draft], at: usize) -> Treatment {
+        let (earlier, drafts) = way.split_at(at);
+        // An ACK does not say what kind of write it is for, but the proposal before it has.
+        let is_of_sessions = |writes: Writes| {
+            let mut proposals = earlier
+                .iter()
+                .rev()
+                .filter(|it| matches!(it.subject, Subject::Proposal(_)));
+            let own =
+                proposals.find_map(|it| it.facts.writes().filter(|it| it.contains(writes.last)));
+            own.unwrap_or(writes).are_of_sessions
+        };
         let draft = &drafts[0];
         let Some(topic) = draft.topic() else {
             let is_read = matches!(draft.subject, Subject::Request(_)) && draft.facts.has_reads;
@@ -105,7 +118,7 @@ impl Focus {
             Topic::Repetition => true,
             // A request has no zxid yet, so it goes with the next move that has one.
             Topic::Write => match (drafts.iter().find_map(|it| it.facts.writes()), &self.writes) {
-                (Some(writes), _) if writes.are_of_sessions => self.preparations,
+                (Some(writes), _) if is_of_sessions(writes) => self.preparations,
                 (Some(writes), Some(shown)) => shown.iter().any(|it| writes.contains(*it)),
                 _ => true,
             },
@@ -172,7 +185,7 @@ fn joined(groups: Vec<(Treatment, usize)>, way: Vec<Draft>) -> Vec<Draft> {
 fn grouped(way: &[Draft], focus: &Focus) -> Vec<(Treatment, usize)> {
     let mut groups: Vec<(Treatment, usize)> = Vec::new();
     for at in 0..way.len() {
-        match (groups.last_mut(), focus.treatment(&way[at..])) {
+        match (groups.last_mut(), focus.treatment(way, at)) {
             (Some((Treatment::Folded(open), count)), Treatment::Folded(topic))
                 if *open == topic || *open == Topic::Session || topic == Topic::Session =>
             {

@@ -21,13 +21,17 @@
 //! then shorter ones, and is left out rather than cut. The classes of the SVG are styled in `static/stage.css`.
 
 mod animation;
+mod bundles;
+mod change;
 mod columns;
+mod compose;
 mod draw;
 mod geometry;
 mod marks;
 mod outline;
 mod people;
 mod plan;
+mod replay;
 mod rows;
 mod scene;
 mod sends;
@@ -37,6 +41,7 @@ mod state;
 mod story;
 mod svg;
 mod table;
+mod tag;
 mod timing;
 mod width;
 mod wires;

@@ -3,12 +3,12 @@
 use std::ops::Range;
 use std::sync::Arc;
 
+use super::bundles::lanes_needed;
 use super::rows::{ROWS_MAX, Rows};
 use super::scene::{Counted, Scene};
 use super::sends::Course;
 use super::state::{self, Look, Role};
 use super::story::Story;
-use super::wires;
 use crate::Text;
 use zablab_sim::history::Timeline;
 use zablab_sim::protocol::zab::election::Criterion;
@@ -107,7 +107,7 @@ impl Outline {
             rows: 1,
             lanes: scenes
                 .iter()
-                .map(|it| wires::lanes_needed(&it.sends, &order))
+                .map(|it| lanes_needed(&it.sends, &order))
                 .fold(1, usize::max),
             has_snapshots: story.shows_snapshots
                 || commands.any(is_of_snapshots)

@@ -1,12 +1,14 @@
 //! What a lesson says about its picture. Without a lesson the defaults show everything under the names of the script.
 
 use std::ops::Range;
+use std::sync::Arc;
 
 use crate::Text;
 use crate::followed::Follow;
 use crate::moves::Focus;
+use zablab_sim::history::Timeline;
 use zablab_store::base::ServerId;
-use zablab_store::model::Zxid;
+use zablab_store::model::{Record, Zxid};
 
 /// What holds for a whole run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -50,6 +52,38 @@ impl Default for Story {
             shows_epochs: false,
             shows_snapshots: false,
             has_brackets: false,
+        }
+    }
+}
+
+impl Story {
+    /// The records that its writes have anywhere in a run.
+    pub fn records(&self, timeline: &Timeline) -> Vec<Arc<Record>> {
+        let world = timeline.world();
+        let mut requests = Vec::new();
+        for write in &self.writes {
+            if let Which::Request(follow) = &write.which {
+                let history = world
+                    .client_named(&follow.client)
+                    .into_iter()
+                    .flat_map(|it| &it.history);
+                let own = history.filter(|it| it.request.is_write() && follow.is_of(&it.request));
+                requests.extend(own.map(|it| (it.session, it.cxid)));
+            }
+        }
+        let is_named = |record: &&Arc<Record>| {
+            let has_zxid = |it: &NamedWrite| it.which == Which::Zxid(record.zxid());
+            requests.contains(&record.txn.header.request()) || self.writes.iter().any(has_zxid)
+        };
+        match self.writes.is_empty() {
+            true => Vec::new(),
+            false => timeline
+                .monitor()
+                .seen()
+                .map(|(record, _)| record)
+                .filter(is_named)
+                .cloned()
+                .collect(),
         }
     }
 }

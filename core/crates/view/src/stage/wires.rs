@@ -1,22 +1,20 @@
 //! Messages on their wires. A tag is filled while it travels. Afterwards the arrow stays with its name in outline, so that
 //! every pause is a figure.
 //!
-//! Like messages form a bundle, which shares one lane as a bus line does. At rest each wire wears its name if there is room,
-//! and otherwise the bundle wears it once.
+//! At rest each wire wears its name if there is room, and otherwise its bundle wears it once.
 
 use std::rc::Rc;
 
+use super::bundles::bundles;
 use super::columns::Columns;
 use super::draw::Icon;
-use super::geometry::{Area, Coarse, Fine, Point, Route, area, mix, point, within};
+use super::geometry::{Area, Coarse, Fine, Point, Route, mix, point, within};
 use super::outline::Outline;
-use super::plan::{Metrics, Plan};
+use super::plan::Plan;
 use super::sends::{Course, Send};
-use super::svg::{Anchor, Canvas, Group, Label};
+use super::svg::{Canvas, Group, Label};
+use super::tag::Tag;
 use super::timing::{REST, Timing};
-use super::width::bold;
-use zablab_sim::world::End;
-use zablab_store::base::ServerId;
 
 /// The share of its wire at which a message stands that is under way.
 const HALFWAY: f32 = 0.5;
@@ -37,76 +35,6 @@ pub(super) struct Wire {
     /// The travelling tag around the origin, and its width.
     flying: (Rc<str>, f32),
     resting: Option<(Rc<str>, Label)>,
-}
-
-/// Like messages that share a lane.
-struct Bundle<'a> {
-    sends: Vec<&'a Send>,
-    /// The places of its leftmost and rightmost server; none if a client is one end.
-    span: Option<(usize, usize)>,
-    lane: usize,
-    /// Its messages are about different things, so its name leaves that out.
-    is_mixed: bool,
-}
-
-pub(super) fn lanes_needed(sends: &[Send], order: &[ServerId]) -> usize {
-    let bundles = bundles(sends, order, usize::MAX).into_iter();
-    bundles.map(|it| it.lane + 1).max().unwrap_or(0)
-}
-
-fn bundles<'a>(sends: &'a [Send], order: &[ServerId], lanes: usize) -> Vec<Bundle<'a>> {
-    let place = |end: End| order.iter().position(|it| End::Server(*it) == end);
-    let kind = |it: &Send| {
-        (
-            it.word,
-            it.phase,
-            it.course == Course::UnderWay,
-            place(it.from).and(place(it.to)).is_some(),
-        )
-    };
-    let mut all: Vec<Bundle<'a>> = Vec::new();
-    for send in sends {
-        let is_same =
-            |it: &Send| (&it.name, &it.about, &it.cargo) == (&send.name, &send.about, &send.cargo);
-        let span = place(send.from)
-            .zip(place(send.to))
-            .map(|(a, b)| (a.min(b), a.max(b)));
-        let like: Vec<usize> = (0..all.len())
-            .filter(|at| kind(all[*at].sends[0]) == kind(send))
-            .collect();
-        let same = like.iter().find(|at| is_same(all[**at].sends[0]));
-        match same.or(like.get(1)).map(|at| &mut all[*at]) {
-            Some(bundle) => {
-                bundle.is_mixed |= same.is_none();
-                bundle.span = bundle
-                    .span
-                    .zip(span)
-                    .map(|(old, new)| (old.0.min(new.0), old.1.max(new.1)));
-                bundle.sends.push(send);
-            }
-            None => all.push(Bundle {
-                sends: vec![send],
-                span,
-                lane: 0,
-                is_mixed: false,
-            }),
-        }
-    }
-    let mut placed: Vec<Bundle<'a>> = Vec::new();
-    for mut bundle in all {
-        let crosses = |it: &Bundle<'_>| {
-            it.span
-                .zip(bundle.span)
-                .is_some_and(|(a, b)| a.0 < b.1 && b.0 < a.1)
-        };
-        let is_free = |lane: &usize| !placed.iter().any(|it| it.lane == *lane && crosses(it));
-        match (0..lanes).find(is_free) {
-            Some(lane) => bundle.lane = lane,
-            None => bundle.lane = placed.len() % lanes,
-        }
-        placed.push(bundle);
-    }
-    placed
 }
 
 /// The wires of a move. `taken` are the labels that the tags must not cover.
@@ -305,109 +233,6 @@ fn free_place(
         place.right() <= plan.width && !taken.iter().any(|it| it.overlaps(place.inset(-3.0, 0.0)))
     };
     shifts.map(at).find(is_free)
-}
-
-/// The pill with the name of a message.
-struct Tag {
-    hue: &'static str,
-    icon: Icon,
-    text: String,
-    cargo: String,
-}
-
-impl Tag {
-    fn of(send: &Send, is_short: bool, (plan, outline): (&Plan, &Outline)) -> Self {
-        let (hue, icon) = match send.word {
-            _ if send.is_bad_news => ("hue-loss", Icon::Cross),
-            "proposal" => ("hue-volatile", Icon::Square),
-            "ack" => ("hue-durable", Icon::Triangle),
-            "commit" | "inform" => ("hue-committed", Icon::Diamond),
-            "notification" | "followerinfo" | "observerinfo" | "leaderinfo" | "ackepoch"
-            | "newleader" | "uptodate" => ("hue-lead", Icon::Hexagon),
-            "diff" => ("hue-copy", Icon::Plus),
-            "snap" => ("hue-copy", Icon::Tree),
-            "trunc" => ("hue-loss", Icon::Scissors),
-            "reply" | "connected" => ("hue-committed", Icon::Tick),
-            "event" => ("hue-slate", Icon::Bell),
-            _ => ("hue-slate", Icon::Request),
-        };
-        let (name, about) = (send.name.get(plan.lang), send.about.get(plan.lang));
-        let text = match () {
-            () if is_short
-                || about.is_empty()
-                || outline.story.is_bare && send.word == "newleader" =>
-            {
-                name.to_owned()
-            }
-            // In Chinese the verb says that it is a vote.
-            () if send.word == "notification" && plan.lang == crate::Lang::Zh => about.to_owned(),
-            () => format!("{name} {about}"),
-        };
-        let cargo = if is_short {
-            String::new()
-        } else {
-            outline.numbered(&send.cargo)
-        };
-        Self {
-            hue,
-            icon,
-            text: outline.numbered(&text),
-            cargo,
-        }
-    }
-
-    fn cargo_width(&self, m: &Metrics) -> f32 {
-        if self.cargo.is_empty() {
-            0.0
-        } else {
-            bold(m.small).width(&self.cargo) + 14.0
-        }
-    }
-
-    fn width(&self, m: &Metrics) -> f32 {
-        m.tag * 1.25 + bold(m.font).width(&self.text) + self.cargo_width(m) + 2.0
-    }
-
-    fn draw(&self, place: Area, is_filled: bool, m: &Metrics) -> Rc<str> {
-        let mut c = Canvas::default();
-        let (y, left) = (place.center().y, place.x + m.tag * 0.95);
-        let (body, inside) = if is_filled {
-            ("pill-filled", "hue-paper")
-        } else {
-            ("", self.hue)
-        };
-        c.rect(place, m.tag / 2.0, &format!("pill {body} {}", self.hue));
-        c.icon(
-            self.icon.markup(),
-            point(place.x + m.tag * 0.55, y),
-            m.tag * 0.62,
-            inside,
-        );
-        let width = bold(m.font).width(&self.text);
-        c.centered(
-            point(left + width / 2.0, y),
-            &self.text,
-            bold(m.font),
-            &format!("text-hue {inside}"),
-        );
-        if !self.cargo.is_empty() {
-            let cargo = area(
-                left + width + 4.0,
-                place.y + 3.0,
-                self.cargo_width(m) - 6.0,
-                m.tag - 6.0,
-            );
-            c.rect(cargo, 3.0, "record record-committed");
-            c.text(
-                cargo.center(),
-                Anchor::Middle,
-                &self.cargo,
-                bold(m.small),
-                "",
-            );
-        }
-        c.content()
-    }
 }
 
 impl Wire {

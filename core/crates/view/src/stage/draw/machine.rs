@@ -1,11 +1,11 @@
 //! Servers and clients: memory, the disk, the token and the speech bubble.
 
-use super::super::geometry::{Area, Coarse, point};
-use super::super::plan::Metrics;
-use super::super::state::Role;
-use super::super::svg::Canvas;
-use super::super::width::bold;
 use super::Icon;
+use crate::stage::geometry::{Area, Coarse, point};
+use crate::stage::plan::Metrics;
+use crate::stage::state::Role;
+use crate::stage::svg::Canvas;
+use crate::stage::width::bold;
 use zablab_store::base::ServerId;
 
 /// The square with a server's name. Its border, crown, ring and badge repeat the role.

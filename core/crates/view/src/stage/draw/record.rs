@@ -1,11 +1,11 @@
 //! What lies on a disk: records and snapshots. No state depends on its hue alone; hatching, dashes and words repeat it.
 
-use super::super::geometry::{Area, area, point};
-use super::super::plan::Metrics;
-use super::super::state::Look;
-use super::super::svg::{Anchor, Canvas};
-use super::super::width::{Font, regular};
 use super::{Icon, strike};
+use crate::stage::geometry::{Area, area, point};
+use crate::stage::plan::Metrics;
+use crate::stage::state::Look;
+use crate::stage::svg::{Anchor, Canvas};
+use crate::stage::width::{Font, regular};
 
 /// A record, or a range of them.
 #[derive(Clone, Debug, PartialEq)]

@@ -1,13 +1,13 @@
 //! Clients: a speech bubble with a name, two lines about the request, and the connection.
 
-use super::super::draw::{Shape, Words};
-use super::super::geometry::{Route, area, point};
-use super::super::people::{Person, Tone};
-use super::super::story::Overlay;
-use super::super::svg::Anchor;
-use super::super::width::{bold, regular};
 use super::{Layer, Sheet, fitting};
 use crate::Text;
+use crate::stage::draw::{Shape, Words};
+use crate::stage::geometry::{Route, area, point};
+use crate::stage::people::{Person, Tone};
+use crate::stage::story::Overlay;
+use crate::stage::svg::Anchor;
+use crate::stage::width::{bold, regular};
 use zablab_sim::world::End;
 
 /// What a client has been told. That its write is lost is not said while a question is open.

@@ -1,15 +1,15 @@
 //! What a disk shows: the log as a pile, records that float above it until they are forced, the snapshot and the epochs.
 
-use super::super::columns::Column;
-use super::super::draw::{Entry, Shape};
-use super::super::geometry::{Area, area, point};
-use super::super::scene::Activity;
-use super::super::state::{Look, Server};
-use super::super::story::NamedWrite;
-use super::super::width::{bold, regular};
-use super::super::words;
 use super::pile::{Pile, Stack};
 use super::{Entrance, Layer, Sheet, fitting};
+use crate::stage::columns::Column;
+use crate::stage::draw::{Entry, Shape};
+use crate::stage::geometry::{Area, area, point};
+use crate::stage::scene::Activity;
+use crate::stage::state::{Look, Server};
+use crate::stage::story::NamedWrite;
+use crate::stage::width::{bold, regular};
+use crate::stage::words;
 use zablab_sim::world::End;
 use zablab_store::model::TxnBody;
 

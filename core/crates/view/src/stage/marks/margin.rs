@@ -1,13 +1,13 @@
 //! What spans the servers or stands beside them: highlighted rows and their names, partitions, and the bracket of an
 //! explanation.
 
-use super::super::draw::{Shape, Words};
-use super::super::geometry::{Area, area, point, within};
-use super::super::story::NamedWrite;
-use super::super::svg::Anchor;
-use super::super::width::{bold, regular};
-use super::super::words;
 use super::{Entrance, Layer, Sheet, fitting};
+use crate::stage::draw::{Shape, Words};
+use crate::stage::geometry::{Area, area, point, within};
+use crate::stage::story::NamedWrite;
+use crate::stage::svg::Anchor;
+use crate::stage::width::{bold, regular};
+use crate::stage::words;
 use crate::writes::WriteId;
 
 impl Sheet<'_> {

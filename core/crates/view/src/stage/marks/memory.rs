@@ -1,14 +1,14 @@
 //! What memory shows: one card, the first that applies of ballots, a leader's count and the [tree](super::tree).
 
-use super::super::columns::Column;
-use super::super::draw::{Ballot, Shape};
-use super::super::geometry::{Area, area, point, within};
-use super::super::scene::{Activity, Comparison, Count, Counted};
-use super::super::state::{Role, Server};
-use super::super::timing::FIELD;
-use super::super::width::{bold, regular};
-use super::super::words;
 use super::{Layer, Sheet, fitting};
+use crate::stage::columns::Column;
+use crate::stage::draw::{Ballot, Shape};
+use crate::stage::geometry::{Area, area, point, within};
+use crate::stage::scene::{Activity, Comparison, Count, Counted};
+use crate::stage::state::{Role, Server};
+use crate::stage::timing::FIELD;
+use crate::stage::width::{bold, regular};
+use crate::stage::words;
 use zablab_sim::protocol::zab::election::{Criterion, Vote};
 use zablab_sim::world::End;
 use zablab_store::base::ServerId;

@@ -1,9 +1,9 @@
 //! The log of one server as it is drawn: records of the same row become one box.
 
-use super::super::rows::Rows;
-use super::super::scene::{Activity, Scene};
-use super::super::state::{Held, Look, Server};
-use super::super::words;
+use crate::stage::rows::Rows;
+use crate::stage::scene::{Activity, Scene};
+use crate::stage::state::{Held, Look, Server};
+use crate::stage::words;
 use zablab_store::model::Zxid;
 
 /// The boxes of a log, from the oldest.

@@ -1,14 +1,14 @@
 //! The machine of a server: its memory and disk, its token, its role, and its link to the leader.
 
-use super::super::columns::Column;
-use super::super::draw::{Shape, Token};
-use super::super::geometry::{Area, area, point};
-use super::super::scene::Activity;
-use super::super::state::{Role, Server, State};
-use super::super::width::{bold, regular};
-use super::super::words;
 use super::{Entrance, Layer, Sheet, fitting};
 use crate::Lang;
+use crate::stage::columns::Column;
+use crate::stage::draw::{Shape, Token};
+use crate::stage::geometry::{Area, area, point};
+use crate::stage::scene::Activity;
+use crate::stage::state::{Role, Server, State};
+use crate::stage::width::{bold, regular};
+use crate::stage::words;
 use zablab_sim::world::End;
 
 /// What stands below a token, the longest form first.

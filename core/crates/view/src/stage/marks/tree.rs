@@ -3,12 +3,12 @@
 
 use std::sync::Arc;
 
-use super::super::draw::{Icon, Node, Shape};
-use super::super::geometry::{Area, Point, area, point};
-use super::super::scene::Znode;
-use super::super::width::{bold, regular};
-use super::super::words;
 use super::{Layer, Sheet, fitting};
+use crate::stage::draw::{Icon, Node, Shape};
+use crate::stage::geometry::{Area, Point, area, point};
+use crate::stage::scene::Znode;
+use crate::stage::width::{bold, regular};
+use crate::stage::words;
 use zablab_sim::world::End;
 use zablab_store::base::{Order, ServerId};
 

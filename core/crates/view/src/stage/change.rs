@@ -1,0 +1,274 @@
+//! How one mark gets from the scene before a move to the scene after it: it glides, fades, falls or is thrown away.
+//!
+//! Whatever only moves or fades keeps its content, so a page has little to redraw in a frame.
+
+use std::rc::Rc;
+
+use super::draw::{Entry, Shape};
+use super::geometry::{Area, Coarse, Fine, mix, point, within};
+use super::marks::{Entrance, Mark};
+use super::plan::Plan;
+use super::svg::{Group, Label};
+use zablab_store::base::Order;
+
+/// A mark with what it looks like at rest.
+#[derive(Clone, Debug)]
+pub(super) struct Drawn {
+    pub(super) mark: Mark,
+    content: Rc<str>,
+    pub(super) labels: Vec<Label>,
+}
+
+/// The way of one mark through a move. Either end may be missing.
+#[derive(Debug)]
+pub(super) struct Change {
+    pub(super) from: Option<Drawn>,
+    pub(super) to: Option<Drawn>,
+    pub(super) start: f32,
+    pub(super) length: f32,
+    /// A message has brought it, so it comes from this box.
+    pub(super) source: Option<Area>,
+}
+
+/// Draws the marks, and leaves out optional ones whose words have no room.
+pub(super) fn drawn(marks: Vec<Mark>, plan: &Plan) -> Vec<Drawn> {
+    let (mut all, mut optional) = (Vec::new(), Vec::new());
+    for mark in marks {
+        let canvas = mark.shape.draw(mark.area, mark.level, &plan.metrics);
+        let list = if mark.is_optional {
+            &mut optional
+        } else {
+            &mut all
+        };
+        list.push(Drawn {
+            content: canvas.content(),
+            labels: canvas.labels,
+            mark,
+        });
+    }
+    for it in optional {
+        let covers = |own: &Label| {
+            all.iter()
+                .flat_map(|other: &Drawn| &other.labels)
+                .any(|other| other.area.overlaps(own.area))
+        };
+        if !it.labels.iter().any(covers) {
+            all.push(it);
+        }
+    }
+    all
+}
+
+/// The changes in the order of painting. None of them has a time yet.
+pub(super) fn paired(before: Vec<Drawn>, after: Vec<Drawn>) -> Vec<Change> {
+    let mut before: Vec<Option<Drawn>> = before.into_iter().map(Some).collect();
+    let change = |from: Option<Drawn>, to: Option<Drawn>| Change {
+        from,
+        to,
+        start: 0.0,
+        length: 0.0,
+        source: None,
+    };
+    let mut changes: Vec<Change> = Vec::new();
+    for to in after {
+        let from = before
+            .iter_mut()
+            .find_map(|it| it.take_if(|it| it.mark.key == to.mark.key));
+        changes.push(change(from, Some(to)));
+    }
+    changes.splice(
+        0..0,
+        before
+            .into_iter()
+            .flatten()
+            .map(|it| change(Some(it), None)),
+    );
+    changes.order_by_key(|it| it.to.as_ref().or(it.from.as_ref()).map(|it| it.mark.layer));
+    changes
+}
+
+fn ease_out(share: f32) -> f32 {
+    1.0 - (1.0 - share) * (1.0 - share) * (1.0 - share)
+}
+
+fn ease_both(share: f32) -> f32 {
+    if share < 0.5 {
+        2.0 * share * share
+    } else {
+        1.0 - 2.0 * (1.0 - share) * (1.0 - share)
+    }
+}
+
+impl Drawn {
+    fn group(&self) -> Group {
+        let group = Group {
+            key: Rc::clone(&self.mark.key),
+            attributes: Vec::new(),
+            content: Rc::clone(&self.content),
+        };
+        match &self.mark.data {
+            Some((kind, id, "")) => group.with("data-kind", kind).with("data-id", id),
+            Some((kind, id, state)) => group
+                .with("data-kind", kind)
+                .with("data-id", id)
+                .with("data-state", state),
+            None => group,
+        }
+    }
+
+    /// The same in another box.
+    fn group_in(&self, place: Area, level: f32, plan: &Plan) -> Group {
+        let own = self.mark.area;
+        let is_congruent =
+            (own.width - place.width).abs() < 0.1 && (own.height - place.height).abs() < 0.1;
+        match is_congruent && level == self.mark.level {
+            true if (own.x, own.y) == (place.x, place.y) => self.group(),
+            true => self.group().with(
+                "transform",
+                format!("translate({})", point(place.x - own.x, place.y - own.y)),
+            ),
+            false => Group {
+                content: self.mark.shape.draw(place, level, &plan.metrics).content(),
+                ..self.group()
+            },
+        }
+    }
+
+    /// The same while it gives way to its successor, which has the key and the attributes.
+    fn leaving(&self, group: Group) -> Group {
+        let mut attributes = group.attributes;
+        attributes.retain(|(name, _)| !name.starts_with("data-"));
+        Group {
+            key: format!("{}/before", self.mark.key).into(),
+            attributes,
+            content: group.content,
+        }
+    }
+}
+
+impl Change {
+    pub(super) fn differs(&self) -> bool {
+        self.from.as_ref().map(|it| &it.content) != self.to.as_ref().map(|it| &it.content)
+    }
+
+    fn entries(&self) -> Option<(&Entry, &Entry)> {
+        match (
+            &self.from.as_ref()?.mark.shape,
+            &self.to.as_ref()?.mark.shape,
+        ) {
+            (Shape::Entry(from), Shape::Entry(to)) => Some((from, to)),
+            _ => None,
+        }
+    }
+
+    /// Is it a record that an fsync drops into the disk?
+    pub(super) fn falls(&self) -> bool {
+        self.entries()
+            .is_some_and(|(from, to)| !from.is_durable && to.is_durable && !to.look.is_gone())
+    }
+
+    /// Is it a record that is lost?
+    pub(super) fn is_thrown(&self) -> bool {
+        self.entries()
+            .is_some_and(|(from, to)| !from.look.is_gone() && to.look.is_gone())
+    }
+
+    pub(super) fn at(&self, ms: f32, is_pan: bool, plan: &Plan, groups: &mut Vec<Group>) {
+        let share = if ms >= self.start + self.length {
+            1.0
+        } else {
+            (ms - self.start) / self.length.max(1.0)
+        };
+        let eased = if is_pan {
+            ease_both(share)
+        } else {
+            ease_out(share)
+        };
+        match (&self.from, &self.to) {
+            (_, to) if share >= 1.0 => groups.extend(to.as_ref().map(Drawn::group)),
+            (from, _) if share <= 0.0 => groups.extend(from.as_ref().map(Drawn::group)),
+            (Some(from), None) => groups.push(from.group().faded(1.0 - share * 1.6)),
+            (None, Some(to)) => groups.push(match (to.mark.entrance, self.source) {
+                (Entrance::Grows, _) => to.group_in(to.mark.area, eased, plan),
+                (Entrance::RunsDown, _) => {
+                    to.group_in(to.mark.area, mix(1.0, to.mark.level, share), plan)
+                }
+                (_, Some(source)) => {
+                    let (place, own) = (source.toward(to.mark.area, eased), to.mark.area);
+                    let scale = (place.width / own.width).min(1.0);
+                    let corner = point(
+                        place.center().x - own.center().x * scale,
+                        place.center().y - own.center().y * scale,
+                    );
+                    to.group()
+                        .with(
+                            "transform",
+                            format!("translate({corner}) scale({})", Fine(scale)),
+                        )
+                        .faded(share * 4.0)
+                }
+                _ if matches!(to.mark.shape, Shape::Words(_)) => {
+                    to.group().faded(share * 2.0 - 1.0)
+                }
+                _ => to.group().faded(eased),
+            }),
+            (Some(from), Some(to)) => self.between((from, to), (share, eased), plan, groups),
+            (None, None) => {}
+        }
+    }
+
+    fn between(
+        &self,
+        (from, to): (&Drawn, &Drawn),
+        (share, eased): (f32, f32),
+        plan: &Plan,
+        groups: &mut Vec<Group>,
+    ) {
+        let place = from.mark.area.toward(
+            to.mark.area,
+            if self.falls() { share * share } else { eased },
+        );
+        let (old, new) = (
+            || from.group_in(place, from.mark.level, plan),
+            || to.group_in(place, to.mark.level, plan),
+        );
+        if self.is_thrown() {
+            // It is thrown aside and never straight down, because down means to the disk.
+            let (own, center) = (from.mark.area, from.mark.area.center());
+            let side = if center.x > plan.width * 0.75 {
+                -1.0
+            } else {
+                1.0
+            };
+            let flies = point(
+                center.x + side * eased * (own.width * 0.55).min(100.0),
+                center.y + own.height * share * (4.4 * share - 3.6),
+            );
+            let transform = format!(
+                "translate({flies}) rotate({}) scale({}) translate({})",
+                Coarse(side * share * 40.0),
+                Fine(1.0 - share * 0.6),
+                point(-center.x, -center.y)
+            );
+            groups.push(new().faded(share * 1.5 - 0.3));
+            groups.push(
+                from.leaving(from.group())
+                    .with("transform", transform)
+                    .faded(2.2 - share * 2.2),
+            );
+        } else if from.mark.shape == to.mark.shape {
+            groups.push(new());
+        } else if self.falls() {
+            groups.push(old());
+        } else if matches!(to.mark.shape, Shape::Words(_)) {
+            groups.push(if share < 0.5 {
+                old().faded(1.0 - share * 2.0)
+            } else {
+                new().faded(share * 2.0 - 1.0)
+            });
+        } else {
+            groups.push(from.leaving(old()).faded(2.0 - share * 2.0));
+            groups.push(new().faded(within(share * 1.5, 0.0, 1.0)));
+        }
+    }
+}

@@ -1,0 +1,178 @@
+//! Plays a run again, and reads each server and client after the last step that it has in each move.
+
+use std::collections::BTreeMap;
+use std::ops::Range;
+use std::sync::Arc;
+
+use super::sends::Traffic;
+use super::state::{Client, Held, Reader, Server, State};
+use super::story::Story;
+use crate::log_index::LogIndex;
+use crate::moves::{Kind, Move, Position, acts};
+use crate::writes::{Notes, Writes};
+use zablab_sim::history::Timeline;
+use zablab_sim::protocol::{ClientPacket, Effect};
+use zablab_sim::world::{Actor, Cause, Message, Outcome, Payload, Step, World};
+use zablab_store::base::{Order, ServerId, StepId};
+use zablab_store::model::Record;
+
+/// What the replay finds for one move.
+#[derive(Default)]
+pub(super) struct Findings {
+    pub(super) told: Vec<Step>,
+    /// Everybody, where the move ends with the whole run so far.
+    pub(super) whole: Option<State>,
+    pub(super) is_stop: bool,
+    pub(super) in_flight: Option<Vec<Arc<Message>>>,
+    pub(super) servers: Vec<Arc<Server>>,
+    pub(super) clients: Vec<Arc<Client>>,
+    pub(super) gone: Vec<(ServerId, Held)>,
+    pub(super) paths: Vec<Arc<str>>,
+}
+
+/// What is kept from step to step.
+pub(super) struct Replay<'a> {
+    timeline: &'a Timeline,
+    notes: &'a Notes,
+    logs: LogIndex,
+    named: Vec<Arc<Record>>,
+    /// Each server as it was read last.
+    last: BTreeMap<ServerId, Arc<Server>>,
+    pub(super) traffic: Traffic,
+}
+
+impl<'a> Replay<'a> {
+    pub(super) fn new(timeline: &'a Timeline, notes: &'a Notes, story: &Story) -> Self {
+        Self {
+            timeline,
+            notes,
+            logs: LogIndex::default(),
+            named: story.records(timeline),
+            last: BTreeMap::new(),
+            traffic: Traffic::default(),
+        }
+    }
+
+    /// The findings for the beginning and for each move.
+    pub(super) fn run(
+        &mut self,
+        span: &Range<u64>,
+        stops: &[u64],
+        moves: &[Move],
+    ) -> Vec<Findings> {
+        let timeline = self.timeline;
+        let mut found: Vec<Findings> = (0..=moves.len()).map(|_| Findings::default()).collect();
+        let mut move_of: BTreeMap<StepId, usize> = BTreeMap::new();
+        let mut wholes: BTreeMap<u64, Vec<usize>> = BTreeMap::from([(span.start, vec![0])]);
+        for (index, it) in (1..).zip(moves) {
+            move_of.extend(it.steps.iter().map(|step| (*step, index)));
+            let Position { steps, part } = it.position;
+            let is_stop = part == 0 && (steps == span.end || stops.contains(&steps));
+            found[index].is_stop = is_stop;
+            if is_stop || matches!(it.kind, Kind::Fault | Kind::BeforeFault) {
+                wholes.entry(steps).or_default().push(index);
+            }
+        }
+        // Who acts is known only in the replay, so the last step of each actor in a move is found by looking ahead.
+        let actor_of = |step: &StepId| timeline.index(step.0).map(|it| it.actor);
+        let mut walk = timeline.walk(span.start);
+        while walk.at() < span.start && walk.next(timeline).is_some() {}
+        loop {
+            for index in wholes.remove(&walk.at()).unwrap_or_default() {
+                self.read_all(walk.world(), &mut found[index]);
+            }
+            let Some(step) = walk.next(timeline).filter(|it| it.id.0 < span.end) else {
+                return found;
+            };
+            let Some(&index) = move_of.get(&step.id) else {
+                continue;
+            };
+            let it = &moves[index - 1];
+            let is_told = it.told.binary_search(&step.id).is_ok();
+            self.traffic.note(&step, index, is_told);
+            found[index].paths.extend(paths(&step));
+            let later = &it.steps[it.steps.partition_point(|other| *other <= step.id)..];
+            let actor = acts(&step, walk.world());
+            if !later.iter().any(|other| actor_of(other) == Some(actor)) {
+                self.read_one(walk.world(), actor, &mut found[index]);
+            }
+            if index > 1 && moves[index - 2].told.binary_search(&step.id).is_ok() {
+                found[index - 1].told.push(step.clone());
+            }
+            if is_told {
+                found[index].told.push(step);
+            }
+        }
+    }
+
+    fn reader<'b>(&'b mut self, world: &'b World) -> Reader<'b> {
+        Reader {
+            world,
+            writes: Writes::at(world, self.timeline.monitor(), self.notes),
+            logs: &mut self.logs,
+            named: &self.named,
+        }
+    }
+
+    fn read_all(&mut self, world: &World, found: &mut Findings) {
+        let state = self.reader(world).state();
+        for server in &state.servers {
+            self.note_losses(world, server, found);
+        }
+        let mut in_flight: Vec<Arc<Message>> = world.in_flight().cloned().collect();
+        in_flight.order_by_key(|it| it.id);
+        (found.whole, found.in_flight) = (Some(state), Some(in_flight));
+        found.servers.clear();
+        found.clients.clear();
+    }
+
+    fn read_one(&mut self, world: &World, actor: Actor, found: &mut Findings) {
+        match actor {
+            Actor::Server(id) => {
+                let server = Arc::new(self.reader(world).server(id));
+                self.note_losses(world, &server, found);
+                found.servers.push(server);
+            }
+            Actor::Client(id) => {
+                let client = self
+                    .reader(world)
+                    .client(&world.clients()[usize::from(id.0)]);
+                found.clients.push(Arc::new(client));
+            }
+            Actor::World => {}
+        }
+    }
+
+    fn note_losses(&mut self, world: &World, server: &Arc<Server>, found: &mut Findings) {
+        let Some(before) = self.last.insert(server.id, Arc::clone(server)) else {
+            return;
+        };
+        let mut reader = self.reader(world);
+        for had in &before.records {
+            let is_kept = server
+                .records
+                .iter()
+                .any(|it| it.id == had.id || it.zxid == had.zxid);
+            if !is_kept && reader.has_lost(server.id, had) {
+                found.gone.push((server.id, had.clone()));
+            }
+        }
+    }
+}
+
+/// The znodes that a step reads or writes.
+fn paths(step: &Step) -> Vec<Arc<str>> {
+    let mut paths: Vec<Arc<str>> = Vec::new();
+    if let Cause::Delivered(message) = &step.cause
+        && let Payload::ToServer(ClientPacket::Request { request, .. }) = &message.payload
+        && !request.is_write()
+    {
+        paths.extend(request.path().map(Arc::from));
+    }
+    for outcome in &step.outcomes {
+        if let Outcome::Effect(Effect::Apply(record) | Effect::Propose(record)) = outcome {
+            paths.extend(record.txn.body.paths().into_iter().map(Arc::from));
+        }
+    }
+    paths
+}

@@ -1,0 +1,114 @@
+//! The tag of a message: its sign, its name, and the records that it carries.
+
+use std::rc::Rc;
+
+use super::draw::Icon;
+use super::geometry::{Area, area, point};
+use super::outline::Outline;
+use super::plan::{Metrics, Plan};
+use super::sends::Send;
+use super::svg::{Anchor, Canvas};
+use super::width::bold;
+
+/// The pill with the name of a message.
+pub(super) struct Tag {
+    pub(super) hue: &'static str,
+    icon: Icon,
+    pub(super) text: String,
+    cargo: String,
+}
+
+impl Tag {
+    pub(super) fn of(send: &Send, is_short: bool, (plan, outline): (&Plan, &Outline)) -> Self {
+        let (hue, icon) = match send.word {
+            _ if send.is_bad_news => ("hue-loss", Icon::Cross),
+            "proposal" => ("hue-volatile", Icon::Square),
+            "ack" => ("hue-durable", Icon::Triangle),
+            "commit" | "inform" => ("hue-committed", Icon::Diamond),
+            "notification" | "followerinfo" | "observerinfo" | "leaderinfo" | "ackepoch"
+            | "newleader" | "uptodate" => ("hue-lead", Icon::Hexagon),
+            "diff" => ("hue-copy", Icon::Plus),
+            "snap" => ("hue-copy", Icon::Tree),
+            "trunc" => ("hue-loss", Icon::Scissors),
+            "reply" | "connected" => ("hue-committed", Icon::Tick),
+            "event" => ("hue-slate", Icon::Bell),
+            _ => ("hue-slate", Icon::Request),
+        };
+        let (name, about) = (send.name.get(plan.lang), send.about.get(plan.lang));
+        let text = match () {
+            () if is_short
+                || about.is_empty()
+                || outline.story.is_bare && send.word == "newleader" =>
+            {
+                name.to_owned()
+            }
+            // In Chinese the verb says that it is a vote.
+            () if send.word == "notification" && plan.lang == crate::Lang::Zh => about.to_owned(),
+            () => format!("{name} {about}"),
+        };
+        let cargo = if is_short {
+            String::new()
+        } else {
+            outline.numbered(&send.cargo)
+        };
+        Self {
+            hue,
+            icon,
+            text: outline.numbered(&text),
+            cargo,
+        }
+    }
+
+    fn cargo_width(&self, m: &Metrics) -> f32 {
+        if self.cargo.is_empty() {
+            0.0
+        } else {
+            bold(m.small).width(&self.cargo) + 14.0
+        }
+    }
+
+    pub(super) fn width(&self, m: &Metrics) -> f32 {
+        m.tag * 1.25 + bold(m.font).width(&self.text) + self.cargo_width(m) + 2.0
+    }
+
+    pub(super) fn draw(&self, place: Area, is_filled: bool, m: &Metrics) -> Rc<str> {
+        let mut c = Canvas::default();
+        let (y, left) = (place.center().y, place.x + m.tag * 0.95);
+        let (body, inside) = if is_filled {
+            ("pill-filled", "hue-paper")
+        } else {
+            ("", self.hue)
+        };
+        c.rect(place, m.tag / 2.0, &format!("pill {body} {}", self.hue));
+        c.icon(
+            self.icon.markup(),
+            point(place.x + m.tag * 0.55, y),
+            m.tag * 0.62,
+            inside,
+        );
+        let width = bold(m.font).width(&self.text);
+        c.centered(
+            point(left + width / 2.0, y),
+            &self.text,
+            bold(m.font),
+            &format!("text-hue {inside}"),
+        );
+        if !self.cargo.is_empty() {
+            let cargo = area(
+                left + width + 4.0,
+                place.y + 3.0,
+                self.cargo_width(m) - 6.0,
+                m.tag - 6.0,
+            );
+            c.rect(cargo, 3.0, "record record-committed");
+            c.text(
+                cargo.center(),
+                Anchor::Middle,
+                &self.cargo,
+                bold(m.small),
+                "",
+            );
+        }
+        c.content()
+    }
+}
