@@ -85,9 +85,8 @@ fn all_lessons_are_completed_in_both_languages() {
                 page.wait_until(PAUSED).await;
             }
             assert_eq!(questions, [1, 2, 1, 2, 2, 2], "{lang}");
-            // The picture says so where a lesson ends without a write that had an OK.
-            lost.remove(2);
-            assert_eq!(lost, [false, true, false, false, true], "{lang}");
+            // The picture says so where a lesson ends without a write.
+            assert_eq!(lost, [false, true, true, false, false, true], "{lang}");
             // After the last one comes the challenge.
             page.press("next", "challenge").await;
             page.wait_until("location.search.includes('s=sandbox-3')")
