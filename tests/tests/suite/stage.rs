@@ -15,12 +15,14 @@ use zablab_core::world::{Actor, Host};
 
 /// The boxes that the three designs are drawn for, and the least that a page leaves them.
 const BOXES: [(u32, u32); 5] = [(1220, 600), (374, 400), (696, 316), (374, 290), (696, 230)];
-/// Seeds of each class, unless `ZABLAB_SEEDS` asks for more.
+/// Seeds of each class, unless `ZABLAB_SEEDS` asks for more or `ZABLAB_SEED` for one.
 const SEEDS: u64 = 12;
 
 #[test]
 fn the_stage_of_random_runs_is_the_engines_state_and_can_be_read() {
-    let seeds = std::env::var("ZABLAB_SEEDS").map_or(SEEDS, |it| it.parse().expect("a number"));
+    let number = |name| Some(std::env::var(name).ok()?.parse().expect("a number"));
+    let seeds =
+        number("ZABLAB_SEED").map_or(1..=number("ZABLAB_SEEDS").unwrap_or(SEEDS), |it| it..=it);
     let wrong = |class: Class| -> Vec<String> {
         let wrong = |seed| {
             Some(format!(
@@ -28,7 +30,7 @@ fn the_stage_of_random_runs_is_the_engines_state_and_can_be_read() {
                 check(seed, class).err()?
             ))
         };
-        (1..=seeds).filter_map(wrong).collect()
+        seeds.clone().filter_map(wrong).collect()
     };
     let wrong = std::thread::scope(|scope| {
         let other = scope.spawn(|| wrong(Class::B));
@@ -196,8 +198,7 @@ fn equals_engine(stage: &Stage, timeline: &Timeline) -> Result<(), String> {
             .state
             .server(id)
             .expect("every server is there");
-        let unforced = walk.world().unforced(id);
-        is_as(shown, walk.world().host(id), unforced.is_some()).map_err(|what| {
+        is_as(shown, walk.world().host(id)).map_err(|what| {
             format!(
                 "move {moves}, {:?}: {what} of {id} differs",
                 stage.moves()[moves - 1].line.en
@@ -207,7 +208,7 @@ fn equals_engine(stage: &Stage, timeline: &Timeline) -> Result<(), String> {
     Ok(())
 }
 
-fn is_as(shown: &Server, host: &Host, has_unforced: bool) -> Result<(), &'static str> {
+fn is_as(shown: &Server, host: &Host) -> Result<(), &'static str> {
     let same = |holds: bool, what| if holds { Ok(()) } else { Err(what) };
     same(shown.role.is_down() == host.process.is_none(), "the power")?;
     same(shown.is_frozen == host.paused, "the pause")?;
@@ -244,17 +245,23 @@ fn is_as(shown: &Server, host: &Host, has_unforced: bool) -> Result<(), &'static
     let logged =
         scan::records(&host.disk, status.applied, LastLog::MayBeTorn).map_while(Result::ok);
     // A record below the snapshot may be one that a restore has left behind.
-    let last = logged.last().map(|it| it.record.zxid());
-    let last = last.filter(|it| Some(*it) > shown.snapshot);
+    let Some(last) = logged
+        .last()
+        .filter(|it| Some(it.record.zxid()) > shown.snapshot)
+    else {
+        return Ok(());
+    };
+    let held = shown
+        .records
+        .iter()
+        .find(|it| it.zxid == last.record.zxid());
+    let is_forced = host.disk.name_is_durable(&last.file)
+        && host
+            .disk
+            .file(&last.file)
+            .is_some_and(|it| it.durable_end() >= last.end);
     same(
-        last.is_none_or(|last| shown.records.iter().any(|it| it.zxid == last)),
-        "the end of the log",
-    )?;
-    same(
-        !has_unforced
-            || !serves
-            || shown.records.iter().any(|it| !it.is_durable)
-            || shown.snapshot >= Some(status.logged),
+        held.ok_or("the end of the log")?.is_durable == is_forced,
         "what is forced",
     )
 }
