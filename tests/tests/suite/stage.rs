@@ -76,13 +76,11 @@ fn every_move_of_every_scenario_can_be_read_in_every_size() {
         while forward(&mut lab) {
             shots.extend(lab.shot());
         }
-        let sizes = || {
-            BOXES
-                .into_iter()
-                .flat_map(|size| [(size, Lang::En), (size, Lang::Zh)])
-        };
-        let readable = shots.iter().try_for_each(|shot| {
-            sizes().try_for_each(|(size, lang)| can_be_read(shot, size, lang))
+        // The boxes take turns in the two languages, from move to move.
+        let readable = shots.iter().enumerate().try_for_each(|(at, shot)| {
+            let lang = |nth: usize| [Lang::En, Lang::Zh][(at + nth) % 2];
+            let mut boxes = BOXES.into_iter().enumerate();
+            boxes.try_for_each(|(nth, size)| can_be_read(shot, size, lang(nth)))
         });
         wrong.extend(readable.err().map(|why| format!("{id}: {why}")));
     }

@@ -233,6 +233,30 @@ fn a_run_without_chapters_ahead_grows_by_moves_until_nothing_more_happens() {
 }
 
 #[test]
+fn a_long_run_is_staged_in_stretches_and_moves_cross_from_one_to_the_next() {
+    let script = "ensemble servers=3\nuntil quiet\nbeat start\nrun 20m\ncrash 1 power\nbeat end\n";
+    let mut lab = at_end(script);
+    assert!(lab.transport().total > 21_000, "{}", lab.transport().total);
+    lab.dispatch(Action::Go("beat:start".to_owned()));
+    lab.ask_questions(true);
+    let start = lab.position();
+    let mut positions = vec![start];
+    while forward(&mut lab) {
+        positions.push(lab.position());
+        assert!(positions.len() < 12, "{positions:?}");
+    }
+    assert!(
+        positions.len() > 2 && positions.is_sorted_by(|a, b| a < b),
+        "{positions:?}"
+    );
+    assert!(has_label(&lab, "no power"));
+    for _ in 0..24 {
+        lab.dispatch(BACK);
+    }
+    assert_eq!(lab.position(), start);
+}
+
+#[test]
 fn two_runs_move_together_until_they_differ() {
     let mut lab = Lab::open_story(Some("all-must-agree"));
     let mut alone = Vec::new();
