@@ -8,7 +8,7 @@
 //!   corrected  ──▲─────▲──────▲────┃        since the last chapter that both have
 //! ```
 //! By other rules only the line `ensemble` differs. Until the first difference both have the same steps. That run is
-//! played as far as the reader has seen this one and no further, so an open question stays open. It suits scripts that
+//! never played beyond an open question, so that one stays open. It suits scripts that
 //! do not depend on who is elected. A scenario with a defect has a script of its own for the corrected run, and is
 //! compared with it when the reader wants it.
 

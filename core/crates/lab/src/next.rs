@@ -5,6 +5,9 @@
 //!   no chapter left ──► the next event that a client or the whole ensemble notices
 //!   nothing will happen by itself ──► said; the run gets no longer
 //! ```
+//! A view that tells a story plays the way as moves, and there a press meanwhile ends only the present one, see
+//! [`super::staging`].
+//!
 //! To find an event the run is played ahead. What was only looked at so is no past yet: an edit there goes on from
 //! the moment shown and starts no further branch.
 

@@ -130,7 +130,7 @@ impl Lab {
         });
         let asks = self.lesson.as_ref();
         let lesson = asks.filter(|lesson| lesson.has_write());
-        let plays = own || asks.is_none() && branch.next_stop(Unit::Beat, self.run.at()).is_none();
+        let plays = self.plays_freely();
         let last = number == chapters.len() && here && !own;
         Telling {
             title: self.title(),
@@ -163,6 +163,13 @@ impl Lab {
             consequence: self.consequence.clone().filter(|_| own),
             chapters,
         }
+    }
+
+    /// Does the reader act on his own: in a run of his, or where no lesson and no chapter leads on?
+    pub(super) fn plays_freely(&self) -> bool {
+        let branch = self.run.branch();
+        let has_ended = branch.next_stop(Unit::Beat, self.run.at()).is_none();
+        branch.source.is_none() || self.lesson.is_none() && has_ended
     }
 
     /// What a chapter is called by its author, or else in the script.

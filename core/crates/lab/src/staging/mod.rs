@@ -15,8 +15,8 @@ mod turns;
 use std::sync::Arc;
 
 use super::Lab;
+use super::glossary;
 use super::open_question::Given;
-use super::{glossary, unit::Unit};
 use player::Player;
 use turns::Turns;
 use zablab_store::base::{ServerId, Text};
@@ -198,13 +198,11 @@ impl Lab {
                 glossary::plain(&question.joined),
             )
         });
-        let plays = branch.source.is_none()
-            || self.lesson.is_none() && branch.next_stop(Unit::Beat, at.steps).is_none();
         Overlay {
             asks: open.is_some(),
             is_quiet: open.is_some_and(|it| it.quiet),
             bracket,
-            buttons: if plays {
+            buttons: if self.plays_freely() {
                 self.lesson.as_ref().map_or(1, |it| it.tools.len().max(1))
             } else {
                 0

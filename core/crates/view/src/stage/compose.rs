@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::people::Person;
 use super::replay::Findings;
 use super::scene::{Activity, Scene, Told};
-use super::sends::{Traffic, Turn};
+use super::sends::{MoveInput, Traffic};
 use super::state::{Client, Held, Look, Server, State};
 use super::story::{Story, Which};
 use super::words;
@@ -40,7 +40,7 @@ pub(super) fn scenes(
             requests_at_start = state.clients.iter().map(requests).collect();
         }
         let before = before.unwrap_or_else(|| Arc::new(opening(&state)));
-        let sends = traffic.sends(&Turn {
+        let sends = traffic.sends(&MoveInput {
             index,
             kind,
             told: &found.told,

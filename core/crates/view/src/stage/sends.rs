@@ -92,7 +92,7 @@ pub(super) struct Traffic {
 }
 
 /// A move, as far as its messages need it.
-pub(super) struct Turn<'a> {
+pub(super) struct MoveInput<'a> {
     pub(super) index: usize,
     pub(super) kind: Kind,
     pub(super) told: &'a [Step],
@@ -139,43 +139,43 @@ impl Traffic {
     }
 
     /// The messages of the next move.
-    pub(super) fn sends(&mut self, turn: &Turn<'_>) -> Vec<Send> {
-        let arrived = arrived(turn);
+    pub(super) fn sends(&mut self, input: &MoveInput<'_>) -> Vec<Send> {
+        let arrived = arrived(input);
         let mut all: Vec<(Arc<Message>, Course, usize)> = Vec::new();
         for (message, phase) in &arrived {
             all.push((Arc::clone(message), Course::Arrives, *phase));
             let siblings = self.sent.get(&message.step).into_iter().flatten();
             let siblings = siblings.filter(|it| it.payload.word() == message.payload.word());
-            let lost = siblings.filter(|it| self.is_lost(it, turn));
+            let lost = siblings.filter(|it| self.is_lost(it, input));
             all.extend(lost.map(|it| (Arc::clone(it), Course::Lost, *phase)));
         }
-        let forces = turn
+        let forces = input
             .told
             .iter()
             .any(|it| matches!(it.cause, Cause::Synced { .. }));
-        let later = usize::from(!all.is_empty() || forces && turn.kind != Kind::Fault);
-        if matches!(turn.kind, Kind::Plain | Kind::Fault) {
+        let later = usize::from(!all.is_empty() || forces && input.kind != Kind::Fault);
+        if matches!(input.kind, Kind::Plain | Kind::Fault) {
             let own = self
                 .senders
                 .iter()
-                .filter(|(index, _)| *index == turn.index);
+                .filter(|(index, _)| *index == input.index);
             let alone = own.flat_map(|(_, step)| &self.sent[step]).filter(|it| {
-                !self.shown.contains(&(it.step, it.payload.word())) && self.is_lost(it, turn)
+                !self.shown.contains(&(it.step, it.payload.word())) && self.is_lost(it, input)
             });
             all.extend(alone.map(|it| (Arc::clone(it), Course::Lost, later)));
         }
-        if turn.kind == Kind::Fault {
+        if input.kind == Kind::Fault {
             let taken = self
                 .taken
                 .iter()
-                .filter(|(index, _)| *index == turn.index)
+                .filter(|(index, _)| *index == input.index)
                 .map(|(_, it)| it);
-            let hit = taken.chain(turn.in_flight.unwrap_or_default());
-            let hit = hit.filter(|it| is_worth_drawing(it) && self.is_lost(it, turn));
+            let hit = taken.chain(input.in_flight.unwrap_or_default());
+            let hit = hit.filter(|it| is_worth_drawing(it) && self.is_lost(it, input));
             all.extend(hit.map(|it| (Arc::clone(it), Course::Lost, 0)));
         }
         let before = std::mem::take(&mut self.under_way);
-        let newly = turn.in_flight.unwrap_or_default().iter();
+        let newly = input.in_flight.unwrap_or_default().iter();
         let newly = newly.filter(|it| {
             is_worth_drawing(it)
                 && !self.untold.contains(&it.id)
@@ -183,15 +183,15 @@ impl Traffic {
         });
         for message in before.iter().chain(newly.take(UNDER_WAY_MAX)) {
             let is_over = |moves: &BTreeMap<u64, usize>| {
-                moves.get(&message.id).is_some_and(|at| *at <= turn.index)
+                moves.get(&message.id).is_some_and(|at| *at <= input.index)
             };
             let is_old = before.iter().any(|it| it.id == message.id);
             if is_over(&self.arrivals) || all.iter().any(|(it, ..)| it.id == message.id) {
                 continue;
             }
-            if is_old && (is_over(&self.losses) || turn.state.is_down(message.to)) {
+            if is_old && (is_over(&self.losses) || input.state.is_down(message.to)) {
                 all.push((Arc::clone(message), Course::Lost, 0));
-            } else if !turn.state.is_down(message.to) {
+            } else if !input.state.is_down(message.to) {
                 all.push((
                     Arc::clone(message),
                     Course::UnderWay,
@@ -205,22 +205,22 @@ impl Traffic {
     }
 
     /// Votes for a server that does not run are repeated all the time, and say nothing.
-    fn is_lost(&self, message: &Message, turn: &Turn<'_>) -> bool {
+    fn is_lost(&self, message: &Message, input: &MoveInput<'_>) -> bool {
         let is_vote = matches!(message.payload, Payload::Peer(Packet::Notification { .. }));
         let is_known = self
             .losses
             .get(&message.id)
-            .is_some_and(|at| *at <= turn.index);
+            .is_some_and(|at| *at <= input.index);
         let has_arrived = self
             .arrivals
             .get(&message.id)
-            .is_some_and(|at| *at <= turn.index);
-        match turn.state.is_down(message.to) {
+            .is_some_and(|at| *at <= input.index);
+        match input.state.is_down(message.to) {
             true => !is_vote && !self.arrivals.contains_key(&message.id),
             false => {
                 is_known
                     && !has_arrived
-                    && (!is_vote || turn.state.is_cut(message.from, message.to))
+                    && (!is_vote || input.state.is_cut(message.from, message.to))
             }
         }
     }
@@ -236,14 +236,14 @@ fn is_worth_drawing(message: &Message) -> bool {
 }
 
 /// The messages that the line of a move tells of, with their phases.
-fn arrived(turn: &Turn<'_>) -> Vec<(Arc<Message>, usize)> {
-    let all = turn.told.iter().filter_map(|step| match &step.cause {
+fn arrived(input: &MoveInput<'_>) -> Vec<(Arc<Message>, usize)> {
+    let all = input.told.iter().filter_map(|step| match &step.cause {
         Cause::Delivered(message) if is_worth_drawing(message) => Some(message),
         _ => None,
     });
     let of = |word: &'static str| all.clone().filter(move |it| it.payload.word() == word);
     let in_phase = |phase: usize| move |it: &Arc<Message>| (Arc::clone(it), phase);
-    match turn.kind {
+    match input.kind {
         Kind::Plain | Kind::BeforeFault => all.map(in_phase(0)).collect(),
         Kind::Fault | Kind::Silence => Vec::new(),
         Kind::Folded => {
