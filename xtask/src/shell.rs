@@ -1,11 +1,15 @@
 //! Runs one command: shows it, passes on what it prints, and says what went wrong.
 
 use std::cell::RefCell;
+use std::collections::VecDeque;
 use std::ffi::{OsStr, OsString};
 use std::io::{self, BufRead, BufReader};
 use std::process::{Command, Stdio};
 
 use crate::places;
+
+/// So many lines of a failed command are repeated in its error, because a build server may keep only the end of a run.
+const LAST_LINES: usize = 16;
 
 thread_local! {
     /// While this thread is inside [`held_back`], what it would have printed.
@@ -76,6 +80,7 @@ pub(crate) fn run(command: &mut Command) -> Result<(), String> {
 pub(crate) fn run_reading(command: &mut Command, mut read: impl FnMut(&str)) -> Result<(), String> {
     let words = words(command);
     say(&format!("$ {words}"));
+    let mut last_lines = VecDeque::new();
     let mut run = || {
         let (reader, writer) = io::pipe()?;
         let child = command.stdout(writer.try_clone()?).stderr(writer).spawn();
@@ -83,11 +88,14 @@ pub(crate) fn run_reading(command: &mut Command, mut read: impl FnMut(&str)) -> 
         command.stdout(Stdio::null()).stderr(Stdio::null());
         let mut child = child?;
         for line in BufReader::new(reader).split(b'\n').map_while(Result::ok) {
-            read(String::from_utf8_lossy(&line).trim_end());
+            let line = String::from_utf8_lossy(&line).trim_end().to_owned();
+            read(&line);
+            last_lines.push_back(line);
+            last_lines.drain(..last_lines.len().saturating_sub(LAST_LINES));
         }
         child.wait()
     };
-    outcome(&words, run())
+    outcome(&words, run()).map_err(|why| [vec![why], last_lines.into()].concat().join("\n"))
 }
 
 /// Runs a command quietly and gives what it printed, or nothing if it failed.
@@ -136,7 +144,10 @@ mod tests {
             })
         };
         assert_eq!(read("--version"), Ok(()));
-        assert!(read("--no-such-option").is_err_and(|why| why.contains("failed")));
+        assert!(
+            read("--no-such-option")
+                .is_err_and(|why| why.contains("failed") && why.contains("Usage"))
+        );
         assert!(lines[0].starts_with("cargo 1.") && lines[1].contains("--no-such-option"));
     }
 }

@@ -238,8 +238,13 @@ const WASM_TESTS: [&str; 6] = [
 
 fn wasm_tests(tools: &Toolbox) -> Result<(), Stop> {
     let mut cargo = cargo(&[&["test", "--profile=dev"], &WASM_TESTS[..]].concat());
+    // A test keeps the browser's only thread busy. On a loaded machine that lasts longer than the 30 seconds for which a
+    // WebDriver waits by default, and the driver itself may need more than the runner's five seconds to start.
+    let capabilities = places::root().join("xtask/src/test/webdriver.json");
     cargo
         .env("PATH", tools.path()?)
+        .env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", capabilities)
+        .env("WASM_BINDGEN_TEST_DRIVER_TIMEOUT", "120")
         .env("WASM_BINDGEN_TEST_TIMEOUT", "600");
     Ok(shell::run(&mut cargo)?)
 }
