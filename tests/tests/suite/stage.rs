@@ -240,10 +240,9 @@ fn is_as(shown: &Server, host: &Host) -> Result<(), &'static str> {
         applied.all(|it| it.zxid <= status.applied),
         "what is applied",
     )?;
-    let logged =
-        scan::records(&host.disk, status.applied, LastLog::MayBeTorn).map_while(Result::ok);
+    let logged = |from| scan::records(&host.disk, from, LastLog::MayBeTorn).map_while(Result::ok);
     // A record below the snapshot may be one that a restore has left behind.
-    let Some(last) = logged
+    let Some(last) = logged(status.applied)
         .last()
         .filter(|it| Some(it.record.zxid()) > shown.snapshot)
     else {
@@ -253,11 +252,12 @@ fn is_as(shown: &Server, host: &Host) -> Result<(), &'static str> {
         .records
         .iter()
         .find(|it| it.zxid == last.record.zxid());
-    let is_forced = host.disk.name_is_durable(&last.file)
-        && host
-            .disk
-            .file(&last.file)
-            .is_some_and(|it| it.durable_end() >= last.end);
+    // A release with a defect can log a write twice, and one forced copy is enough.
+    let mut copies = logged(last.record.zxid()).filter(|it| it.record == last.record);
+    let is_forced = copies.any(|copy| {
+        let file = host.disk.file(&copy.file);
+        host.disk.name_is_durable(&copy.file) && file.is_some_and(|it| it.durable_end() >= copy.end)
+    });
     same(
         held.ok_or("the end of the log")?.is_durable == is_forced,
         "what is forced",

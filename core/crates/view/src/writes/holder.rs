@@ -81,9 +81,13 @@ impl<'a> Holder<'a> {
         self.host.process.as_ref()
     }
 
-    /// The record with that zxid that can be read.
+    /// The newest record with that zxid that can be read. A release with a defect can log a write twice, and then one
+    /// forced copy makes it durable.
     pub(super) fn logged(&self, zxid: Zxid) -> Option<Logged> {
-        self.log.find(zxid).find(|it| it.damage.is_none())
+        let mut whole = self.log.find(zxid).filter(|it| it.damage.is_none());
+        let mut newest = whole.next()?;
+        newest.durable = newest.durable || whole.any(|it| it.durable && it.stamp == newest.stamp);
+        Some(newest)
     }
 
     pub(super) fn damage(&self, zxid: Zxid) -> Option<Damage> {
