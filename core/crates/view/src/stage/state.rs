@@ -137,6 +137,8 @@ pub enum Look {
     InSnapshot,
     /// In the tree of this server, although the ensemble went on without it.
     Stray,
+    /// In the log of this server, whose tree went on without it.
+    Skipped,
     /// Overwritten by a write that knew nothing of it.
     Displaced,
     /// Its record is half written.
@@ -157,6 +159,7 @@ impl Look {
             (_, CellState::Missing | CellState::Truncated) => return None,
             _ if place.displaced => Self::Displaced,
             (_, CellState::Stray) => Self::Stray,
+            (InLog::Whole, _) if place.contradicted => Self::Skipped,
             (InLog::Purged, _) => Self::InSnapshot,
             (_, CellState::Proposed) => Self::Volatile,
             (_, CellState::Durable) => Self::Durable,

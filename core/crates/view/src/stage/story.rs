@@ -31,6 +31,8 @@ pub struct Story {
     pub shows_epochs: bool,
     /// The same for snapshots.
     pub shows_snapshots: bool,
+    /// The vault is drawn before the first backup, so that it can be pressed.
+    pub shows_vault: bool,
     /// An explanation will point at servers, which needs room below them.
     pub has_brackets: bool,
 }
@@ -51,6 +53,7 @@ impl Default for Story {
             hides_epoch: false,
             shows_epochs: false,
             shows_snapshots: false,
+            shows_vault: false,
             has_brackets: false,
         }
     }

@@ -127,6 +127,10 @@ pub(super) const fn look(
             lang.pick("only in this tree", "只在这棵树里"),
             lang.pick("stray", "残留"),
         ),
+        Look::Skipped => (
+            lang.pick("not in the tree", "不在数据树里"),
+            lang.pick("skipped", "未应用"),
+        ),
         Look::Displaced => (lang.pick("overwritten", "已被覆盖"), ""),
         Look::Torn => (
             lang.pick("half written", "只写了一半"),

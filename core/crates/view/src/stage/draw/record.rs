@@ -34,7 +34,9 @@ impl Entry {
             Look::Committed | Look::Applied if self.is_settled => ("record-settled", ""),
             Look::Committed | Look::Applied => ("record-committed", ""),
             Look::InSnapshot => ("record-in-snapshot", "hue-copy text-hue"),
-            Look::Stray | Look::Displaced | Look::Corrupt => ("record-wrong", "hue-loss text-hue"),
+            Look::Stray | Look::Skipped | Look::Displaced | Look::Corrupt => {
+                ("record-wrong", "hue-loss text-hue")
+            }
             Look::Torn | Look::Lost | Look::Dropped => ("record-gone", "hue-loss text-hue"),
         };
         let pointed = if self.is_pointed_at {

@@ -20,7 +20,7 @@ const fn state_word(look: Look) -> &'static str {
         Look::Durable => "dur",
         Look::Committed | Look::Applied => "com",
         Look::InSnapshot => "purged",
-        Look::Stray => "stray",
+        Look::Stray | Look::Skipped => "stray",
         Look::Displaced => "undone",
         Look::Torn => "torn",
         Look::Corrupt => "corrupt",
