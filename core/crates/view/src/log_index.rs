@@ -127,6 +127,8 @@ struct Entry {
     stamp: Stamp,
     end: u64,
     damage: Option<Damage>,
+    /// The zxids of the file rise up to here. A release with a defect can log an older write again.
+    are_ascending: bool,
 }
 
 impl Tail {
@@ -163,7 +165,10 @@ impl WholeLog {
             .iter()
             .rev()
             .filter_map(move |(entries, durable)| {
-                let at = entries.binary_search_by_key(&zxid, |it| it.zxid).ok()?;
+                let at = match entries.last()?.are_ascending {
+                    true => entries.binary_search_by_key(&zxid, |it| it.zxid).ok()?,
+                    false => entries.iter().position(|it| it.zxid == zxid)?,
+                };
                 Some(entries[at].logged(*durable))
             })
     }
@@ -332,12 +337,8 @@ impl Index {
             let at = file.offset();
             let (damage, hides) = match file.next_record() {
                 Ok(Ok(found)) => {
-                    Arc::make_mut(&mut self.entries).push(Entry {
-                        zxid: found.record.zxid(),
-                        stamp: Stamp::of(&found.record),
-                        end: found.end,
-                        damage: None,
-                    });
+                    let record = &found.record;
+                    self.push((record.zxid(), Stamp::of(record)), found.end, None);
                     continue;
                 }
                 Ok(Err(StopWhy::Complete | StopWhy::Padding | StopWhy::Empty)) => return,
@@ -350,17 +351,24 @@ impl Index {
             let frame_end = frame_end(&self.content, at);
             let end = frame_end.unwrap_or(self.content.data_end());
             let zxid = self.number(name, at);
-            Arc::make_mut(&mut self.entries).push(Entry {
-                zxid,
-                stamp: Stamp::default(),
-                end,
-                damage: Some(damage),
-            });
+            self.push((zxid, Stamp::default()), end, Some(damage));
             if frame_end.is_none() || !hides {
                 return;
             }
             file = LogFile::resume(name.clone(), self.content.clone(), end);
         }
+    }
+
+    fn push(&mut self, (zxid, stamp): (Zxid, Stamp), end: u64, damage: Option<Damage>) {
+        let last = self.entries.last();
+        let are_ascending = last.is_none_or(|it| it.are_ascending && it.zxid < zxid);
+        Arc::make_mut(&mut self.entries).push(Entry {
+            zxid,
+            stamp,
+            end,
+            damage,
+            are_ascending,
+        });
     }
 
     /// The zxid of a record that cannot be read: as it says itself, if that can follow the one before
