@@ -8,7 +8,7 @@
 //! All this exists only while a view tells a story, see [`Lab::ask_questions`]. The run itself stands at the step of the
 //! move's [`Position`], so frames, links and faults work as they do everywhere.
 
-mod player;
+pub(crate) mod player;
 mod story;
 mod turns;
 

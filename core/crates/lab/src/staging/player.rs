@@ -12,7 +12,7 @@ use zablab_view::moves::Position;
 const WORD_MS: u32 = 300;
 const CHARACTER_MS: u32 = 170;
 /// A picture stays so long at least after its motion.
-const AFTER_MOTION_MS: u32 = 400;
+pub(crate) const AFTER_MOTION_MS: u32 = 400;
 
 /// The time within one move.
 #[derive(Clone, Copy, Debug, Default)]
@@ -229,7 +229,7 @@ impl Lab {
 }
 
 /// The time for the slower of the two readers, so that it does not depend on the page's language.
-fn reading_ms(line: &Text) -> u32 {
+pub(crate) fn reading_ms(line: &Text) -> u32 {
     let words = |text: &str| {
         text.split(|c: char| c.is_whitespace() || c > '\u{2e7f}')
             .filter(|it| !it.is_empty())

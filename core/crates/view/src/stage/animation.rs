@@ -23,8 +23,8 @@ use zablab_store::base::ServerId;
 /// One move, laid out.
 #[derive(Debug)]
 pub struct Animation {
-    plan: Plan,
-    columns: Columns,
+    pub(crate) plan: Plan,
+    pub(crate) columns: Columns,
     /// While the columns change their widths, the scene before the move goes from the old ones to the new.
     pan: Vec<Change>,
     changes: Vec<Change>,

@@ -17,7 +17,7 @@ const SQUEEZED: f32 = 19.0;
 
 /// Where servers and clients stand.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct Columns {
+pub(crate) struct Columns {
     /// From left to right.
     pub(super) servers: Vec<Column>,
     pub(super) clients: Vec<Seat>,
@@ -26,7 +26,7 @@ pub(super) struct Columns {
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) struct Column {
+pub(crate) struct Column {
     pub(super) id: ServerId,
     pub(super) x: f32,
     pub(super) width: f32,
@@ -38,9 +38,9 @@ pub(super) struct Column {
 
 /// The place of a client.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) struct Seat {
+pub(crate) struct Seat {
     pub(super) id: ClientId,
-    pub(super) area: Area,
+    pub(crate) area: Area,
     /// The width for the words beside or below it.
     pub(super) room: f32,
     /// Those words stand to its left.
@@ -157,11 +157,11 @@ impl Columns {
         }
     }
 
-    pub(super) fn server(&self, id: ServerId) -> Option<&Column> {
+    pub(crate) fn server(&self, id: ServerId) -> Option<&Column> {
         self.servers.iter().find(|it| it.id == id)
     }
 
-    pub(super) fn client(&self, id: ClientId) -> Option<&Seat> {
+    pub(crate) fn client(&self, id: ClientId) -> Option<&Seat> {
         self.clients.iter().find(|it| it.id == id)
     }
 
@@ -216,7 +216,7 @@ impl Columns {
 }
 
 impl Column {
-    pub(super) fn middle(&self) -> f32 {
+    pub(crate) fn middle(&self) -> f32 {
         self.x + self.width / 2.0
     }
 

@@ -29,9 +29,9 @@ pub struct Area {
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub(super) struct Point {
-    pub(super) x: f32,
-    pub(super) y: f32,
+pub(crate) struct Point {
+    pub(crate) x: f32,
+    pub(crate) y: f32,
 }
 
 /// A wire: out of one end, along its lane and into the other end, with round corners.
@@ -44,12 +44,12 @@ pub(super) struct Route {
 }
 
 /// A number as SVG gets it, with one decimal at most. The standard formatting of floats would cost the page 10 KB.
-pub(super) struct Coarse(pub(super) f32);
+pub(crate) struct Coarse(pub(crate) f32);
 
 /// The same with three decimals, for scales and opacities.
-pub(super) struct Fine(pub(super) f32);
+pub(crate) struct Fine(pub(crate) f32);
 
-pub(super) const fn area(x: f32, y: f32, width: f32, height: f32) -> Area {
+pub(crate) const fn area(x: f32, y: f32, width: f32, height: f32) -> Area {
     Area {
         x,
         y,
@@ -58,12 +58,12 @@ pub(super) const fn area(x: f32, y: f32, width: f32, height: f32) -> Area {
     }
 }
 
-pub(super) const fn point(x: f32, y: f32) -> Point {
+pub(crate) const fn point(x: f32, y: f32) -> Point {
     Point { x, y }
 }
 
 /// `value` within two limits. The lower one wins where they contradict each other.
-pub(super) const fn within(value: f32, low: f32, high: f32) -> f32 {
+pub(crate) const fn within(value: f32, low: f32, high: f32) -> f32 {
     value.min(high).max(low)
 }
 
@@ -72,7 +72,7 @@ pub(super) const fn mix(from: f32, to: f32, share: f32) -> f32 {
 }
 
 impl Area {
-    pub(super) const fn around(center: Point, width: f32, height: f32) -> Self {
+    pub(crate) const fn around(center: Point, width: f32, height: f32) -> Self {
         area(
             center.x - width / 2.0,
             center.y - height / 2.0,

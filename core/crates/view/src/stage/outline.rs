@@ -18,7 +18,7 @@ use zablab_store::model::{Epoch, Zxid};
 
 /// The facts about a whole run that its layout depends on.
 #[derive(Clone, Debug)]
-pub(super) struct Outline {
+pub(crate) struct Outline {
     pub(super) story: Story,
     /// The servers from left to right: by id, grouped by the first partition.
     pub(super) order: Vec<ServerId>,

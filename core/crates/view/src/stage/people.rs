@@ -11,10 +11,10 @@ use zablab_store::model::{ErrorCode, ReplyBody};
 
 /// A client in a scene. Texts come in several lengths, the longest first.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Person {
-    pub(super) id: ClientId,
+pub(crate) struct Person {
+    pub(crate) id: ClientId,
     pub(super) name_in_script: String,
-    pub(super) name: Text,
+    pub(crate) name: Text,
     /// The server that it uses or tries, while it has not ended.
     pub(super) server: Option<ServerId>,
     pub(super) is_connected: bool,

@@ -20,13 +20,13 @@ use zablab_store::base::Lang;
 
 /// The sizes of one design.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) struct Metrics {
+pub(crate) struct Metrics {
     pub(super) is_roomy: bool,
-    pub(super) token: f32,
+    pub(crate) token: f32,
     pub(super) font: f32,
-    pub(super) small: f32,
+    pub(crate) small: f32,
     /// The height of a message's tag.
-    pub(super) tag: f32,
+    pub(crate) tag: f32,
     pub(super) lane: f32,
     pub(super) pad: f32,
     pub(super) gap: f32,
@@ -85,14 +85,14 @@ const WIDTH_MIN: f32 = 320.0;
 
 /// Where things stand.
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct Plan {
-    pub(super) metrics: Metrics,
+pub(crate) struct Plan {
+    pub(crate) metrics: Metrics,
     pub(super) lang: Lang,
     pub(super) width: f32,
     pub(super) height: f32,
     pub(super) is_upright: bool,
     /// Clients stand above the servers, and there is room for so many.
-    pub(super) clients_above: Option<usize>,
+    pub(crate) clients_above: Option<usize>,
     /// The room beside the servers.
     pub(super) left: f32,
     pub(super) right: f32,
@@ -101,7 +101,7 @@ pub(super) struct Plan {
     pub(super) client_lane: usize,
     pub(super) rows: usize,
     pub(super) row: f32,
-    pub(super) memory_top: f32,
+    pub(crate) memory_top: f32,
     pub(super) disk_top: f32,
     pub(super) log_bottom: f32,
     pub(super) disk_bottom: f32,

@@ -32,7 +32,7 @@ pub struct Scene {
     /// One for each server of the state.
     pub(super) activities: Vec<Activity>,
     /// The clients that have acted, the one that did so last first.
-    pub(super) people: Vec<Person>,
+    pub(crate) people: Vec<Person>,
     /// The writes that its messages and fsyncs are about.
     pub(super) touched: Vec<Zxid>,
     /// For each write that the story names, which one that is by now.
@@ -49,7 +49,7 @@ pub struct Scene {
 
 /// What a server does in a move, and what its memory shows after it.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Activity {
+pub(crate) struct Activity {
     pub(super) counts: Vec<Count>,
     pub(super) comparison: Option<Comparison>,
     pub(super) znodes: Vec<Znode>,
@@ -59,8 +59,8 @@ pub(super) struct Activity {
     pub(super) cut: Option<Zxid>,
     /// How it has been brought up to date since the last stop, unless it lacked nothing.
     pub(super) caught_up_by: Option<&'static str>,
-    pub(super) forces: bool,
-    pub(super) times_out: bool,
+    pub(crate) forces: bool,
+    pub(crate) times_out: bool,
 }
 
 /// Voters that count towards a quorum, in the order in which they were heard.
@@ -113,7 +113,7 @@ pub(super) struct Told<'a> {
 }
 
 impl Scene {
-    pub(super) fn servers(&self) -> impl Iterator<Item = (&Server, &Activity)> {
+    pub(crate) fn servers(&self) -> impl Iterator<Item = (&Server, &Activity)> {
         let servers = self.state.servers.iter().map(|it| &**it);
         servers.zip(&self.activities)
     }

@@ -15,9 +15,9 @@ use crate::{Lang, Text};
 pub struct Shot {
     /// What happens, and why. The first scene of a story has none.
     pub line: Text,
-    pub(super) before: Arc<Scene>,
+    pub(crate) before: Arc<Scene>,
     pub(super) after: Arc<Scene>,
-    pub(super) outline: Arc<Outline>,
+    pub(crate) outline: Arc<Outline>,
     pub(super) overlay: Overlay,
 }
 
@@ -55,7 +55,7 @@ impl Shot {
         &self.after
     }
 
-    pub(super) fn is_still(&self) -> bool {
+    pub(crate) fn is_still(&self) -> bool {
         Arc::ptr_eq(&self.before, &self.after)
     }
 }

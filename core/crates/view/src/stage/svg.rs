@@ -73,7 +73,7 @@ impl Group {
 
 /// Where a text stands to its point.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Anchor {
+pub(crate) enum Anchor {
     Start,
     Middle,
     End,
@@ -81,22 +81,22 @@ pub(super) enum Anchor {
 
 /// SVG elements, one after the other.
 #[derive(Debug, Default)]
-pub(super) struct Canvas {
+pub(crate) struct Canvas {
     svg: String,
     pub(super) labels: Vec<Label>,
 }
 
 impl Canvas {
-    pub(super) fn content(&self) -> Rc<str> {
+    pub(crate) fn content(&self) -> Rc<str> {
         Rc::from(&*self.svg)
     }
 
-    pub(super) fn write(&mut self, markup: fmt::Arguments<'_>) {
+    pub(crate) fn write(&mut self, markup: fmt::Arguments<'_>) {
         // A string takes whatever is written to it.
         let _ = self.svg.write_fmt(markup);
     }
 
-    pub(super) fn rect(&mut self, area: Area, radius: f32, class: &str) {
+    pub(crate) fn rect(&mut self, area: Area, radius: f32, class: &str) {
         let [x, y, width, height, radius] = [
             area.x,
             area.y,
@@ -117,7 +117,7 @@ impl Canvas {
         ));
     }
 
-    pub(super) fn circle(&mut self, center: Point, radius: f32, class: &str) {
+    pub(crate) fn circle(&mut self, center: Point, radius: f32, class: &str) {
         self.ellipse(center, (radius, radius), class);
     }
 
@@ -126,13 +126,13 @@ impl Canvas {
     }
 
     /// Straight lines through the points.
-    pub(super) fn line(&mut self, points: &[Point], class: &str) {
+    pub(crate) fn line(&mut self, points: &[Point], class: &str) {
         let pieces: Vec<String> = points.iter().map(Point::to_string).collect();
         self.path(&format_args!("M{}", pieces.join("L")), class);
     }
 
     /// A drawing that is made for a box of 24 units around the origin, at another place and size.
-    pub(super) fn icon(&mut self, markup: &str, center: Point, size: f32, class: &str) {
+    pub(crate) fn icon(&mut self, markup: &str, center: Point, size: f32, class: &str) {
         let scale = Fine(size / 24.0);
         self.write(format_args!(
             r#"<g transform="translate({center}) scale({scale})" class="{class}">{markup}</g>"#
@@ -140,7 +140,7 @@ impl Canvas {
     }
 
     /// A line of text whose middle is at the height of `at`.
-    pub(super) fn text(&mut self, at: Point, anchor: Anchor, text: &str, font: Font, class: &str) {
+    pub(crate) fn text(&mut self, at: Point, anchor: Anchor, text: &str, font: Font, class: &str) {
         if text.is_empty() {
             return;
         }
@@ -163,7 +163,7 @@ impl Canvas {
         });
     }
 
-    pub(super) fn centered(&mut self, at: Point, text: &str, font: Font, class: &str) {
+    pub(crate) fn centered(&mut self, at: Point, text: &str, font: Font, class: &str) {
         self.text(at, Anchor::Middle, text, font, class);
     }
 
@@ -179,7 +179,7 @@ impl Canvas {
 }
 
 /// Text of users is text, also inside of an attribute. Control characters are not allowed in XML.
-struct Escaped<'a>(&'a str);
+pub(crate) struct Escaped<'a>(pub(crate) &'a str);
 
 impl fmt::Display for Escaped<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

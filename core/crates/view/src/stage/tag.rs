@@ -11,15 +11,15 @@ use super::svg::{Anchor, Canvas};
 use super::width::bold;
 
 /// The pill with the name of a message.
-pub(super) struct Tag {
-    pub(super) hue: &'static str,
+pub(crate) struct Tag {
+    pub(crate) hue: &'static str,
     icon: Icon,
     pub(super) text: String,
     cargo: String,
 }
 
 impl Tag {
-    pub(super) fn of(send: &Send, is_short: bool, (plan, outline): (&Plan, &Outline)) -> Self {
+    pub(crate) fn of(send: &Send, is_short: bool, (plan, outline): (&Plan, &Outline)) -> Self {
         let (hue, icon) = match send.word {
             _ if send.is_bad_news => ("hue-loss", Icon::Cross),
             "proposal" => ("hue-volatile", Icon::Square),
@@ -67,11 +67,11 @@ impl Tag {
         }
     }
 
-    pub(super) fn width(&self, m: &Metrics) -> f32 {
+    pub(crate) fn width(&self, m: &Metrics) -> f32 {
         m.tag * 1.25 + bold(m.font).width(&self.text) + self.cargo_width(m) + 2.0
     }
 
-    pub(super) fn draw(&self, place: Area, is_filled: bool, m: &Metrics) -> Rc<str> {
+    pub(crate) fn draw(&self, place: Area, is_filled: bool, m: &Metrics) -> Rc<str> {
         let mut c = Canvas::default();
         let (y, left) = (place.center().y, place.x + m.tag * 0.95);
         let (body, inside) = if is_filled {

@@ -19,19 +19,19 @@ const BOLD: [u8; 95] = [
 
 /// The size and weight of a text.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(super) struct Font {
-    pub(super) size: f32,
+pub(crate) struct Font {
+    pub(crate) size: f32,
     pub(super) is_bold: bool,
 }
 
-pub(super) const fn regular(size: f32) -> Font {
+pub(crate) const fn regular(size: f32) -> Font {
     Font {
         size,
         is_bold: false,
     }
 }
 
-pub(super) const fn bold(size: f32) -> Font {
+pub(crate) const fn bold(size: f32) -> Font {
     Font {
         size,
         is_bold: true,
@@ -39,7 +39,7 @@ pub(super) const fn bold(size: f32) -> Font {
 }
 
 impl Font {
-    pub(super) fn width(self, text: &str) -> f32 {
+    pub(crate) fn width(self, text: &str) -> f32 {
         let table = if self.is_bold { &BOLD } else { &REGULAR };
         let hundredths = |c: char| match c {
             ' '..='~' => u32::from(table[c as usize - 32]),
@@ -61,7 +61,7 @@ impl Font {
     }
 
     /// The text, or its beginning with an ellipsis. This is for users' names, which have no shorter form.
-    pub(super) fn shortened(self, room: f32, text: &str) -> String {
+    pub(crate) fn shortened(self, room: f32, text: &str) -> String {
         if self.width(text) <= room {
             return text.to_owned();
         }

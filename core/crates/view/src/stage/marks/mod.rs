@@ -11,7 +11,7 @@ mod tree;
 
 pub(super) use client::client_status;
 pub(super) use pile::Pile;
-pub(super) use server::role_words;
+pub(crate) use server::role_words;
 
 use std::rc::Rc;
 

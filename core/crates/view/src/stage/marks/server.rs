@@ -12,11 +12,7 @@ use crate::stage::words;
 use zablab_sim::world::End;
 
 /// What stands below a token, the longest form first.
-pub(in crate::stage) fn role_words(
-    state: &State,
-    server: &Server,
-    lang: Lang,
-) -> [&'static str; 2] {
+pub(crate) fn role_words(state: &State, server: &Server, lang: Lang) -> [&'static str; 2] {
     match () {
         () if server.is_frozen => [lang.pick("frozen", "已冻结"), lang.pick("frozen", "冻结")],
         () if state.is_overtaken(server) => [
