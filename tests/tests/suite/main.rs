@@ -19,6 +19,7 @@ mod recorder;
 mod replay;
 mod restores;
 mod stage;
+mod stage_pictures;
 mod swarm;
 mod tidy;
 mod vault;

@@ -15,13 +15,16 @@ use zablab_core::view::moves::{self, Kind, Move};
 use zablab_core::world::{Actor, Cause, Command, Outcome, Step};
 use zablab_tests::scripts;
 
-/// Between them: writes, a power loss, elections, DIFF, TRUNC and SNAP, a partition and an observer.
-const GOLDEN: [&str; 5] = [
+/// Between them: writes, a power loss, elections, DIFF, TRUNC and SNAP, a partition, an observer, recoveries and a restore.
+const GOLDEN: [&str; 8] = [
     "leader-dies",
     "tail-truncated",
     "minority-partition",
     "observer-writes",
     "old-value",
+    "half-a-write",
+    "snapshot-photo",
+    "point-in-time",
 ];
 const WORDS_MAX: usize = 25;
 /// Seeds of each class, unless `ZABLAB_SEEDS` asks for more.
@@ -93,17 +96,14 @@ pub(super) fn keep_the_rules(
     if let Some(pair) = moves.windows(2).find(|it| it[0].position >= it[1].position) {
         return Err(format!("the positions do not rise: {pair:?}"));
     }
-    // The first part of a step is followed by the step.
-    for (part, next) in moves
-        .iter()
-        .zip(moves.iter().skip(1).map(Some).chain([None]))
-    {
-        let is_split = matches!(part.kind, Kind::Silence | Kind::BeforeFault);
-        let steps = if is_split {
-            next.map_or(&[][..], |it| &it.steps)
-        } else {
-            &part.steps
+    // The first parts of a step are followed by the step. Only a recovery has more than one of them.
+    for (at, part) in moves.iter().enumerate() {
+        let is_of_recovery = |it: &&Move| matches!(it.kind, Kind::Recovery(_));
+        let whole = match part.kind {
+            Kind::Silence | Kind::BeforeFault => moves.get(at + 1),
+            _ => moves[at..].iter().find(|it| !is_of_recovery(it)),
         };
+        let steps = whole.map_or(&[][..], |it| &it.steps);
         if !part.told.iter().all(|step| steps.contains(step)) {
             return Err(format!("it tells of a step of another move: {part:?}"));
         }

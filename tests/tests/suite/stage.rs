@@ -8,7 +8,7 @@ use zablab_core::lab::{Action, Direction, Given, Lab};
 use zablab_core::protocol::zab::state::{self, Phase};
 use zablab_core::scenario::generate::{self, Class};
 use zablab_core::storage::scan::{self, LastLog};
-use zablab_core::view::moves::{Focus, Kind};
+use zablab_core::view::moves::{Focus, Kind, RecoveryPart};
 use zablab_core::view::stage::{Look, Overlay, Role, Server, Shot, Stage, Story};
 use zablab_core::view::writes::Notes;
 use zablab_core::world::{Actor, Host};
@@ -56,6 +56,7 @@ fn check(seed: u64, class: Class) -> Result<(), String> {
     );
     super::moves::keep_the_rules(stage.moves(), timeline, &[])?;
     equals_engine(&stage, timeline)?;
+    recoveries_end_as_the_engines(&stage, timeline)?;
     (0..=stage.moves().len()).try_for_each(|moves| {
         let (shot, lang) = (
             stage.shot(moves, Overlay::default()),
@@ -106,7 +107,7 @@ fn what_users_write_stays_text() {
 }
 
 /// One move on, or the answer to a question. False at the last chapter.
-fn forward(lab: &mut Lab) -> bool {
+pub(super) fn forward(lab: &mut Lab) -> bool {
     let told = lab.telling();
     let goes_on = lab.is_asking() || told.number < told.chapters.len();
     match lab.is_asking() {
@@ -179,7 +180,7 @@ fn equals_engine(stage: &Stage, timeline: &Timeline) -> Result<(), String> {
             }
         }
         // In the middle of a step the engine has no state to compare with.
-        if it.kind != Kind::BeforeFault {
+        if !matches!(it.kind, Kind::BeforeFault | Kind::Recovery(_)) {
             wanted.extend(
                 (1..)
                     .zip(&last_of)
@@ -202,6 +203,34 @@ fn equals_engine(stage: &Stage, timeline: &Timeline) -> Result<(), String> {
                 stage.moves()[moves - 1].line.en
             )
         })?;
+    }
+    Ok(())
+}
+
+/// The parts of a recovery lead to the very tree that the server has after its start.
+fn recoveries_end_as_the_engines(stage: &Stage, timeline: &Timeline) -> Result<(), String> {
+    let mut walk = timeline.walk(0);
+    for (moves, pair) in (1..).zip(stage.moves().windows(2)) {
+        let (Kind::Recovery(part), Kind::Plain) = (pair[0].kind, pair[1].kind) else {
+            continue;
+        };
+        let StepId(boot) = pair[0].told[0];
+        if walk.at() > boot {
+            walk = timeline.walk(boot);
+        }
+        while walk.at() < boot && walk.next(timeline).is_some() {}
+        let Some(Actor::Server(id)) = walk.next(timeline).map(|it| it.actor) else {
+            return Err(format!("move {moves} is the recovery of no server"));
+        };
+        let shown = stage.scene(moves).state.server(id);
+        let shown = shown.and_then(|it| it.tree.as_ref());
+        let real = walk.world().host(id).process.as_ref();
+        let is_same = shown
+            .zip(real)
+            .is_some_and(|(shown, real)| shown.difference(&real.db().tree).is_none());
+        if !is_same && part != RecoveryPart::SkipsSnapshot {
+            return Err(format!("move {moves}: {id} has recovered another tree"));
+        }
     }
     Ok(())
 }

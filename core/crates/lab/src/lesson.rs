@@ -3,7 +3,7 @@
 //! ```text
 //!   [write]       whose write to which node it is about, and what it is called; [write.2] another one
 //!   [people]      names of clients; without them the one that writes is "you"
-//!   [backups]     names of backups; the stage folds the writes and elections of such a lesson
+//!   [backups]     names of backups in the picture; the stage folds the writes and elections of such a lesson
 //!   [values]      what data that is read is called
 //!   [next.BEAT]   what the main button says there
 //!   [question.N]  at which beat, the answers; the truth that makes one of them right is for the check
@@ -38,7 +38,7 @@ pub(super) struct Lesson {
     pub(super) questions: Vec<Question>,
     /// Clients by their names in the script, with those in the picture; an empty one is "you".
     pub(super) people: Vec<(String, Text)>,
-    /// Backups, likewise. The stage does not draw them.
+    /// Backups, likewise.
     pub(super) backups: Vec<(String, Text)>,
     /// Data that clients read, likewise.
     pub(super) values: Vec<(String, Text)>,

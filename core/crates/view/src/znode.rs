@@ -163,12 +163,16 @@ pub(super) fn kind(world: &World, node: &Znode) -> NodeKind {
 }
 
 /// The client that has, or had, that session.
-pub(super) fn client_of(world: &World, session: SessionId) -> Option<String> {
+pub(super) fn owner_of(world: &World, session: SessionId) -> Option<&zablab_sim::world::Client> {
     let mut clients = world.clients().iter();
     let had = |client: &&zablab_sim::world::Client| {
         client.session == session || client.history.iter().any(|i| i.session == session)
     };
-    clients.find(had).map(|client| client.name.clone())
+    clients.find(had)
+}
+
+pub(super) fn client_of(world: &World, session: SessionId) -> Option<String> {
+    owner_of(world, session).map(|client| client.name.clone())
 }
 
 /// True when a name ends in ten digits. A tree does not keep how a name came about.

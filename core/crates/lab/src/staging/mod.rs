@@ -176,6 +176,11 @@ impl Lab {
         }
     }
 
+    fn has_open_question(&self, chapter: &str) -> bool {
+        let mut questions = self.lesson.iter().flat_map(|lesson| &lesson.questions);
+        questions.any(|it| it.at == chapter && !self.given.contains_key(&it.at))
+    }
+
     fn overlay(&self) -> Overlay {
         let (branch, at) = (self.run.branch(), self.position());
         let chapters = branch.timeline.recording().beats.iter();
@@ -200,6 +205,7 @@ impl Lab {
         });
         Overlay {
             asks: open.is_some(),
+            asks_later: self.run.shown() == 0 && ahead.any(|it| self.has_open_question(&it.name)),
             is_quiet: open.is_some_and(|it| it.quiet),
             bracket,
             buttons: if self.plays_freely() {

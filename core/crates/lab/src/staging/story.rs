@@ -28,6 +28,7 @@ impl Lab {
                 false => (id.clone(), name.clone()),
             };
             story.people = lesson.people.iter().map(called).collect();
+            story.backups = lesson.backups.clone();
             (story.values, story.read) = (lesson.values.clone(), lesson.read.clone());
         }
         let texts = entries
@@ -65,6 +66,11 @@ impl Lab {
         );
         focus.elections = !is_of_data && !matches!(group, Some(Group::Sync | Group::Museum));
         focus.catch_ups = !is_of_data && group != Some(Group::Start);
+        // Elsewhere a restart only brings a server back, and how it recovers would be a digression.
+        focus.recoveries = story.shows_snapshots
+            || texts.contains("replay")
+            || matches!(group, Some(Group::Disks | Group::Sandbox) | None)
+            || texts.contains("checksum");
         focus.preparations = group == Some(Group::Reads);
         story
     }

@@ -11,7 +11,7 @@ use super::subject::{Subject, Topic, decided};
 use zablab_store::model::Zxid;
 
 /// A way between two stops that has more moves is folded further, because nobody watches so many.
-const WAY_MAX: usize = 18;
+pub(super) const WAY_MAX: usize = 18;
 /// So many moves in a row that have all been seen before are a repetition.
 const REPEATS_MIN: usize = 6;
 
@@ -24,6 +24,8 @@ pub struct Focus {
     pub elections: bool,
     /// The way from an election to a follower that serves: epochs, DIFF, TRUNC and SNAP.
     pub catch_ups: bool,
+    /// How a server that starts loads its snapshot and replays its log.
+    pub recoveries: bool,
     /// What only prepares a run: how clients get their sessions, and how servers with empty logs come together.
     pub preparations: bool,
     /// The requests of clients that only read. Without them the answer stands for the whole read.
@@ -47,6 +49,7 @@ impl Focus {
         writes: None,
         elections: true,
         catch_ups: true,
+        recoveries: true,
         preparations: true,
         reads: true,
         is_strict: true,

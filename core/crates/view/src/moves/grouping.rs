@@ -3,7 +3,8 @@
 use std::collections::{BTreeMap, VecDeque};
 
 use super::facts::Facts;
-use super::folding::{self, Focus};
+use super::folding::{self, Focus, WAY_MAX};
+use super::recovery::{self, Part};
 use super::subject::{self, Reading, Subject, Subjects, Topic};
 use super::{Kind, Move, Position, line};
 use zablab_sim::history::classify;
@@ -11,6 +12,9 @@ use zablab_sim::protocol::Effect;
 use zablab_sim::world::{Actor, Cause, Command, Outcome, Step, World};
 use zablab_store::base::{ClientId, Duration, Instant, Order, StepId};
 use zablab_store::model::Zxid;
+
+/// Recoveries are shown in parts as long as a way gets no more than so many moves beyond the usual limit.
+const RECOVERY_ROOM: usize = 6;
 
 /// The moves of a run, made step by step.
 #[derive(Clone, Debug)]
@@ -32,6 +36,8 @@ pub(super) struct Grouping<'a> {
     places: BTreeMap<StepId, Place>,
     /// The last step of a server that closed the connection of each client.
     closed_by: BTreeMap<ClientId, Origin>,
+    /// The parts of each step in which a server starts.
+    recoveries: BTreeMap<StepId, Vec<Part>>,
 }
 
 /// A move whose steps are still being collected.
@@ -78,13 +84,32 @@ impl Draft {
 
     /// The move before it that shows how its servers' timeouts run down.
     fn silence(&self) -> Option<Self> {
-        self.facts.timed_out.then(|| Self {
+        let client = match self.subject {
+            Subject::Expiry(client) => Some(client),
+            _ => None,
+        };
+        (self.facts.timed_out || client.is_some()).then(|| Self {
             steps: Vec::new(),
             kind: Kind::Silence,
-            subject: Subject::Silence,
+            subject: Subject::Silence(client),
             stop: None,
             ..self.clone()
         })
+    }
+
+    /// The moves before it that show its recovery. What they tell is then left out of its own line.
+    fn split(&mut self, parts: Vec<Part>) -> Vec<Self> {
+        if let (Subject::Recovered { zxid, .. }, false) = (&self.subject, parts.is_empty()) {
+            self.subject = Subject::EndOfRecovery(*zxid);
+        }
+        let part = |it: Part| Self {
+            steps: Vec::new(),
+            kind: Kind::Recovery(it.what),
+            subject: Subject::PartOfRecovery(it.line),
+            stop: None,
+            ..self.clone()
+        };
+        parts.into_iter().map(part).collect()
     }
 
     /// True when the next move tells the same of the same servers for a further write.
@@ -134,6 +159,7 @@ impl<'a> Grouping<'a> {
             waiting: BTreeMap::new(),
             places: BTreeMap::new(),
             closed_by: BTreeMap::new(),
+            recoveries: BTreeMap::new(),
         }
     }
 
@@ -200,6 +226,16 @@ impl<'a> Grouping<'a> {
         );
     }
 
+    /// Keeps the parts of a start. `world` is the world right after the step, whose disks the parts are read from.
+    pub(super) fn note_recovery(&mut self, step: &Step, world: &World) {
+        if let (Cause::Boot, Actor::Server(id), true) =
+            (&step.cause, step.actor, self.focus.recoveries)
+        {
+            let parts = recovery::parts(world.host(id), world.config());
+            self.recoveries.insert(step.id, parts);
+        }
+    }
+
     /// The moves so far are the run so far, and no later step joins one of them. Where nothing was worth a line since the
     /// last stop, that is a move too, so that every stop has one that leads to it.
     pub(super) fn stop_at(&mut self, steps: u64) {
@@ -219,14 +255,14 @@ impl<'a> Grouping<'a> {
     }
 
     /// The moves up to the last stop. Those that follow each other and differ only in their write become one.
-    pub(super) fn finish(self, world: &World) -> Vec<Move> {
+    pub(super) fn finish(mut self, world: &World) -> Vec<Move> {
         let (mut drafts, mut way) = (Vec::new(), Vec::<Draft>::new());
         for draft in self.drafts {
             let ends_way = draft.stop.is_some();
             match way.last_mut() {
                 Some(last) if last.continues_with(&draft) => last.absorb(draft),
                 // Of a long transfer only the last progress is told.
-                Some(last) if last.subject.is_progress() && draft.subject.is_progress() => {
+                Some(last) if last.subject.goes_on_with(&draft.subject) => {
                     last.subject = draft.subject.clone();
                     last.absorb(draft);
                 }
@@ -234,7 +270,9 @@ impl<'a> Grouping<'a> {
             }
             if ends_way {
                 let mut waited = Vec::new();
-                for draft in folding::fold(std::mem::take(&mut way), self.focus) {
+                let folded = folding::fold(std::mem::take(&mut way), self.focus);
+                let mut room = (WAY_MAX + RECOVERY_ROOM).saturating_sub(folded.len());
+                for mut draft in folded {
                     let is_folded = matches!(draft.subject, Subject::Folded(_));
                     let kind = if is_folded { Kind::Folded } else { draft.kind };
                     // A leader that gives up on one follower after the other has waited only once.
@@ -245,6 +283,14 @@ impl<'a> Grouping<'a> {
                         .as_ref()
                         .map_or(waited, |it| it.facts.actors.clone());
                     drafts.extend(silence);
+                    if let [step] = draft.told[..]
+                        && let Some(parts) = self.recoveries.remove(&step)
+                        && !is_folded
+                        && (self.focus.is_strict || parts.len() <= room)
+                    {
+                        room = room.saturating_sub(parts.len());
+                        drafts.extend(draft.split(parts));
+                    }
                     drafts.push(Draft { kind, ..draft });
                 }
             }
@@ -385,9 +431,8 @@ fn positions(drafts: &[Draft]) -> Vec<Position> {
     let ends: Vec<u64> = drafts.iter().map(end).collect();
     let mut last = Position::default();
     let position = |(at, draft): (usize, &Draft)| {
-        let is_part = matches!(draft.kind, Kind::Silence | Kind::BeforeFault);
         let steps = ends[at] - 1;
-        last = match is_part || ends.get(at + 1) == Some(&ends[at]) {
+        last = match draft.kind.is_part() || ends.get(at + 1) == Some(&ends[at]) {
             true if last.steps == steps => Position {
                 steps,
                 part: last.part + 1,

@@ -2,14 +2,15 @@
 
 use super::facts::Facts;
 use super::subject::{Subject, Topic};
-use crate::caption::{self, z};
+use crate::caption::{self, Caption, z};
 use crate::{Text, wire};
 use zablab_sim::protocol::decision::LeaveReason;
 use zablab_sim::protocol::zab::election::Criterion;
 use zablab_sim::protocol::zab::state::Role;
-use zablab_sim::world::{End, World};
+use zablab_sim::world::{End, VaultEvent, World};
 use zablab_store::base::Duration;
 use zablab_store::model::{Request, Zxid};
+use zablab_store::storage::snapshot;
 
 /// So many servers are named; more are counted.
 const NAMED_MAX: usize = 3;
@@ -63,6 +64,7 @@ pub(super) fn of(subject: &Subject, facts: &Facts, world: &World) -> Text {
     let text = text.or_else(|| line.of_writes(subject));
     let text = text.or_else(|| line.of_elections(subject));
     let text = text.or_else(|| line.of_epochs(subject));
+    let text = text.or_else(|| line.of_disks(subject));
     let text = text.or_else(|| line.of_waiting(subject));
     let text = text.or_else(|| line.of_folded(subject));
     let text = text.unwrap_or_else(|| line.of_one_event(subject));
@@ -87,7 +89,7 @@ impl Line<'_> {
             .first
             .iter()
             .flat_map(|step| caption::captions(step, self.world));
-        caption::main(&said.collect::<Vec<_>>()).map_or_else(Text::default, caption::Caption::text)
+        caption::main(&said.collect::<Vec<_>>()).map_or_else(Text::default, Caption::text)
     }
 
     fn opens_session(&self) -> bool {
@@ -340,15 +342,84 @@ impl Line<'_> {
         })
     }
 
+    fn of_disks(&self, subject: &Subject) -> Option<Text> {
+        let actors = &self.actors;
+        Some(match subject {
+            Subject::PartOfRecovery(line) => line.clone(),
+            Subject::EndOfRecovery(zxid) => text!(
+                "Nothing more is in the log, so the recovery of {s} is complete. Its data reaches {zxid}.",
+                "日志里没有更多记录，所以 {s} 恢复完毕，数据到 {zxid} 为止。";
+                s = actors.text, zxid = z(*zxid)
+            ),
+            Subject::Recovered {
+                snapshot,
+                replayed,
+                zxid,
+            } => text!(
+                "{who} from disk: {first}, then {then}. The data reaches {zxid}.",
+                "{who} 从磁盘恢复：{first}，{then}。数据到 {zxid} 为止。";
+                who = actors.with("recovers", "recover"), zxid = z(*zxid),
+                first = match snapshot {
+                    Some(it) => text!("first {file}", "先加载 {file}"; file = snapshot::file_name(*it)),
+                    None => text!("no snapshot", "没有快照"),
+                },
+                then = match replayed {
+                    0 => text!("nothing to replay", "没有需要重放的记录"),
+                    1 => text!("one record of the log", "再重放 1 条日志记录"),
+                    n => text!("{n} records of the log", "再重放 {n} 条日志记录"; n),
+                }
+            ),
+            Subject::Alone(Caption::Vault(event)) => match event {
+                VaultEvent::Copying {
+                    backup,
+                    server,
+                    file,
+                    ..
+                } if file.starts_with("log.") => text!(
+                    "Backup {backup} copies {file} from {server}, because the newest writes are only in the log.",
+                    "最新的写入只在日志里，所以备份 {backup} 从 {server} 复制 {file}。";
+                    backup, file, server
+                ),
+                VaultEvent::Copying {
+                    backup,
+                    server,
+                    file,
+                    ..
+                } => text!(
+                    "Backup {backup} copies {file} from {server}, because a restore needs a snapshot to begin with.",
+                    "还原要从一份快照开始，所以备份 {backup} 从 {server} 复制 {file}。";
+                    backup, file, server
+                ),
+                VaultEvent::Staged { backup, .. } => text!(
+                    "The files of backup {backup} are copied beside the old ones and checked. Nothing is replaced yet.",
+                    "备份 {backup} 的文件先复制到旧文件旁边并通过校验，此时还没有替换任何文件。";
+                    backup
+                ),
+                _ => return None,
+            },
+            _ => return None,
+        })
+    }
+
     fn of_waiting(&self, subject: &Subject) -> Option<Text> {
         let role = self.facts.first.as_ref().and_then(|step| step.before);
         Some(match subject {
-            Subject::Silence if role.is_some_and(|it| it.role == Role::Leading) => text!(
+            Subject::Silence(Some(client)) => text!(
+                "{leader} hears nothing from client {client}, so the timeout of its session runs down.",
+                "{leader} 收不到客户端 {client} 的消息，它的会话超时在一点点耗尽。";
+                leader = self.actors.text, client = wire::name(End::Client(*client), self.world)
+            ),
+            Subject::Expiry(client) => text!(
+                "{leader} ends the session of client {client}. That is a write too, and it deletes the session’s ephemeral znodes.",
+                "{leader} 判定客户端 {client} 的会话过期。这也是一次写入，会删除该会话的临时 znode。";
+                leader = self.actors.text, client = wire::name(End::Client(*client), self.world)
+            ),
+            Subject::Silence(_) if role.is_some_and(|it| it.role == Role::Leading) => text!(
                 "{leader} waits for answers that do not come, and its timeout runs down.",
                 "{leader} 等不到回应，超时在一点点耗尽。";
                 leader = self.actors.text
             ),
-            Subject::Silence => text!(
+            Subject::Silence(_) => text!(
                 "Nobody tells {actors} what has become of the leader. There is only silence, and the timeout runs down.",
                 "没有人告诉 {actors} 领导者出了什么事。只是收不到消息，超时在一点点耗尽。";
                 actors = self.actors.text

@@ -14,20 +14,23 @@
 //! it was sent. A step that only sends something opens the first move that shows an effect of it. Heartbeats and the like
 //! ([`is_background`](zablab_sim::history::classify::is_background)) are in no move.
 //!
-//! One step can be several moves: a timeout runs down before the server gives up, and a message arrives before the power
-//! fails. So a place in a run is a [`Position`], which is a number of steps and a part of the next one.
+//! One step can be several moves: a timeout runs down before the server gives up, a message arrives before the power
+//! fails, and a start loads a snapshot and replays records. So a place in a run is a [`Position`], which is a number of
+//! steps and a part of the next one.
 
 mod facts;
 mod folding;
 mod grouping;
 mod line;
+pub(crate) mod recovery;
 mod subject;
 
 use std::ops::Range;
 
 pub use folding::Focus;
 pub(crate) use grouping::acts;
-pub(crate) use subject::decisions;
+pub use recovery::RecoveryPart;
+pub(crate) use subject::{decisions, expired};
 
 use crate::text::{TextLine, in_script};
 use grouping::Grouping;
@@ -65,8 +68,17 @@ pub enum Kind {
     Silence,
     /// It shows the message or fsync with which a step begins. The step itself is the fault of the next move.
     BeforeFault,
+    /// It shows a part of a recovery. The step of that start is in the first move after the parts.
+    Recovery(RecoveryPart),
     /// It stands for several moves that are away from the focus.
     Folded,
+}
+
+impl Kind {
+    /// Does it show only the beginning of steps that belong to a later move?
+    pub const fn is_part(self) -> bool {
+        matches!(self, Self::Silence | Self::BeforeFault | Self::Recovery(_))
+    }
 }
 
 /// A place in a run.
@@ -97,17 +109,21 @@ pub fn within(timeline: &Timeline, span: Range<u64>, stops: &[u64], focus: &Focu
     let world = timeline.world();
     let mut grouping = Grouping::new(span.start, focus);
     let mut stops = stops.iter().filter(|it| **it > span.start).peekable();
-    timeline.replay_from(span.start.saturating_sub(LEAD_IN), &mut |step| {
-        if step.id.0 < span.start {
-            grouping.skip(step, world);
-        } else if step.id.0 < span.end {
+    let first = span.start.saturating_sub(LEAD_IN);
+    let mut walk = timeline.walk(first);
+    while walk.at() < span.end
+        && let Some(step) = walk.next(timeline)
+    {
+        if step.id.0 >= span.start {
             while let Some(stop) = stops.next_if(|it| **it <= step.id.0) {
                 grouping.stop_at(*stop);
             }
-            grouping.add(step, world);
+            grouping.add(&step, world);
+            grouping.note_recovery(&step, walk.world());
+        } else if step.id.0 >= first {
+            grouping.skip(&step, world);
         }
-        step.id.0 + 1 < span.end
-    });
+    }
     grouping.stop_at(span.end);
     grouping.finish(world)
 }

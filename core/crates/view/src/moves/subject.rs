@@ -5,13 +5,16 @@ use std::collections::BTreeMap;
 use super::Focus;
 use super::facts::Facts;
 use crate::caption::{self, Caption};
+use crate::znode::owner_of;
 use zablab_sim::protocol::decision::LeaveReason;
 use zablab_sim::protocol::zab::election::{Criterion, Vote};
 use zablab_sim::protocol::zab::sync_plan::SyncMode;
 use zablab_sim::protocol::zab::{Packet, Phase};
 use zablab_sim::protocol::{ClientPacket, Decision, Effect, ServerPacket, Timer};
-use zablab_sim::world::{Actor, Cause, Command, End, Message, Outcome, Payload, Step, World};
-use zablab_store::base::{Duration, ServerId};
+use zablab_sim::world::{
+    Actor, Cause, Command, End, Message, Outcome, Payload, Step, VaultEvent, World,
+};
+use zablab_store::base::{ClientId, Duration, ServerId, Text};
 use zablab_store::model::{Epoch, Zxid};
 
 /// What a move is about. A server in it is the leader, unless its name says otherwise.
@@ -39,6 +42,17 @@ pub(super) enum Subject {
     FirstStart {
         votes: bool,
     },
+    /// Servers start from their disks, and all find the same there.
+    Recovered {
+        snapshot: Option<Zxid>,
+        replayed: u64,
+        zxid: Zxid,
+    },
+    /// A start that is shown in parts: one of those with its line, and the rest of the step.
+    PartOfRecovery(Text),
+    EndOfRecovery(Zxid),
+    /// The leader ends the session of this client.
+    Expiry(ClientId),
     /// Servers vote for themselves; the reason is known if they have just left a leader.
     Looking(Option<LeaveReason>),
     /// Servers take over a vote for this candidate, which wins by that criterion.
@@ -70,8 +84,8 @@ pub(super) enum Subject {
     Spread(ServerId),
     /// Anything else. It is a move of its own, with this sentence.
     Alone(Caption),
-    /// Timeouts run down.
-    Silence,
+    /// Timeouts run down: those of servers, or that of this client's session.
+    Silence(Option<ClientId>),
     /// Nothing worth a line happens for so long.
     Quiet(Duration),
     /// Several moves of one topic.
@@ -116,8 +130,25 @@ impl Subject {
         !matches!(self, Self::Alone(_))
     }
 
-    pub(super) const fn is_progress(&self) -> bool {
-        matches!(self, Self::Alone(Caption::Passes { .. }))
+    /// Is the next move only further progress of the same transfer?
+    pub(super) fn goes_on_with(&self, next: &Self) -> bool {
+        use VaultEvent::{Copying, Staged};
+        let (Self::Alone(own), Self::Alone(next)) = (self, next) else {
+            return false;
+        };
+        match (own, next) {
+            (Caption::Passes { .. }, Caption::Passes { .. }) => true,
+            (
+                Caption::Vault(Copying { backup, file, .. }),
+                Caption::Vault(Copying {
+                    backup: next_backup,
+                    file: next_file,
+                    ..
+                }),
+            ) => (backup, file) == (next_backup, next_file),
+            (Caption::Vault(Staged { .. }), Caption::Vault(Staged { .. })) => true,
+            _ => false,
+        }
     }
 
     /// Its topic; none for what is never folded, such as faults and reads.
@@ -167,11 +198,15 @@ impl Subject {
                 _ => return None,
             },
             Self::Looking(Some(_))
+            | Self::Recovered { .. }
+            | Self::PartOfRecovery(_)
+            | Self::EndOfRecovery(_)
+            | Self::Expiry(_)
             | Self::LastAck(_)
             | Self::Sync(_)
             | Self::SyncDone(_)
             | Self::Spread(_)
-            | Self::Silence
+            | Self::Silence(_)
             | Self::Quiet(_)
             | Self::Folded(_) => return None,
         })
@@ -229,10 +264,16 @@ impl Subjects {
             let death = said
                 .iter()
                 .find(|it| matches!(it, Caption::Died { .. } | Caption::Halted(..)));
-            let subject = alone(death.or_else(|| caption::main(said)));
+            // A restore stops every server, which says less than what it is going to do.
+            let restore = said
+                .iter()
+                .find(|it| matches!(it, Caption::Vault(VaultEvent::Declared(_))));
+            let subject = alone(restore.or(death).or_else(|| caption::main(said)));
             return subject.map_or(Reading::LeadsUp, Reading::Interrupts);
         }
         let subject = match &step.cause {
+            Cause::Boot if let Some(subject) = recovered(step) => Some(subject),
+            _ if let Some(client) = expired(step, world).next() => Some(Subject::Expiry(client)),
             _ if let Some(subject) = self.adopted(step, world) => Some(subject),
             _ if let Some(subject) = looking(step, world) => Some(subject),
             _ if let Some(turn) = turn(said) => alone(Some(turn)),
@@ -457,6 +498,30 @@ fn vote_sent(step: &Step) -> Option<Vote> {
 pub(crate) fn decisions(step: &Step) -> impl Iterator<Item = &Decision> {
     step.outcomes.iter().filter_map(|outcome| match outcome {
         Outcome::Effect(Effect::Decide(decision)) => Some(decision),
+        _ => None,
+    })
+}
+
+fn recovered(step: &Step) -> Option<Subject> {
+    decisions(step).find_map(|it| match *it {
+        Decision::Recovered {
+            snapshot,
+            replayed,
+            zxid,
+            ..
+        } => Some(Subject::Recovered {
+            snapshot,
+            replayed,
+            zxid,
+        }),
+        _ => None,
+    })
+}
+
+/// The clients whose sessions a leader ends in a step.
+pub(crate) fn expired(step: &Step, world: &World) -> impl Iterator<Item = ClientId> {
+    decisions(step).filter_map(|it| match it {
+        Decision::ExpiredSession { session } => Some(owner_of(world, *session)?.id),
         _ => None,
     })
 }

@@ -14,7 +14,7 @@ use super::scene::Scene;
 use super::sends::Course;
 use super::shot::Shot;
 use super::svg::{Label, Picture};
-use super::timing::{CHANGE, LOSS, PAN, REST, STAGGER, TIMEOUT, Timing};
+use super::timing::{CHANGE, FILE, LEAD, LOSS, PAN, REST, STAGGER, TIMEOUT, Timing};
 use super::wires::{self, Wire};
 use crate::Lang;
 use zablab_sim::world::End;
@@ -188,7 +188,9 @@ impl Animation {
                 .any(|(server, it)| it.forces && mark.owner == Some(End::Server(server.id)));
             // The name of an fsync comes before its effects, and goes before anything else happens.
             let is_name = matches!(mark.shape, Shape::Pill(..)) && (forces || change.to.is_none());
+            let awaits_files = !scene.transfers.is_empty() && mark.entrance != Entrance::Travels;
             let cause = cause
+                .or(awaits_files.then_some(timing.arrived))
                 .or(forces.then_some(timing.forced))
                 .filter(|_| !is_name);
             let mut start = cause.unwrap_or(if is_new { REST / 2.0 } else { 0.0 });
@@ -199,7 +201,10 @@ impl Animation {
                 let earlier = records.entry(owner).or_default();
                 start += *earlier;
                 *earlier = (*earlier + STAGGER).min(4.0 * STAGGER);
-                let token = self.columns.server(id).filter(|_| cause.is_some());
+                let token = self
+                    .columns
+                    .server(id)
+                    .filter(|_| cause.is_some() && !awaits_files);
                 change.source = token.map(|it| {
                     Area::around(
                         point(it.middle(), self.plan.memory_top),
@@ -208,7 +213,10 @@ impl Animation {
                     )
                 });
             }
+            change.source = mark.source.filter(|_| is_new).or(change.source);
             (change.start, change.length) = match mark.entrance {
+                Entrance::Travels if is_new => (LEAD, FILE),
+                _ if is_new && mark.source.is_some() => (start, LOSS),
                 _ if change.falls() && forces => (timing.forced - CHANGE, CHANGE),
                 _ if change.is_thrown() => (start, LOSS),
                 Entrance::Grows if is_new => (start, LOSS),

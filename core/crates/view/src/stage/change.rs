@@ -26,7 +26,7 @@ pub(super) struct Change {
     pub(super) to: Option<Drawn>,
     pub(super) start: f32,
     pub(super) length: f32,
-    /// A message has brought it, so it comes from this box.
+    /// The box that it comes from, if a message has brought it or it is read or copied from somewhere.
     pub(super) source: Option<Area>,
 }
 
@@ -190,6 +190,7 @@ impl Change {
             (Some(from), None) => groups.push(from.group().faded(1.0 - share * 1.6)),
             (None, Some(to)) => groups.push(match (to.mark.entrance, self.source) {
                 (Entrance::Grows, _) => to.group_in(to.mark.area, eased, plan),
+                (Entrance::Travels, _) => to.group_in(to.mark.area, share, plan),
                 (Entrance::RunsDown, _) => {
                     to.group_in(to.mark.area, mix(1.0, to.mark.level, share), plan)
                 }

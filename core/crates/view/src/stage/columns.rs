@@ -1,17 +1,21 @@
 //! The columns: how the width is shared out in one scene. Nothing leaves the picture or changes its order.
 //!
-//! A server that compares votes gets the width of two ballots, a leader that of its count, and a partition opens a gap.
+//! A server that compares votes gets the width of two ballots, a leader that of its count, one that recovers or writes a
+//! snapshot more than half of all, and a partition opens a gap.
 
+use super::files::{SnapshotFile, SnapshotState};
 use super::geometry::{Area, Point, Route, point, within};
 use super::outline::Outline;
 use super::plan::Plan;
-use super::scene::Scene;
-use super::state::Role;
+use super::scene::{Activity, Scene};
+use super::state::{Role, Server};
 use zablab_sim::world::End;
 use zablab_store::base::{ClientId, Order, ServerId};
 
 /// A column that shows a comparison is so wide at least.
 const BALLOTS: f32 = 120.0;
+/// The share of the width that a server gets to show its files.
+const OPENED: f32 = 0.58;
 /// No column is made narrower for the sake of another.
 const SQUEEZED: f32 = 19.0;
 
@@ -32,6 +36,8 @@ pub(crate) struct Column {
     pub(super) width: f32,
     /// The size of its token.
     pub(super) token: f32,
+    /// It shows its files.
+    pub(super) is_open: bool,
     /// The token wears a crown or a ring, above which wires end.
     is_tall: bool,
 }
@@ -47,14 +53,50 @@ pub(crate) struct Seat {
     pub(super) is_mirrored: bool,
 }
 
+/// Why a server wants more than an even share of the width.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Want {
+    Count,
+    Ballots,
+    Files,
+}
+
 /// The servers that want more than an even share. It does not depend on the box, so the time of a move does not either.
-pub(super) fn wide(scene: &Scene, outline: &Outline) -> Vec<(ServerId, bool)> {
+pub(super) fn wide(scene: &Scene, outline: &Outline) -> Vec<(ServerId, Want)> {
+    let opened = opened(scene, outline);
     let wants = scene.servers().filter_map(|(server, it)| {
         let leads = outline.has_counts && matches!(server.role, Role::Leader | Role::Elected);
-        let compares = it.comparison.is_some() && !outline.story.is_bare;
-        (leads || compares).then_some((server.id, compares))
+        match () {
+            () if opened == Some(server.id) => None,
+            () if it.comparison.is_some() && !outline.story.is_bare => {
+                Some((server.id, Want::Ballots))
+            }
+            () => leads.then_some((server.id, Want::Count)),
+        }
     });
-    wants.collect()
+    let opened = opened.map(|id| (id, Want::Files));
+    opened.into_iter().chain(wants).collect()
+}
+
+/// The one server whose files matter just now. It shows their names, and what its snapshot holds.
+pub(super) fn opened(scene: &Scene, outline: &Outline) -> Option<ServerId> {
+    let only = |matters: &dyn Fn(&Server, &Activity) -> bool| {
+        let mut all = scene.servers().filter(|(server, it)| matters(server, it));
+        let first = all.next().filter(|_| all.next().is_none());
+        first.map(|(server, _)| server.id)
+    };
+    let is_odd = |it: &SnapshotFile| {
+        it.fuzzy_to.is_some()
+            || matches!(it.state, SnapshotState::Unfinished | SnapshotState::Damaged)
+    };
+    let compares = scene.activities.iter().any(|it| it.comparison.is_some());
+    if outline.story.is_bare || compares || !outline.has_snapshots {
+        return None;
+    }
+    only(&|server, it| it.disk_work.is_some() || server.files.writing().is_some())
+        .or_else(|| only(&|server, _| server.role == Role::Refuses))
+        .or_else(|| only(&|server, _| server.files.newest().is_some_and(is_odd)))
+        .or_else(|| only(&|_, _| true))
 }
 
 /// The places in the order of servers before which a partition runs. One that would need more than two gets none.
@@ -84,13 +126,16 @@ impl Columns {
         let even = (room / count as f32).min(304.0);
         let for_count = outline.voters as f32 * m.either(20.0, 12.0) + 2.0 * m.pad + 22.0;
         let (mut granted, mut left_over): (Vec<(ServerId, f32)>, f32) = (Vec::new(), room);
-        for (id, compares) in wide(scene, outline) {
-            let wanted = if compares {
-                BALLOTS * m.either(1.4, 1.0)
-            } else {
-                for_count
-            };
+        let wide = wide(scene, outline);
+        for &(id, want) in &wide {
             let others = (count - granted.len() - 1) as f32;
+            let wanted = match want {
+                Want::Count => for_count,
+                Want::Ballots => BALLOTS * m.either(1.4, 1.0),
+                Want::Files => (room - others * m.either(120.0, 44.0))
+                    .min(room * if count > 1 { OPENED } else { 1.0 })
+                    .min(m.either(620.0, 400.0)),
+            };
             let least = if granted.is_empty() {
                 SQUEEZED
             } else {
@@ -128,6 +173,7 @@ impl Columns {
                 x,
                 width,
                 token,
+                is_open: wide.contains(&(*id, Want::Files)),
                 is_tall,
             });
             x += width + m.gap;

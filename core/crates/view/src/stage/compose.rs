@@ -6,19 +6,19 @@ use super::people::Person;
 use super::replay::Findings;
 use super::scene::{Activity, Scene, Told};
 use super::sends::{MoveInput, Traffic};
-use super::state::{Client, Held, Look, Server, State};
+use super::state::{Client, Held, Look, Role, Server, State};
 use super::story::{Story, Which};
-use super::words;
-use crate::moves::{Kind, Move};
+use super::vault::{self, Restore};
+use super::znodes::ZNODES;
+use super::{words, znodes};
+use crate::moves::{Kind, Move, RecoveryPart};
 use crate::writes::{WriteId, Writes};
 use zablab_sim::protocol::Effect;
 use zablab_sim::protocol::zab::Packet;
 use zablab_sim::world::{Actor, Cause, End, Outcome, Payload, Step};
 use zablab_store::base::{ClientId, Order};
 use zablab_store::model::{Record, Zxid};
-
-/// Znodes that a tree shows at most.
-const ZNODES: usize = 5;
+use zablab_store::tree::DataTree;
 
 /// The scene after `start` steps, and one after each move. `writes` are those of the whole run, and only name them.
 pub(super) fn scenes(
@@ -27,13 +27,12 @@ pub(super) fn scenes(
     story: &Story,
     writes: &Writes<'_>,
 ) -> Vec<Arc<Scene>> {
-    let config = writes.world().config();
     let mut scenes: Vec<Arc<Scene>> = Vec::new();
     let mut requests_at_start = Vec::new();
-    for (index, found) in found.into_iter().enumerate() {
+    for (index, mut found) in found.into_iter().enumerate() {
         let it = index.checked_sub(1).map(|at| &moves[at]);
         let (kind, before) = (it.map_or(Kind::Plain, |it| it.kind), scenes.last().cloned());
-        let state = composed(before.as_deref(), &found, kind, writes);
+        let state = composed(before.as_deref(), &mut found, kind, writes);
         let requests =
             |it: &Option<Arc<Client>>| it.as_ref().map_or(0, |it| it.whole.history.len());
         if index == 0 {
@@ -58,14 +57,19 @@ pub(super) fn scenes(
         let activity = |(earlier, after): (_, &Arc<Server>)| {
             let gone = found.gone.iter().filter(|(id, _)| *id == after.id);
             let gone = gone.map(|(_, it)| it.clone()).collect();
-            Activity::of(earlier, after, (told, config), (gone, &paths))
+            Activity::of(earlier, after, (told, writes.world()), (gone, &paths))
         };
         let ends = sends.iter().flat_map(|it| [it.from, it.to]);
         let active = ends.chain(found.told.iter().filter_map(|it| it.actor.end()));
         let person = |id: ClientId| {
             let earlier = requests_at_start.get(usize::from(id.0)).copied();
             let client = state.clients.get(usize::from(id.0))?.as_ref()?;
-            Some(Person::of(client, earlier.unwrap_or(0), story))
+            Some(Person::of(
+                client,
+                earlier.unwrap_or(0),
+                story,
+                state.store.as_ref(),
+            ))
         };
         let named: Vec<_> = story
             .writes
@@ -87,7 +91,12 @@ pub(super) fn scenes(
                 .into_iter()
                 .filter_map(person)
                 .collect(),
-            touched: found.told.iter().flat_map(touched).collect(),
+            touched: match kind {
+                Kind::Recovery(RecoveryPart::Replays(first, last)) => vec![first, last],
+                _ => found.told.iter().flat_map(touched).collect(),
+            },
+            transfers: vault::transfers(&found.told),
+            restore: Restore::done_in(&found.told).or(state.vault.restore.clone()),
             named,
             named_zxids: Vec::new(),
             paths,
@@ -101,7 +110,12 @@ pub(super) fn scenes(
 }
 
 /// The state after a move.
-fn composed(before: Option<&Scene>, found: &Findings, kind: Kind, writes: &Writes<'_>) -> State {
+fn composed(
+    before: Option<&Scene>,
+    found: &mut Findings,
+    kind: Kind,
+    writes: &Writes<'_>,
+) -> State {
     let whole = found.whole.as_ref().or(before.map(|it| &it.state));
     let mut state = whole.cloned().unwrap_or_default();
     for server in &found.servers {
@@ -122,7 +136,52 @@ fn composed(before: Option<&Scene>, found: &Findings, kind: Kind, writes: &Write
             .into_iter()
             .for_each(|it| begin_step(Arc::make_mut(it), step, writes));
     }
+    state.store = found.store.take().or(state.store);
+    if let (Kind::Recovery(part), Some(tree)) = (kind, found.tree.take())
+        && let Some(server) = (state.servers.iter_mut()).find(|it| {
+            found
+                .told
+                .iter()
+                .any(|step| step.actor == Actor::Server(it.id))
+        })
+    {
+        let id = server.id;
+        let dropped = recover(Arc::make_mut(server), part, tree);
+        found.gone.extend(dropped.into_iter().map(|it| (id, it)));
+    }
+    // What the last part has dropped stays away, although the file still has it.
+    let dropped = before.into_iter().flat_map(Scene::servers);
+    for (old, _) in dropped.filter(|(it, _)| it.role == Role::Starting) {
+        let is_same = |it: &&mut Arc<Server>| it.id == old.id && it.role == Role::Starting;
+        if let Some(server) = state.servers.iter_mut().find(is_same)
+            && old.records.iter().all(|it| it.look != Look::Torn)
+        {
+            Arc::make_mut(server)
+                .records
+                .retain(|it| it.look != Look::Torn);
+        }
+    }
     state
+}
+
+/// Brings a server that starts to the end of a part of its recovery. Gives the records that it drops.
+fn recover(server: &mut Server, part: RecoveryPart, tree: DataTree) -> Vec<Held> {
+    server.tree = Some(tree);
+    let reached = match part {
+        RecoveryPart::SkipsSnapshot => None,
+        RecoveryPart::LoadsSnapshot => server.snapshot,
+        RecoveryPart::Replays(_, last) => Some(last),
+        RecoveryPart::DropsTail(last) => {
+            let is_behind = |it: &mut Held| it.zxid > last;
+            return server.records.extract_if(.., is_behind).collect();
+        }
+    };
+    for record in &mut server.records {
+        if record.look == Look::Committed && Some(record.zxid) <= reached {
+            record.look = Look::Applied;
+        }
+    }
+    Vec::new()
 }
 
 /// The engine has no state in the middle of a step. What the step has written or forced before its fault is in its outcomes.
@@ -171,8 +230,7 @@ fn opening(state: &State) -> Scene {
         activities: vec![Activity::default(); state.servers.len()],
         paths: records
             .iter()
-            .flat_map(|it| it.txn.body.paths())
-            .map(Arc::from)
+            .flat_map(|it| znodes::written_by(it))
             .collect(),
         ..Scene::default()
     }

@@ -22,15 +22,18 @@
 
 mod animation;
 mod bundles;
+mod cause;
 mod change;
 mod columns;
 mod compose;
 mod draw;
+mod files;
 pub(crate) mod geometry;
 pub(crate) mod marks;
 mod outline;
 mod people;
 mod plan;
+mod reader;
 mod replay;
 mod rows;
 mod scene;
@@ -43,9 +46,11 @@ pub(crate) mod svg;
 mod table;
 pub(crate) mod tag;
 mod timing;
+mod vault;
 pub(crate) mod width;
 mod wires;
 mod words;
+mod znodes;
 
 pub use animation::Animation;
 pub use draw::definitions;

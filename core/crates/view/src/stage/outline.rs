@@ -4,8 +4,11 @@ use std::ops::Range;
 use std::sync::Arc;
 
 use super::bundles::lanes_needed;
+use super::cause::Cause;
+use super::columns::opened;
+use super::reader;
 use super::rows::{ROWS_MAX, Rows};
-use super::scene::{Counted, Scene};
+use super::scene::{Counted, DiskWork, Scene};
 use super::sends::Course;
 use super::state::{self, Look, Role};
 use super::story::Story;
@@ -39,6 +42,16 @@ pub(crate) struct Outline {
     pub(super) has_counts: bool,
     pub(super) has_comparisons: bool,
     pub(super) has_disk_faults: bool,
+    /// Some server opens to show its files by name.
+    pub(super) has_files: bool,
+    /// The most backups that the vault has at a time; none if it is not drawn.
+    pub(super) backups: Option<usize>,
+    pub(super) has_store: bool,
+    /// A leader ends a session for its silence.
+    pub(super) has_expiry: bool,
+    pub(super) cause: Option<Cause>,
+    /// Something needs the room below the disks: files that travel, or the flag of a cause.
+    pub(super) has_footer: bool,
     /// Some client uses a server that does not stand next to it.
     pub(super) has_far_clients: bool,
     /// The epoch that is left out of zxids.
@@ -86,12 +99,12 @@ impl Outline {
                 end.counter() > 0 && first.is_none_or(|first| first > end || first.counter() > 1)
             })
         };
-        let counts = || {
-            scenes
-                .iter()
-                .flat_map(|it| &it.activities)
-                .flat_map(|it| &it.counts)
-        };
+        let activities = || scenes.iter().flat_map(|it| &it.activities);
+        let counts = || activities().flat_map(|it| &it.counts);
+        let recovers = activities().any(|it| it.disk_work == Some(DiskWork::EndsRecovery));
+        let backups = states().map(|it| it.vault.backups.len()).max();
+        let backups = backups.filter(|it| *it > 0 || story.shows_vault);
+        let cause = Cause::of(timeline).filter(|it| it.steps <= span.end && !story.is_bare);
         let mut outline = Self {
             clients: clients(
                 scenes,
@@ -100,7 +113,7 @@ impl Outline {
                 parted.map_or(order.len(), |it| it.sides[0].len()),
             ),
             voters: config.ensemble.voters.len(),
-            needed: state::needed(world),
+            needed: reader::needed(world),
             criteria: Criterion::order(config.switches),
             patience: config.tick.times(u64::from(config.sync_limit)),
             settled: settled(&scenes[0]),
@@ -110,6 +123,7 @@ impl Outline {
                 .map(|it| lanes_needed(&it.sends, &order))
                 .fold(1, usize::max),
             has_snapshots: story.shows_snapshots
+                || recovers
                 || commands.any(is_of_snapshots)
                 || servers().any(rests_on_snapshot),
             has_epochs: story.shows_epochs
@@ -117,17 +131,21 @@ impl Outline {
                     && story.focus.catch_ups
                     && sends().any(|it| it.word == "leaderinfo" && it.course == Course::Arrives),
             has_counts: !story.is_bare && counts().any(|it| !matches!(it.of, Counted::Votes(_))),
-            has_comparisons: scenes
-                .iter()
-                .flat_map(|it| &it.activities)
-                .any(|it| it.comparison.is_some()),
+            has_comparisons: activities().any(|it| it.comparison.is_some()),
             has_disk_faults: servers().any(|it| it.disk_fault.is_some()),
+            has_files: false,
+            backups,
+            has_store: states().any(|it| it.store.is_some()),
+            has_expiry: activities().any(|it| !it.expires.is_empty()),
+            has_footer: backups.is_some() || cause.is_some(),
+            cause,
             has_far_clients: false,
             only_epoch: first_epoch.filter(|first| epochs.all(|it| it == *first)),
             order,
             story,
         };
         outline.only_epoch.take_if(|_| outline.has_epochs);
+        outline.has_files = scenes.iter().any(|it| opened(it, &outline).is_some());
         let is_far = |(id, is_right): &(ClientId, bool)| {
             let nearest = if *is_right {
                 outline.order.last()
@@ -155,6 +173,10 @@ impl Outline {
         self.has_epochs |= other.has_epochs;
         self.has_comparisons |= other.has_comparisons;
         self.has_disk_faults |= other.has_disk_faults;
+        self.has_files |= other.has_files;
+        self.has_footer |= other.has_footer;
+        self.has_store |= other.has_store;
+        self.backups = self.backups.max(other.backups);
         self.has_far_clients |= other.has_far_clients;
     }
 
@@ -194,6 +216,23 @@ impl Outline {
                     &format!("{}的客户端{kept}", name.zh),
                 );
             }
+        }
+        for (id, name) in &self.story.backups {
+            let mut letters = name.en.chars();
+            let first = letters.next().into_iter().flat_map(char::to_uppercase);
+            let capitalised: String = first.chain(letters).collect();
+            for after in [" ", ",", "."] {
+                en = en
+                    .replace(
+                        &format!("Backup {id}{after}"),
+                        &format!("{capitalised}{after}"),
+                    )
+                    .replace(
+                        &format!("backup {id}{after}"),
+                        &format!("{}{after}", name.en),
+                    );
+            }
+            zh = zh.replace(&format!("备份 {id} "), &name.zh);
         }
         Text { en, zh }
     }

@@ -3,10 +3,10 @@
 use super::state::Client;
 use super::story::{NamedWrite, Story, Which};
 use super::words;
-use crate::clients::{self, ClientState, OutcomeView};
+use crate::clients::{self, ClientState, ClockView, OutcomeView};
 use crate::{Text, caption};
-use zablab_sim::world::{Invocation, RequestOutcome};
-use zablab_store::base::{ClientId, ServerId};
+use zablab_sim::world::{Invocation, RecipeState, RequestOutcome, Store};
+use zablab_store::base::{ClientId, ServerId, SessionId};
 use zablab_store::model::{ErrorCode, ReplyBody};
 
 /// A client in a scene. Texts come in several lengths, the longest first.
@@ -24,6 +24,10 @@ pub(crate) struct Person {
     pub(super) tone: Tone,
     /// The write for which it got its OK is lost.
     pub(super) has_lost: bool,
+    /// A restore has given that write up.
+    pub(super) is_undone: bool,
+    /// The session that it has, or had last.
+    pub(super) session: SessionId,
 }
 
 /// Whether news is good or bad.
@@ -36,11 +40,22 @@ pub(super) enum Tone {
 
 impl Person {
     /// `earlier` is the number of requests that it had made when the story began.
-    pub(super) fn of(client: &Client, earlier: usize, story: &Story) -> Self {
+    pub(super) fn of(
+        client: &Client,
+        earlier: usize,
+        story: &Story,
+        store: Option<&Store>,
+    ) -> Self {
         let view = &client.view;
         let has_ended = matches!(view.state, ClientState::Closed | ClientState::Expired);
         let (does, mut status, mut tone) = busy_with(client, earlier, story);
+        if view.recipe.is_some() {
+            (status, tone) = recipe_status(client, store);
+        }
         match view.state {
+            // A late write to the store is what a lesson about locks is about, whatever has become of the session.
+            _ if view.recipe.is_some() && tone == Tone::Bad => {}
+            _ if view.paused => (status, tone) = (vec![text!("frozen", "已冻结")], Tone::Neutral),
             ClientState::Expired => {
                 status = vec![
                     text!("session expired", "会话已过期"),
@@ -65,6 +80,8 @@ impl Person {
             is_connected: view.state == ClientState::Connected && !view.cut,
             is_frozen: view.paused,
             does,
+            is_undone: client.is_undone,
+            session: client.whole.session,
             has_lost: tone == Tone::Good && client.has_lost,
             status,
             tone,
@@ -88,8 +105,16 @@ fn busy_with(client: &Client, earlier: usize, story: &Story) -> (Vec<Text>, Vec<
             without_path(&recipe.standing.en, "it"),
             without_path(&recipe.standing.zh, ""),
         );
+        let is_over = (client.view.session.as_ref()).is_some_and(|it| it.clock == ClockView::Over);
+        let state = client.whole.recipe().map(|it| it.standing.state);
+        let is_mistaken = is_over && state == Some(RecipeState::Holding);
+        // In a narrow place, quotation marks say that it only believes so.
+        let believed = is_mistaken.then(|| text!("“holds it”", "“仍持有”"));
         return (
-            vec![recipe.standing.clone(), short],
+            [recipe.standing.clone(), short]
+                .into_iter()
+                .chain(believed)
+                .collect(),
             Vec::new(),
             Tone::Neutral,
         );
@@ -135,6 +160,35 @@ fn busy_with(client: &Client, earlier: usize, story: &Story) -> (Vec<Text>, Vec<
         _ => does,
     };
     (does, status, tone)
+}
+
+/// What the store has answered to a client's last write, or else the token that it holds or the znode that it watches.
+fn recipe_status(client: &Client, store: Option<&Store>) -> (Vec<Text>, Tone) {
+    let writes = store.into_iter().flat_map(Store::writes);
+    if let Some(write) = writes.filter(|it| it.client == client.view.id).last() {
+        let (answer, tone) = match write.accepted {
+            true => (text!("written", "已写入"), Tone::Neutral),
+            false => (text!("refused", "被拒绝"), Tone::Bad),
+        };
+        let long = text!("token {token}: {answer}", "令牌 {token}：{answer}"; token = write.token.on_page(), answer);
+        return (vec![long, answer], tone);
+    }
+    let token = client.view.recipe.as_ref().and_then(|it| it.token);
+    let texts = match (
+        token.filter(|_| store.is_some()),
+        client.view.watched.first(),
+    ) {
+        (Some(token), _) => vec![text!("token {token}", "令牌 {token}"; token)],
+        (None, Some(path)) => {
+            let name = words::znode_name(path).0;
+            vec![
+                text!("watches {name}", "监听 {name}"; name),
+                text!("watches", "正在监听"),
+            ]
+        }
+        (None, None) => Vec::new(),
+    };
+    (texts, Tone::Neutral)
 }
 
 fn write_name(write: &NamedWrite) -> Vec<Text> {

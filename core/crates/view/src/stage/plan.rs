@@ -7,9 +7,9 @@
 //!                   one card, and records that are not forced
 //!   disk_top   ══════════════
 //!                   rows of the log
-//!   log_bottom      the epoch files
+//!   log_bottom      the epoch files, or the names of snapshot and log
 //!   disk_bottom ─────────────
-//!                   a bracket, a key, buttons
+//!                   files that travel, a bracket, a flag, a key, buttons
 //! ```
 //! There are three designs: roomy, tight and upright. A larger box magnifies the nearest one. A box that is too low first
 //! loses lanes, rows and room in memory, and only then is the picture made smaller.
@@ -96,6 +96,8 @@ pub(crate) struct Plan {
     /// The room beside the servers.
     pub(super) left: f32,
     pub(super) right: f32,
+    /// The width of the vault and the store, which stand at the right edge; zero without them.
+    pub(super) side: f32,
     /// Lanes for messages between servers, and the lane of clients' messages, counted from below.
     pub(super) lanes: usize,
     pub(super) client_lane: usize,
@@ -153,7 +155,13 @@ impl Plan {
         let is_upright = design == UPRIGHT;
         let m = adjusted(design, outline, width, lang);
         let servers = outline.order.len() as f32;
-        let wings_leave_room = width - m.wing * outline.clients.len() as f32 >= servers * 44.0;
+        let side = match outline.backups.is_some() || outline.has_store {
+            true if width < 500.0 => 88.0,
+            true => m.either(204.0, 126.0),
+            false => 0.0,
+        };
+        let wings = outline.clients.len() as f32;
+        let wings_leave_room = width - (m.wing * wings).max(m.wing + side) >= servers * 44.0;
         let stand_above = outline.clients.len() > 2
             || !outline.clients.is_empty() && (is_upright || !wings_leave_room);
         let has_right = !stand_above && outline.clients.iter().any(|(_, is_right)| *is_right);
@@ -169,6 +177,7 @@ impl Plan {
         } else {
             m.either(12.0, 4.0)
         };
+        let right = right.max(side + if side > 0.0 { m.gap.min(24.0) } else { 0.0 });
         let is_stacked = (width - left - right) / servers < buttons as f32 * m.either(120.0, 84.0);
         let buttons = m.either(44.0, 32.0) * buttons.min(if is_stacked { 2 } else { 1 }) as f32;
         let has_key = left < 20.0 && !outline.story.writes.is_empty();
@@ -177,7 +186,12 @@ impl Plan {
         } else {
             4.0
         };
-        let epochs = if outline.has_epochs {
+        let note = note.max(if outline.has_footer {
+            m.tag + m.either(14.0, 8.0)
+        } else {
+            0.0
+        });
+        let epochs = if outline.has_epochs || outline.has_files {
             m.small + m.either(10.0, 5.0)
         } else {
             0.0
@@ -256,6 +270,7 @@ impl Plan {
             }),
             left,
             right,
+            side,
             lanes,
             client_lane: if own_lane > 0 || stand_above {
                 lanes + own_lane - 1
@@ -281,6 +296,12 @@ impl Plan {
     pub(super) fn lane_y(&self, lane: usize) -> f32 {
         let m = &self.metrics;
         self.memory_top - m.token * CROWN - m.lane * (lane + 1) as f32
+    }
+
+    /// The middle of the one line below the disks.
+    pub(super) fn footer_y(&self) -> f32 {
+        let m = &self.metrics;
+        self.disk_bottom + m.rim + m.tag / 2.0 + m.either(12.0, 6.0)
     }
 
     /// The height of a record, and the room between two.

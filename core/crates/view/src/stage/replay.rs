@@ -4,17 +4,21 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Arc;
 
+use super::files::SnapshotCache;
+use super::reader::{self, Reader};
 use super::sends::Traffic;
-use super::state::{Client, Held, Reader, Server, State};
+use super::state::{Client, Held, Server, State};
 use super::story::Story;
+use super::znodes;
 use crate::log_index::LogIndex;
-use crate::moves::{Kind, Move, Position, acts};
+use crate::moves::{Kind, Move, Position, acts, recovery};
 use crate::writes::{Notes, Writes};
 use zablab_sim::history::Timeline;
 use zablab_sim::protocol::{ClientPacket, Effect};
-use zablab_sim::world::{Actor, Cause, Message, Outcome, Payload, Step, World};
+use zablab_sim::world::{Actor, Cause, Message, Outcome, Payload, Step, Store, World};
 use zablab_store::base::{Order, ServerId, StepId};
 use zablab_store::model::Record;
+use zablab_store::tree::DataTree;
 
 /// What the replay finds for one move.
 #[derive(Default)]
@@ -28,6 +32,10 @@ pub(super) struct Findings {
     pub(super) clients: Vec<Arc<Client>>,
     pub(super) gone: Vec<(ServerId, Held)>,
     pub(super) paths: Vec<Arc<str>>,
+    /// The tree after a part of a recovery.
+    pub(super) tree: Option<DataTree>,
+    /// The store, if a client has written to it.
+    pub(super) store: Option<Store>,
 }
 
 /// What is kept from step to step.
@@ -35,6 +43,7 @@ pub(super) struct Replay<'a> {
     timeline: &'a Timeline,
     notes: &'a Notes,
     logs: LogIndex,
+    snapshots: SnapshotCache,
     named: Vec<Arc<Record>>,
     /// Each server as it was read last.
     last: BTreeMap<ServerId, Arc<Server>>,
@@ -47,6 +56,7 @@ impl<'a> Replay<'a> {
             timeline,
             notes,
             logs: LogIndex::default(),
+            snapshots: SnapshotCache::default(),
             named: story.records(timeline),
             last: BTreeMap::new(),
             traffic: Traffic::default(),
@@ -96,8 +106,24 @@ impl<'a> Replay<'a> {
             if !later.iter().any(|other| actor_of(other) == Some(actor)) {
                 self.read_one(walk.world(), actor, &mut found[index]);
             }
-            if index > 1 && moves[index - 2].told.binary_search(&step.id).is_ok() {
-                found[index - 1].told.push(step.clone());
+            let is_stored = |it: &Outcome| matches!(it, Outcome::Stored { .. });
+            if step.outcomes.iter().any(is_stored) {
+                found[index].store = reader::store(walk.world());
+            }
+            let is_part = |it: &&Move| it.told.binary_search(&step.id).is_ok();
+            let first = index - moves[..index - 1].iter().rev().take_while(is_part).count();
+            for found in &mut found[first..index] {
+                found.told.push(step.clone());
+            }
+            if let (Cause::Boot, Actor::Server(id), true) = (&step.cause, step.actor, first < index)
+            {
+                let parts = recovery::parts(walk.world().host(id), walk.world().config());
+                for (found, part) in found[first..index].iter_mut().zip(parts) {
+                    found
+                        .paths
+                        .extend(part.last.iter().flat_map(|it| znodes::written_by(it)));
+                    found.tree = Some(part.tree);
+                }
             }
             if is_told {
                 found[index].told.push(step);
@@ -110,6 +136,7 @@ impl<'a> Replay<'a> {
             world,
             writes: Writes::at(world, self.timeline.monitor(), self.notes),
             logs: &mut self.logs,
+            snapshots: &mut self.snapshots,
             named: &self.named,
         }
     }
@@ -171,7 +198,7 @@ fn paths(step: &Step) -> Vec<Arc<str>> {
     }
     for outcome in &step.outcomes {
         if let Outcome::Effect(Effect::Apply(record) | Effect::Propose(record)) = outcome {
-            paths.extend(record.txn.body.paths().into_iter().map(Arc::from));
+            paths.extend(znodes::written_by(record));
         }
     }
     paths

@@ -5,18 +5,17 @@ use std::sync::Arc;
 use super::people::Person;
 use super::sends::{Course, Send};
 use super::state::{Held, Look, Role, Server, State};
-use crate::moves::{Kind, decisions};
+use super::vault::{Restore, Transfer};
+use super::znodes::{self, Znode};
+use crate::moves::{self, Kind, RecoveryPart, decisions};
 use crate::writes::WriteId;
 use zablab_sim::protocol::zab::Packet;
 use zablab_sim::protocol::zab::election::{Criterion, Vote};
 use zablab_sim::protocol::zab::state;
 use zablab_sim::protocol::{Config, Decision};
-use zablab_sim::world::{Actor, Cause, End, Payload, Step};
-use zablab_store::base::{Order, ServerId};
+use zablab_sim::world::{Actor, Cause, End, Payload, Step, World};
+use zablab_store::base::{ClientId, Order, ServerId};
 use zablab_store::model::{Epoch, Zxid};
-
-/// The characters of a znode's value that are kept.
-const VALUE_MAX: usize = 24;
 
 /// What the stage shows after a move.
 #[derive(Clone, Debug, Default)]
@@ -45,6 +44,9 @@ pub struct Scene {
     pub(super) is_stop: bool,
     /// The znodes that were used last, newest first.
     pub(super) paths: Vec<Arc<str>>,
+    pub(super) transfers: Vec<Transfer>,
+    /// A restore that is under way, or done and not yet seen at a stop.
+    pub(super) restore: Option<Restore>,
 }
 
 /// What a server does in a move, and what its memory shows after it.
@@ -61,6 +63,19 @@ pub(crate) struct Activity {
     pub(super) caught_up_by: Option<&'static str>,
     pub(crate) forces: bool,
     pub(crate) times_out: bool,
+    /// It leads, and ends the sessions of these clients in this move or the next.
+    pub(super) expires: Vec<ClientId>,
+    pub(super) disk_work: Option<DiskWork>,
+}
+
+/// What a server does with the files of its disk.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum DiskWork {
+    Recovers(RecoveryPart),
+    EndsRecovery,
+    /// It copies znodes into a snapshot.
+    Saves,
+    Purges,
 }
 
 /// Voters that count towards a quorum, in the order in which they were heard.
@@ -87,22 +102,6 @@ pub(super) struct Comparison {
     pub(super) received: Vote,
     pub(super) by: Criterion,
     pub(super) is_adopted: bool,
-}
-
-/// A znode in the tree of one server.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Znode {
-    pub(super) path: Arc<str>,
-    pub(super) value: String,
-    /// The children of its parent, itself included.
-    pub(super) siblings: usize,
-    pub(super) is_ephemeral: bool,
-    /// Its value comes from a record that the server has replayed and does not know to be committed.
-    pub(super) is_undecided: bool,
-    /// The move has created or changed it.
-    pub(super) is_fresh: bool,
-    /// The move has deleted it.
-    pub(super) is_gone: bool,
 }
 
 /// A move with the steps that its line tells of.
@@ -134,7 +133,8 @@ impl Scene {
         log
     }
 
-    /// Keeps what the text at the next stop will speak of: the loss of a highlighted write, and how a server caught up.
+    /// Keeps what the text at the next stop will speak of: the loss of a highlighted write, a restore with what it
+    /// has undone, and how a server caught up.
     pub(super) fn keep_from(&mut self, before: &Self) {
         let zxid = |(at, id): (usize, &Option<WriteId>)| {
             let mut records = self.state.servers.iter().flat_map(|it| &it.records);
@@ -147,6 +147,10 @@ impl Scene {
                 .map(|it| it.zxid)
                 .or(earlier.copied().flatten())
         };
+        let leads = |it: &Arc<Server>| it.role == Role::Leader;
+        let is_seen = before.is_stop && before.state.servers.iter().any(leads);
+        let done = before.restore.clone().filter(|it| it.is_done && !is_seen);
+        self.restore = self.restore.take().or(done);
         self.named_zxids = self.named.iter().enumerate().map(zxid).collect();
         for ((server, now), earlier) in self
             .state
@@ -157,7 +161,8 @@ impl Scene {
         {
             let stays = |it: &&Held| {
                 let is_back = server.records.iter().any(|held| held.id == it.id);
-                self.highlighted.contains(&it.id)
+                let is_undone = it.look == Look::Undone && self.restore.is_some();
+                (self.highlighted.contains(&it.id) || is_undone)
                     && !is_back
                     && (it.is_durable || server.role.is_down())
             };
@@ -191,7 +196,7 @@ impl Activity {
     pub(super) fn of(
         (before, earlier): (&Server, &Self),
         after: &Server,
-        (told, config): (Told<'_>, &Config),
+        (told, world): (Told<'_>, &World),
         (mut gone, paths): (Vec<Held>, &[Arc<str>]),
     ) -> Self {
         let all = told.steps.iter();
@@ -199,11 +204,24 @@ impl Activity {
             .filter(|it| it.actor == Actor::Server(after.id))
             .collect();
         let is_plain = matches!(told.kind, Kind::Plain | Kind::BeforeFault);
-        let cut = own.iter().find_map(|step| cut(step));
+        let cut = match told.kind {
+            Kind::Recovery(RecoveryPart::DropsTail(zxid)) if !own.is_empty() => Some(zxid),
+            _ => own.iter().find_map(|step| cut(step)),
+        };
         let is_cut = cut.is_some() || after.role == Role::Joining || after.role == Role::Follower;
         for record in &mut gone {
-            record.look = if is_cut { Look::Dropped } else { Look::Lost };
+            record.look = match () {
+                () if Restore::done_in(told.steps).is_some() => Look::Undone,
+                () if is_cut => Look::Dropped,
+                () => Look::Lost,
+            };
         }
+        let disk_work = disk_work((before, earlier), after, told.kind, &own);
+        // What a start brings back in one move is not news, but each part of a recovery is.
+        let is_compared = before.role != Role::Starting || matches!(told.kind, Kind::Recovery(_));
+        let had = before.tree.as_ref().filter(|_| is_compared);
+        let expires = own.iter().flat_map(|step| moves::expired(step, world));
+        let expires: Vec<ClientId> = expires.collect();
         let forces = |step: &&Step| matches!(&step.cause, Cause::Synced { records, .. } if !records.is_empty());
         Self {
             counts: counts(
@@ -212,15 +230,37 @@ impl Activity {
                 told,
                 if told.kind == Kind::Plain { &own } else { &[] },
             ),
-            comparison: comparison(before, after, &own, config)
+            comparison: comparison(before, after, &own, world.config())
                 .filter(|_| told.kind == Kind::Plain),
-            znodes: znodes(before, after, paths),
+            znodes: znodes::in_memory(had, after, paths),
             gone,
             cut,
             caught_up_by: None,
             forces: is_plain && own.iter().any(forces),
-            times_out: told.kind == Kind::Silence && !own.is_empty(),
+            times_out: told.kind == Kind::Silence && !own.is_empty() && expires.is_empty(),
+            expires,
+            disk_work,
         }
+    }
+}
+
+fn disk_work(
+    (before, earlier): (&Server, &Activity),
+    after: &Server,
+    kind: Kind,
+    own: &[&Step],
+) -> Option<DiskWork> {
+    let copied = |it: &Server| Some(it.files.newest()?.tree.as_ref()?.len());
+    let is_writing = before.files.writing().is_some() || after.files.writing().is_some();
+    let mut decided = own.iter().flat_map(|step| decisions(step));
+    match (kind, earlier.disk_work) {
+        (Kind::Recovery(part), _) if !own.is_empty() => Some(DiskWork::Recovers(part)),
+        (_, Some(DiskWork::Recovers(_))) => Some(DiskWork::EndsRecovery),
+        _ if decided.any(|it| matches!(it, Decision::Purged { .. })) => Some(DiskWork::Purges),
+        _ if is_writing && !after.role.is_down() && copied(before) != copied(after) => {
+            Some(DiskWork::Saves)
+        }
+        _ => None,
     }
 }
 
@@ -327,57 +367,5 @@ fn comparison(
         received,
         by,
         is_adopted,
-    })
-}
-
-/// A tree that has none of the znodes that were used last shows another, because it is not empty.
-fn znodes(before: &Server, after: &Server, paths: &[Arc<str>]) -> Vec<Znode> {
-    let used: Vec<Znode> = paths
-        .iter()
-        .filter_map(|it| znode(before, after, it))
-        .collect();
-    let Some(tree) = after.tree.as_ref().filter(|_| used.is_empty()) else {
-        return used;
-    };
-    let other = tree.iter_children("/").find(|name| &***name != "zookeeper");
-    Vec::from_iter(other.and_then(|name| znode(before, after, &Arc::from(format!("/{name}")))))
-}
-
-fn znode(before: &Server, after: &Server, path: &Arc<str>) -> Option<Znode> {
-    let had = before
-        .tree
-        .as_ref()
-        .filter(|_| before.role != Role::Starting);
-    let (old, new) = (
-        had.and_then(|it| it.node(path)),
-        after.tree.as_ref()?.node(path),
-    );
-    let node = new.or(old)?;
-    let value = String::from_utf8_lossy(node.data.as_deref().unwrap_or_default());
-    let mut shown: String = value.chars().take(VALUE_MAX).collect();
-    if shown.len() < value.len() {
-        shown.push('…');
-    }
-    let parent = path
-        .rsplit_once('/')
-        .map_or("/", |(it, _)| if it.is_empty() { "/" } else { it });
-    let children = after
-        .tree
-        .as_ref()?
-        .node(parent)
-        .map_or(0, |it| it.children.size());
-    Some(Znode {
-        // Every tree has /zookeeper, which no story is about.
-        siblings: children.saturating_sub(usize::from(parent == "/")),
-        path: Arc::clone(path),
-        value: shown,
-        is_undecided: after.records.iter().any(|it| {
-            it.zxid == node.stat.mzxid
-                && matches!(it.look, Look::Volatile | Look::Durable | Look::Stray)
-        }),
-        is_ephemeral: node.stat.ephemeral_owner != 0,
-        is_fresh: had.is_some()
-            && old.map(|it| (it.stat.mzxid, &it.data)) != Some((node.stat.mzxid, &node.data)),
-        is_gone: new.is_none(),
     })
 }

@@ -245,7 +245,7 @@ fn arrived(input: &MoveInput<'_>) -> Vec<(Arc<Message>, usize)> {
     let in_phase = |phase: usize| move |it: &Arc<Message>| (Arc::clone(it), phase);
     match input.kind {
         Kind::Plain | Kind::BeforeFault => all.map(in_phase(0)).collect(),
-        Kind::Fault | Kind::Silence => Vec::new(),
+        Kind::Fault | Kind::Silence | Kind::Recovery(_) => Vec::new(),
         Kind::Folded => {
             let has_history = of("proposal").next().is_some();
             let mut words = OUTCOMES

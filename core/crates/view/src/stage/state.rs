@@ -6,27 +6,18 @@
 
 use std::sync::Arc;
 
-use crate::clients::{self, ClientView};
-use crate::log_index::{Damage, LogIndex};
+use super::files::Files;
+use super::vault::Vault;
+use crate::clients::ClientView;
+use crate::log_index::Damage;
 use crate::server_row::{CellState, InLog};
-use crate::writes::{Place, WriteId, Writes};
-use crate::{cover, quorum};
+use crate::writes::{Place, WriteId};
 use zablab_sim::protocol::HaltReason;
-use zablab_sim::protocol::zab::Peer;
 use zablab_sim::protocol::zab::election::Vote;
-use zablab_sim::protocol::zab::peer::Part;
-use zablab_sim::protocol::zab::state::{self, Phase};
-use zablab_sim::world::host::DownReason;
-use zablab_sim::world::{self, End, Host, World};
-use zablab_store::base::ServerId;
+use zablab_sim::world::{self, End, Store};
+use zablab_store::base::{ClientId, ServerId};
 use zablab_store::model::{Epoch, Record, Zxid};
-use zablab_store::storage::epochs;
 use zablab_store::tree::DataTree;
-
-/// The newest records of a log that are read. Where none of them is forced, more are, to find where the forced ones end.
-const RECORDS: [usize; 3] = [16, 64, 512];
-/// Proposals whose ACKs are counted in the picture.
-const COUNTS: usize = 3;
 
 /// All servers and clients after a move.
 #[derive(Clone, Debug, Default)]
@@ -39,8 +30,11 @@ pub struct State {
     pub sides: Vec<Vec<ServerId>>,
     /// Links on which nothing passes.
     pub cuts: Vec<(End, End)>,
+    pub(super) vault: Arc<Vault>,
+    /// The store that holders of a lock write to, once it is used.
+    pub(super) store: Option<Store>,
     /// Two leaders can both commit, because half of the voters are enough.
-    half_decides: bool,
+    pub(super) half_decides: bool,
 }
 
 /// A server.
@@ -71,6 +65,30 @@ pub struct Server {
     pub(super) ballot: Option<Ballot>,
     pub(super) quorums: Option<Quorums>,
     pub(super) disk_fault: Option<DiskFault>,
+    pub(super) files: Files,
+    /// Why it does not start.
+    pub(super) refusal: Option<HaltReason>,
+    /// The paths that its clients watch.
+    pub(super) watches: Vec<(Arc<str>, ClientId)>,
+    /// The sessions that it keeps the time of, if it leads.
+    pub(super) sessions: Vec<SessionTimer>,
+}
+
+/// How long a leader will still wait for a sign from a client.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct SessionTimer {
+    pub(super) client: ClientId,
+    /// The share of the timeout that is left.
+    pub(super) left: f32,
+    /// Its client sends no heartbeats, or they do not arrive.
+    pub(super) is_silent: bool,
+}
+
+impl Server {
+    pub(super) fn watchers(&self, path: &str) -> Vec<ClientId> {
+        let own = self.watches.iter().filter(|(it, _)| &**it == path);
+        own.map(|(_, client)| *client).collect()
+    }
 }
 
 /// What a server is.
@@ -101,6 +119,10 @@ pub enum Role {
 }
 
 impl Role {
+    pub(super) const fn is_starting(self) -> bool {
+        matches!(self, Self::Starting)
+    }
+
     /// Is there no process, and so no memory?
     pub const fn is_down(self) -> bool {
         matches!(self, Self::NoPower | Self::Stopped | Self::Refuses)
@@ -135,6 +157,8 @@ pub enum Look {
     Applied,
     /// No record is left of it, but a snapshot holds it.
     InSnapshot,
+    /// Whole, but behind a damaged record, where no recovery gets to.
+    Unreachable,
     /// In the tree of this server, although the ensemble went on without it.
     Stray,
     /// In the log of this server, whose tree went on without it.
@@ -149,10 +173,12 @@ pub enum Look {
     Lost,
     /// This move cut it from the log.
     Dropped,
+    /// A restore has given it up on purpose.
+    Undone,
 }
 
 impl Look {
-    fn of(place: &Place) -> Option<Self> {
+    pub(super) fn of(place: &Place) -> Option<Self> {
         Some(match (place.record, place.state) {
             (InLog::Damaged(Damage::Torn), _) => Self::Torn,
             (InLog::Damaged(Damage::Corrupt), _) => Self::Corrupt,
@@ -170,7 +196,7 @@ impl Look {
 
     /// Is the write no longer on this server?
     pub const fn is_gone(self) -> bool {
-        matches!(self, Self::Lost | Self::Dropped)
+        matches!(self, Self::Lost | Self::Dropped | Self::Undone)
     }
 }
 
@@ -203,6 +229,8 @@ pub(super) enum DiskFault {
     Full,
     Lying,
     Slow,
+    /// It has no file at all.
+    Empty,
 }
 
 /// A client.
@@ -212,107 +240,8 @@ pub(super) struct Client {
     pub(super) whole: world::Client,
     /// Its last request is a write that got its OK and is lost.
     pub(super) has_lost: bool,
-}
-
-/// Reads servers and clients from one world.
-pub(super) struct Reader<'a> {
-    pub(super) world: &'a World,
-    pub(super) writes: Writes<'a>,
-    pub(super) logs: &'a mut LogIndex,
-    /// The writes that the story names. They keep their rows when only a snapshot holds them.
-    pub(super) named: &'a [Arc<Record>],
-}
-
-impl Reader<'_> {
-    pub(super) fn server(&mut self, id: ServerId) -> Server {
-        let (host, config) = (self.world.host(id), self.world.config());
-        let peer = host.process.as_ref();
-        let mut log = self.writes.log_of(id, RECORDS[0], self.logs);
-        for most in &RECORDS[1..] {
-            if log.older.is_some() && log.entries.first().is_some_and(|it| !it.place.durable) {
-                log = self.writes.log_of(id, *most, self.logs);
-            }
-        }
-        let entries = log.entries.into_iter();
-        let mut records: Vec<Held> = entries
-            .filter_map(|it| held(it.id, it.zxid, it.record, &it.place))
-            .collect();
-        for record in self.named {
-            let zxid = record.zxid();
-            if let Err(at) = records.binary_search_by_key(&zxid, |it| it.zxid) {
-                let write = self.writes.id_of(record);
-                let place = self.writes.place(id, write, zxid, self.logs);
-                let is_among_older = log.older.is_some_and(|(first, _)| zxid >= first);
-                let found = held(write, zxid, Some(Arc::clone(record)), &place);
-                records.splice(at..at, found.filter(|_| !is_among_older));
-            }
-        }
-        let role = role(host, self.world);
-        let (accepted, current) = epochs_of(host, role);
-        let is_learner = matches!(role, Role::Follower | Role::Observer | Role::Joining);
-        Server {
-            id,
-            is_observer: !config.ensemble.is_voter(id),
-            role,
-            is_frozen: host.paused,
-            follows: peer
-                .and_then(|it| it.status().leader)
-                .filter(|_| is_learner),
-            accepted,
-            current,
-            records,
-            older: log.older,
-            snapshot: log.snapshot,
-            tree: peer.map(|it| it.db().tree.clone()),
-            ballot: peer.filter(|_| role == Role::Looking).and_then(ballot),
-            quorums: peer.filter(|_| role != Role::Peer).and_then(quorums),
-            disk_fault: match () {
-                () if host.disk.is_full() => Some(DiskFault::Full),
-                () if host.disk.is_lying() => Some(DiskFault::Lying),
-                () => (host.slow > 1).then_some(DiskFault::Slow),
-            },
-        }
-    }
-
-    /// Is a write that this server had nowhere on it any more? One that only left the newest records is still there.
-    pub(super) fn has_lost(&mut self, server: ServerId, had: &Held) -> bool {
-        Look::of(&self.writes.place(server, had.id, had.zxid, self.logs)).is_none()
-    }
-
-    pub(super) fn client(&mut self, client: &world::Client) -> Client {
-        let last = client
-            .history
-            .len()
-            .checked_sub(1)
-            .and_then(|it| u32::try_from(it).ok());
-        let last = last.filter(|_| {
-            client
-                .history
-                .last()
-                .is_some_and(|it| it.request.is_write())
-        });
-        let state = last.map(|entry| self.writes.of_request(client.id, entry, self.logs));
-        Client {
-            view: clients::as_it_believes(self.world, client),
-            has_lost: state.is_some_and(|it| it.is_broken_promise()),
-            whole: client.clone(),
-        }
-    }
-
-    /// Everybody.
-    pub(super) fn state(&mut self) -> State {
-        let world = self.world;
-        let hosts = world.hosts().iter();
-        State {
-            servers: hosts.map(|it| Arc::new(self.server(it.id))).collect(),
-            clients: (world.clients().iter())
-                .map(|it| Some(Arc::new(self.client(it))))
-                .collect(),
-            sides: cover::groups(world),
-            cuts: world.cuts().collect(),
-            half_decides: quorum::half_decides(world),
-        }
-    }
+    /// It is lost because a restore gave it up.
+    pub(super) is_undone: bool,
 }
 
 impl State {
@@ -334,87 +263,4 @@ impl State {
         let is_newer = |it: &Arc<Server>| it.role == Role::Leader && it.current > server.current;
         !self.half_decides && server.role == Role::Leader && self.servers.iter().any(is_newer)
     }
-}
-
-/// How many voters a leader needs to be elected and established, and how many to commit.
-pub(super) fn needed(world: &World) -> (usize, usize) {
-    (quorum::votes_needed(world), quorum::disks_needed(world))
-}
-
-fn held(id: WriteId, zxid: Zxid, record: Option<Arc<Record>>, place: &Place) -> Option<Held> {
-    let look = Look::of(place)?;
-    Some(Held {
-        id,
-        zxid,
-        record,
-        look,
-        // A damaged record is drawn in the disk although it is of no use, and so is a snapshot that is not forced yet.
-        is_durable: place.durable || matches!(look, Look::Torn | Look::Corrupt | Look::InSnapshot),
-    })
-}
-
-fn role(host: &Host, world: &World) -> Role {
-    let Some(peer) = &host.process else {
-        return match &host.down {
-            Some(DownReason::Power) => Role::NoPower,
-            Some(DownReason::Halted(HaltReason::Refused(_) | HaltReason::Epochs(_))) => {
-                Role::Refuses
-            }
-            _ => Role::Stopped,
-        };
-    };
-    let status = peer.status();
-    match (status.role, status.phase == Phase::Broadcast) {
-        (state::Role::Looking, _) if peer.election().is_none() => Role::Starting,
-        _ if !world.config().protocol.has_leader() => Role::Peer,
-        (state::Role::Looking, _) => Role::Looking,
-        (state::Role::Leading, true) => Role::Leader,
-        (state::Role::Leading, false) => Role::Elected,
-        (state::Role::Following, true) => Role::Follower,
-        (state::Role::Observing, true) => Role::Observer,
-        (state::Role::Following | state::Role::Observing, false) => Role::Joining,
-    }
-}
-
-/// A process that has not read its disk yet knows no epoch, but the files are there.
-fn epochs_of(host: &Host, role: Role) -> (Epoch, Epoch) {
-    let status = host.process.as_ref().map(Peer::status);
-    match status.filter(|_| role != Role::Starting) {
-        Some(status) => (status.accepted, status.current),
-        None => epochs::read(&host.disk, Zxid::ZERO, true)
-            .map_or_else(|_| Default::default(), |it| (it.accepted, it.current)),
-    }
-}
-
-fn ballot(peer: &Peer) -> Option<Ballot> {
-    let election = peer.election()?;
-    let ensemble = &peer.config().ensemble;
-    let heard = election.received.iter();
-    let same = heard.filter(|(id, it)| it.vote == election.vote && **id != peer.id());
-    let agreeing = [peer.id()].into_iter().chain(same.map(|(id, _)| *id));
-    ensemble.is_voter(peer.id()).then(|| Ballot {
-        vote: election.vote,
-        round: peer.round(),
-        agreeing: agreeing.filter(|id| ensemble.is_voter(*id)).collect(),
-        waits: election.finalizing,
-    })
-}
-
-fn quorums(peer: &Peer) -> Option<Quorums> {
-    let Part::Leading(leading) = peer.part() else {
-        return None;
-    };
-    let voters = |ids: &mut dyn Iterator<Item = &ServerId>| -> Vec<ServerId> {
-        let voters = ids.filter(|id| peer.config().ensemble.is_voter(**id));
-        voters.copied().collect()
-    };
-    let outstanding = leading.outstanding.iter().take(COUNTS);
-    Some(Quorums {
-        reported: voters(&mut leading.announced.keys()),
-        promised: (leading.epoch).map(|epoch| (epoch, voters(&mut leading.epoch_acks.iter()))),
-        synced: (leading.epoch_agreed).then(|| voters(&mut leading.newleader_acks.iter())),
-        acks: outstanding
-            .map(|(zxid, it)| (*zxid, voters(&mut it.acks.iter())))
-            .collect(),
-    })
 }

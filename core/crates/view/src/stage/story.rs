@@ -21,6 +21,8 @@ pub struct Story {
     pub people: Vec<(String, Text)>,
     /// What data that clients read is called.
     pub values: Vec<(String, Text)>,
+    /// Backups by their names in the script, with their names in the picture.
+    pub backups: Vec<(String, Text)>,
     /// What clients read at the znodes of those writes.
     pub read: Option<Text>,
     /// Memory shows no tree and no count, for a reader who has not met them yet.
@@ -48,6 +50,7 @@ impl Default for Story {
             writes: Vec::new(),
             people: Vec::new(),
             values: Vec::new(),
+            backups: Vec::new(),
             read: None,
             is_bare: false,
             hides_epoch: false,
@@ -120,6 +123,8 @@ pub enum Which {
 pub struct Overlay {
     /// A question is open, so the picture does not say that a write is lost.
     pub asks: bool,
+    /// Some later question has no answer yet, so the picture does not say that a guarantee is broken.
+    pub asks_later: bool,
     /// The question is about what the servers hold, so that is not put in words, and memory shows no tree.
     pub is_quiet: bool,
     /// The servers that an explanation points at, with its words.

@@ -1,6 +1,6 @@
-//! The picture in words: a table with a row for each server and client.
+//! The picture in words: a table with a row for each server, client and backup.
 
-use super::marks::{Pile, client_status, role_words};
+use super::marks::{Pile, backup_words, client_status, restore_words, role_words, store_words};
 use super::rows::{ROWS_MAX, Rows};
 use super::shot::Shot;
 use super::words;
@@ -11,7 +11,7 @@ use crate::Lang;
 pub struct Table {
     /// The heads of the columns.
     pub head: Vec<String>,
-    /// Servers from left to right, then clients.
+    /// Servers from left to right, then clients, backups and the store.
     pub rows: Vec<Vec<String>>,
 }
 
@@ -63,13 +63,22 @@ pub(super) fn of(shot: &Shot, lang: Lang) -> Table {
             }
             .push(said);
         }
-        let snapshot = server
-            .snapshot
-            .filter(|it| outline.has_snapshots && it.0 > 0);
+        let snapshots = [&server.files.usable, &server.files.newer]
+            .into_iter()
+            .flatten();
+        for file in snapshots.filter(|it| outline.has_snapshots && it.zxid.0 > 0) {
+            disk.extend(
+                words::snapshot(file, lang)
+                    .into_iter()
+                    .find(|it| !it.is_empty()),
+            );
+        }
         disk.extend(
-            snapshot
-                .map(|it| say!(lang, "snapshot up to {it}", "到 {it} 的快照"; it = it.on_page())),
+            server
+                .disk_fault
+                .map(|it| words::disk_fault(it, lang)[0].to_owned()),
         );
+        memory.extend((server.refusal.as_ref()).map(|it| words::refusal(it, lang).0[0].to_owned()));
         let role = role_words(&scene.state, server, lang)[0].to_owned();
         table
             .rows
@@ -91,6 +100,25 @@ pub(super) fn of(shot: &Shot, lang: Lang) -> Table {
             String::new(),
             String::new(),
         ]);
+    }
+    let mut add = |who: &str, said: Vec<String>| {
+        let row = [who.to_owned(), list(said), String::new(), String::new()];
+        table.rows.push(row.into());
+    };
+    for backup in &scene.state.vault.backups {
+        let said = backup_words(backup, &outline.story, lang);
+        let lines = [said.range, said.status].map(|it| it.into_iter().next());
+        add(&said.title[0], lines.into_iter().flatten().collect());
+    }
+    if let Some(restore) = &scene.restore {
+        let mut said = restore_words(restore, shot.overlay.asks, lang);
+        said.truncate(1);
+        add(lang.pick("Restore", "还原"), said);
+    }
+    if let Some(store) = &scene.state.store {
+        let lines = store_words(store, scene, lang).into_iter();
+        let said = lines.map(|it| format!("{} {}", it.who[0], it.result[1]));
+        add(lang.pick("Store", "存储"), said.collect());
     }
     table
 }

@@ -10,7 +10,7 @@ use zablab_sim::world::End;
 /// Columns change their widths, first and alone.
 pub(super) const PAN: f32 = 520.0;
 /// The sender changes, and its messages wait.
-const LEAD: f32 = 300.0;
+pub(super) const LEAD: f32 = 300.0;
 /// A mark changes when its cause arrives.
 pub(super) const CHANGE: f32 = 460.0;
 /// Records that arrive together appear so far apart.
@@ -21,6 +21,8 @@ pub(super) const LOSS: f32 = 900.0;
 pub(super) const FIELD: f32 = 300.0;
 /// A timeout runs down.
 pub(super) const TIMEOUT: f32 = 1_900.0;
+/// Files travel between a disk and the vault.
+pub(super) const FILE: f32 = 1_500.0;
 /// Between two phases.
 pub(super) const REST: f32 = 260.0;
 const FSYNC: f32 = CHANGE + 120.0;
@@ -62,7 +64,12 @@ impl Timing {
         } else {
             0.0
         };
-        let first_end = LEAD + longest(0).max(forcing);
+        let carrying = if scene.transfers.is_empty() {
+            0.0
+        } else {
+            FILE
+        };
+        let first_end = LEAD + longest(0).max(forcing).max(carrying);
         Self {
             phases: [(LEAD, longest(0)), (first_end + REST, longest(1))],
             forced: LEAD + FSYNC,
@@ -78,9 +85,11 @@ impl Timing {
     pub(super) fn longest(before: &Scene, after: &Scene, outline: &Outline) -> f32 {
         let pans = wide(before, outline) != wide(after, outline)
             || partings(before, outline) != partings(after, outline);
-        let is_timed = after
-            .servers()
-            .any(|(server, it)| it.times_out || server.ballot.as_ref().is_some_and(|it| it.waits));
+        let is_timed = after.servers().any(|(server, it)| {
+            it.times_out
+                || !it.expires.is_empty()
+                || server.ballot.as_ref().is_some_and(|it| it.waits)
+        });
         let compares = after.activities.iter().any(|it| it.comparison.is_some());
         let last = match () {
             () if is_timed => TIMEOUT,

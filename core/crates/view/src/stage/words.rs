@@ -1,15 +1,18 @@
 //! The stage's own words. Where there are several, the longest comes first.
 
-use super::scene::Counted;
+use super::files::{SnapshotFile, SnapshotState};
+use super::scene::{Counted, DiskWork};
 use super::state::{DiskFault, Look, Role};
 use crate::Text;
+use crate::moves::RecoveryPart;
 use zablab_sim::protocol::zab::election::Criterion;
 use zablab_sim::protocol::zab::{Packet, state};
-use zablab_sim::protocol::{ClientPacket, ServerPacket};
+use zablab_sim::protocol::{ClientPacket, HaltReason, ServerPacket};
 use zablab_sim::world::Payload;
 use zablab_store::base::Lang;
 use zablab_store::model::txn::TxnBody;
 use zablab_store::model::{ErrorCode, Record, Zxid};
+use zablab_store::storage::Refusal;
 
 /// `e1·6`, `e1·2–5` or `e1·5–e2·2`.
 pub(super) fn range((first, last): (Zxid, Zxid)) -> String {
@@ -122,6 +125,11 @@ pub(super) const fn look(
         Look::InSnapshot => (
             lang.pick("in the snapshot", "在快照里"),
             lang.pick("snapshot", "快照"),
+        ),
+        Look::Unreachable => (lang.pick("out of reach", "读不到"), ""),
+        Look::Undone => (
+            lang.pick("undone by the restore", "已被还原撤销"),
+            lang.pick("undone", "已撤销"),
         ),
         Look::Stray => (
             lang.pick("only in this tree", "只在这棵树里"),
@@ -265,6 +273,76 @@ pub(super) const fn disk_fault(fault: DiskFault, lang: Lang) -> [&'static str; 2
             lang.pick("lying disk", "磁盘谎报落盘"),
             lang.pick("lying", "谎报"),
         ],
+        DiskFault::Empty => [lang.pick("empty disk", "空磁盘"), lang.pick("empty", "空")],
         DiskFault::Slow => [lang.pick("slow disk", "慢盘"), lang.pick("slow", "慢")],
+    }
+}
+
+/// What stands on the rim of a disk while its files are read or written.
+pub(super) const fn disk_work(work: DiskWork, lang: Lang) -> Option<[&'static str; 2]> {
+    Some(match work {
+        DiskWork::Recovers(RecoveryPart::LoadsSnapshot) => [lang.pick("↑ load", "↑ 加载"), "↑"],
+        DiskWork::Recovers(RecoveryPart::Replays(..)) => [lang.pick("↑ replay", "↑ 重放"), "↑"],
+        DiskWork::Saves => [lang.pick("↓ snapshot", "↓ 写快照"), "↓"],
+        DiskWork::Purges => [lang.pick("purge", "清理"), ""],
+        DiskWork::Recovers(_) | DiskWork::EndsRecovery => return None,
+    })
+}
+
+pub(super) fn snapshot(file: &SnapshotFile, lang: Lang) -> [String; 3] {
+    let word = lang.pick("snapshot", "快照");
+    let is_empty = file.zxid.counter() == 0 && file.zxid.epoch().0 <= 1;
+    let name = match is_empty {
+        true => lang.pick("empty snapshot", "空快照").to_owned(),
+        false => format!("{word} {}", file.zxid.on_page()),
+    };
+    let state = match file.state {
+        SnapshotState::Writing => lang.pick("being written", "正在写"),
+        SnapshotState::Unfinished => lang.pick("unfinished", "没写完"),
+        SnapshotState::Damaged => lang.pick("damaged", "已损坏"),
+        _ if file.fuzzy_to.is_some() => lang.pick("fuzzy", "模糊"),
+        SnapshotState::Unforced => lang.pick("not forced", "未落盘"),
+        SnapshotState::Whole => return [String::new(), name, word.to_owned()],
+    };
+    let short = match file.state {
+        SnapshotState::Unfinished | SnapshotState::Damaged => state,
+        _ => word,
+    };
+    [
+        say!(lang, "{name}, {state}", "{name}，{state}"; name, state),
+        say!(lang, "{word}, {state}", "{word}，{state}"; word, state),
+        short.to_owned(),
+    ]
+}
+
+/// Why a server does not start, and the file that is to blame.
+pub(super) fn refusal(why: &HaltReason, lang: Lang) -> ([&'static str; 2], Option<&str>) {
+    let damaged = [
+        lang.pick("a file is damaged", "文件已损坏"),
+        lang.pick("damage", "损坏"),
+    ];
+    let HaltReason::Refused(why) = why else {
+        let long = lang.pick("the epoch files are wrong", "纪元文件不对");
+        return ([long, lang.pick("bad epoch", "纪元不对")], None);
+    };
+    match why {
+        Refusal::NoUsableSnapshot | Refusal::NoSnapshot => {
+            let long = lang.pick("no snapshot to begin with", "没有可用的快照");
+            ([long, lang.pick("no snapshot", "没有快照")], None)
+        }
+        Refusal::Corrupt(it) => (damaged, it.file.as_deref()),
+        Refusal::Damaged(it) => (damaged, Some(&it.file)),
+        Refusal::Gap(it) => {
+            let long = lang.pick("writes are missing", "缺少写入");
+            ([long, lang.pick("a gap", "有缺口")], Some(&it.file))
+        }
+        Refusal::Disorder(it) => {
+            let long = lang.pick("writes are out of order", "写入顺序错误");
+            ([long, lang.pick("disorder", "顺序错")], Some(&it.file))
+        }
+        Refusal::Poison(_) => {
+            let long = lang.pick("a write cannot be applied", "有写入无法应用");
+            ([long, lang.pick("bad write", "无法应用")], None)
+        }
     }
 }

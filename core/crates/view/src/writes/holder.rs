@@ -25,6 +25,7 @@ pub(super) struct Contents {
 /// One server at one moment.
 pub(super) struct Holder<'a> {
     pub(super) host: &'a Host,
+    /// A process that has not read its disk yet has none, because it knows nothing of the writes there.
     pub(super) status: Option<Status>,
     pub(super) log: &'a WholeLog,
     /// The snapshot that a recovery after a power loss would begin with.
@@ -69,7 +70,9 @@ impl<'a> Holder<'a> {
     pub(super) fn new(host: &'a Host, contents: &'a Contents) -> Self {
         Self {
             host,
-            status: host.process.as_ref().map(Peer::status),
+            status: (host.process.as_ref())
+                .filter(|it| it.recovery().is_some())
+                .map(Peer::status),
             log: &contents.log,
             durable_snapshot: contents.durable_snapshot,
             queued: &contents.queued,

@@ -17,6 +17,9 @@ pub(in crate::stage) enum Icon {
     Bolt,
     Stop,
     Pause,
+    File,
+    Eye,
+    Chain,
 }
 
 impl Icon {
@@ -41,6 +44,11 @@ impl Icon {
             }
             Self::Bolt => r#"<path d="M2-9-6 2H-1L-2 9 6-2H1Z" class="fill-hue"/>"#,
             Self::Stop => r#"<path d="M-5-5H5V5H-5Z" class="fill-hue"/>"#,
+            Self::File => r#"<path d="M-7-10H2L7-5V10H-7ZM-3 0H3M-3 5H3" class="pen"/>"#,
+            Self::Eye => {
+                r#"<path d="M-11 0Q0-12 11 0 0 12-11 0Z" class="pen"/><path d="M0-3.5a3.5 3.5 0 1 0 .1 0" class="fill-hue"/>"#
+            }
+            Self::Chain => r#"<path d="M-4-7a4 4 0 0 1 8 0V7a4 4 0 0 1-8 0ZM0-4V4" class="pill"/>"#,
             Self::Pause => r#"<path d="M-6-6h4V6h-4ZM2-6h4V6H2Z" class="fill-hue"/>"#,
         }
     }

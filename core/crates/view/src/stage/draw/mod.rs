@@ -3,10 +3,12 @@
 mod icon;
 mod machine;
 mod record;
+mod storage;
 
 pub(super) use icon::Icon;
 pub(super) use machine::Token;
 pub(super) use record::Entry;
+pub(super) use storage::{Card, Snapshot, Transfer};
 
 use super::geometry::{Area, Coarse, Fine, Point, Route, area, point};
 use super::plan::Metrics;
@@ -40,7 +42,21 @@ pub(super) enum Shape {
     Exception,
     Bracket,
     Entry(Entry),
-    Snapshot(&'static str),
+    Snapshot(Snapshot),
+    /// The vault or the store, with its name.
+    Cabinet(Words),
+    Card(Card),
+    Transfer(Transfer),
+    /// A straight line, of a class.
+    Line(&'static str),
+    /// An outline around something else, of a class.
+    Frame(&'static str),
+    /// A filled label, of a hue.
+    Flag(String, &'static str),
+    /// Somebody watches the znode that it hangs on.
+    Watch(String),
+    /// What is left of a session's timeout, in a hue.
+    Timer(&'static str),
     /// The line at which a log is truncated.
     Cut,
     Node(Node),
@@ -69,6 +85,7 @@ pub(super) struct Node {
     pub(super) root: Point,
     pub(super) is_ephemeral: bool,
     pub(super) is_undecided: bool,
+    pub(super) is_saved: bool,
     pub(super) is_fresh: bool,
     pub(super) is_gone: bool,
 }
@@ -171,7 +188,37 @@ impl Shape {
                 );
             }
             Self::Entry(entry) => entry.draw(c, place, m),
-            Self::Snapshot(word) => record::snapshot(c, place, word, m),
+            Self::Snapshot(snapshot) => snapshot.draw(c, place, m),
+            Self::Cabinet(name) => storage::cabinet(c, place, name, m),
+            Self::Card(card) => card.draw(c, place, m),
+            Self::Transfer(transfer) => transfer.draw(c, place, level, m),
+            Self::Line(class) => {
+                let end = point(
+                    place.x + place.width * level,
+                    place.y + place.height * level,
+                );
+                c.line(&[top_left, end], class);
+            }
+            Self::Frame(class) => c.rect(place, m.either(10.0, 6.0), class),
+            Self::Flag(text, hue) => {
+                c.rect(place, 4.0, &format!("fill-hue {hue}"));
+                c.centered(center, text, bold(m.small), "text-reverse");
+            }
+            Self::Watch(name) => {
+                c.rect(place, place.height / 2.0, "watch");
+                let eye = point(place.x + place.height * 0.65, center.y);
+                c.icon(Icon::Eye.markup(), eye, place.height * 0.85, "hue-paper");
+                let at = point(center.x + place.height * 0.5, center.y);
+                c.centered(at, name, bold(m.small), "text-reverse");
+            }
+            Self::Timer(hue) => {
+                c.rect(place, place.height / 2.0, "timer-track");
+                let left = Area {
+                    width: place.width * level,
+                    ..place
+                };
+                c.rect(left, place.height / 2.0, &format!("fill-hue {hue}"));
+            }
             Self::Cut => {
                 c.line(
                     &[top_left, point(place.x + place.width * level, place.y)],
@@ -244,6 +291,7 @@ impl Node {
             () if self.is_gone => ("znode-gone", "hue-loss text-hue"),
             () if self.is_undecided => ("record-durable", "text-on-durable"),
             () if self.is_fresh => ("znode-fresh", ""),
+            () if self.is_saved => ("znode-saved", ""),
             () => ("", ""),
         };
         let ephemeral = if self.is_ephemeral {
@@ -266,7 +314,7 @@ impl Node {
             text,
         );
         if self.is_gone {
-            strike(c, place.inset(4.0, 0.0));
+            strike(c, place.inset(4.0, 0.0), "hue-loss");
         }
     }
 }
@@ -321,13 +369,13 @@ impl Ballot {
     }
 }
 
-fn strike(c: &mut Canvas, place: Area) {
+fn strike(c: &mut Canvas, place: Area, hue: &str) {
     let (middle, rise) = (place.center().y, place.height * 0.25);
     c.line(
         &[
             point(place.x, middle + rise),
             point(place.right(), middle - rise),
         ],
-        "struck-out",
+        &format!("struck-out {hue}"),
     );
 }

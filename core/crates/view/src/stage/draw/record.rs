@@ -1,6 +1,6 @@
-//! What lies on a disk: records and snapshots. No state depends on its hue alone; hatching, dashes and words repeat it.
+//! A record of the log. No state depends on its hue alone; hatching, dashes and words repeat it.
 
-use super::{Icon, strike};
+use super::strike;
 use crate::stage::geometry::{Area, area, point};
 use crate::stage::plan::Metrics;
 use crate::stage::state::Look;
@@ -37,6 +37,8 @@ impl Entry {
             Look::Stray | Look::Skipped | Look::Displaced | Look::Corrupt => {
                 ("record-wrong", "hue-loss text-hue")
             }
+            Look::Unreachable => ("record-grey", "text-quiet"),
+            Look::Undone => ("record-undone", "text-quiet"),
             Look::Torn | Look::Lost | Look::Dropped => ("record-gone", "hue-loss text-hue"),
         };
         let pointed = if self.is_pointed_at {
@@ -45,6 +47,9 @@ impl Entry {
             ""
         };
         c.rect(place, 4.0, &format!("record {class} {pointed}"));
+        if matches!(self.look, Look::Torn | Look::Corrupt) {
+            self.crack(c, place, m);
+        }
         let mut middle = place.center().y;
         if self.look == Look::Applied && self.is_durable {
             let bar = if self.is_settled || place.height < 22.0 {
@@ -90,30 +95,53 @@ impl Entry {
             ),
         }
         if self.look.is_gone() || self.look == Look::Displaced {
-            strike(c, area(left - 3.0, place.y, width + 6.0, place.height));
+            let class = if self.look == Look::Undone {
+                "hue-slate"
+            } else {
+                "hue-loss"
+            };
+            strike(
+                c,
+                area(left - 3.0, place.y, width + 6.0, place.height),
+                class,
+            );
         }
     }
-}
 
-pub(super) fn snapshot(c: &mut Canvas, place: Area, word: &str, m: &Metrics) {
-    c.rect(place, 4.0_f32.min(place.width / 3.0), "snapshot");
-    let (font, center) = (regular(m.small), place.center());
-    let size = (place.width - 4.0).min(place.height - 2.0).min(m.tag * 0.8);
-    let has_word = place.width >= m.small + 3.0 && place.height >= font.width(word) + size + 14.0;
-    if has_word {
-        c.upright(
-            point(center.x, center.y - size / 2.0),
-            word,
-            font,
-            "hue-copy text-hue",
-        );
-    }
-    if size >= 9.0 {
-        let y = if has_word {
-            place.bottom() - size / 2.0 - 4.0
-        } else {
-            center.y
+    /// The zigzag at which a record is damaged, between its number and its words. Of a torn one only the left part is there.
+    fn crack(&self, c: &mut Canvas, place: Area, m: &Metrics) {
+        let (x, reach) = match self.words.is_empty() {
+            true => (
+                place.right() - place.width * 0.14,
+                place.width.min(100.0) * 0.04,
+            ),
+            false => {
+                let words = regular(m.small).width(&self.words);
+                (
+                    place.center().x + (self.font.width(&self.number) - words) / 2.0,
+                    2.5,
+                )
+            }
         };
-        c.icon(Icon::Tree.markup(), point(center.x, y), size, "hue-copy");
+        let corner = |nth: u8| {
+            let side = if nth.is_multiple_of(2) { reach } else { -reach };
+            point(x + side, place.y + place.height * f32::from(nth) / 4.0)
+        };
+        let mut corners = [0, 1, 2, 3, 4].map(corner).to_vec();
+        if self.look == Look::Torn {
+            corners.extend([
+                point(place.x, place.bottom()),
+                point(place.x, place.y),
+                corner(0),
+            ]);
+        }
+        c.line(
+            &corners,
+            if self.look == Look::Torn {
+                "crack crack-torn"
+            } else {
+                "crack"
+            },
+        );
     }
 }

@@ -13,6 +13,13 @@ use zablab_sim::world::End;
 /// What a client has been told. That its write is lost is not said while a question is open.
 pub(in crate::stage) fn client_status(person: &Person, overlay: &Overlay) -> (Vec<Text>, Tone) {
     match person.has_lost && !overlay.asks {
+        true if person.is_undone => (
+            vec![
+                text!("OK, then undone", "成功，后被还原"),
+                text!("undone", "已撤销"),
+            ],
+            Tone::Neutral,
+        ),
         true => (
             vec![text!("OK, but lost", "成功，却丢了"), text!("lost", "丢了")],
             Tone::Bad,
@@ -77,7 +84,7 @@ impl Sheet<'_> {
             let in_lang = |texts: &[Text]| -> Vec<String> {
                 texts
                     .iter()
-                    .map(|it| it.get(plan.lang).to_owned())
+                    .map(|it| self.outline.numbered(it.get(plan.lang)))
                     .collect()
             };
             let does = fitting(bold(m.font), seat.room, &in_lang(&person.does), "");

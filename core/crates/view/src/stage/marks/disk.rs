@@ -1,4 +1,4 @@
-//! What a disk shows: the log as a pile, records that float above it until they are forced, the snapshot and the epochs.
+//! What a disk shows: the log as a pile, records that float above it until they are forced, and the epochs.
 
 use super::pile::{Pile, Stack};
 use super::{Entrance, Layer, Sheet, fitting};
@@ -21,10 +21,11 @@ const fn state_word(look: Look) -> &'static str {
         Look::Committed | Look::Applied => "com",
         Look::InSnapshot => "purged",
         Look::Stray | Look::Skipped => "stray",
+        Look::Unreachable => "dur",
         Look::Displaced => "undone",
         Look::Torn => "torn",
         Look::Corrupt => "corrupt",
-        Look::Lost | Look::Dropped => "trunc",
+        Look::Lost | Look::Dropped | Look::Undone => "trunc",
     }
 }
 
@@ -37,14 +38,7 @@ impl Sheet<'_> {
             column.width - 2.0 * m.pad,
             plan.record_height().0,
         );
-        let has_snapshot = server
-            .snapshot
-            .is_some_and(|it| self.rows.reach_of(it) > 0.0);
-        let pillar = if self.outline.has_snapshots && (has_snapshot || inner.width > 100.0) {
-            (inner.width * 0.22).max(inner.width.min(24.0) * 0.3)
-        } else {
-            0.0
-        };
+        let pillar = self.width_of_snapshots(column, server, inner.width);
         let indent = if pillar > 0.0 {
             pillar + m.pad / 2.0
         } else {
@@ -59,7 +53,8 @@ impl Sheet<'_> {
             )
         };
         if pillar > 0.0 {
-            self.snapshot(
+            self.snapshots(
+                column,
                 server,
                 Area {
                     width: pillar,
@@ -145,7 +140,9 @@ impl Sheet<'_> {
                 .entrance = Entrance::Grows;
         }
         self.rim(column, server, activity);
-        if self.outline.has_epochs {
+        if column.is_open {
+            self.file_names(server, inner, indent);
+        } else if self.outline.has_epochs {
             self.epochs(column, server);
         }
     }
@@ -270,40 +267,17 @@ impl Sheet<'_> {
         }
     }
 
-    /// A snapshot stands beside the log and is as high as the history that it holds.
-    fn snapshot(&mut self, server: &Server, foot: Area) {
-        let Some(zxid) = server.snapshot else {
-            return;
-        };
-        let (reach, between) = (self.rows.reach_of(zxid), self.plan.record_height().1);
-        let height = (self.plan.row * reach - between).max(self.plan.row * reach.min(0.55));
-        if height > 0.0 {
-            let place = Area {
-                y: foot.y - between / 2.0 - height,
-                height,
-                ..foot
-            };
-            let shape = Shape::Snapshot(self.plan.lang.pick("snapshot", "快照"));
-            let mark = self.add(
-                Some(End::Server(server.id)),
-                "snapshot",
-                (Layer::Card, place),
-                shape,
-            );
-            mark.entrance = Entrance::Arrives;
-            mark.data = Some((
-                "snapshot",
-                format!("{}/{}", server.id, zxid.on_page()),
-                "whole",
-            ));
-        }
-    }
-
     /// An fsync is named on the rim of the disk, and so are a catch-up and what is wrong with the disk.
     fn rim(&mut self, column: &Column, server: &Server, activity: &Activity) {
         let (plan, m) = (self.plan, self.plan.metrics);
         let (name, texts, class) = match server.disk_fault {
             Some(fault) => ("fault", words::disk_fault(fault, plan.lang), "pill-fault"),
+            None if let Some(texts) = activity
+                .disk_work
+                .and_then(|it| words::disk_work(it, plan.lang)) =>
+            {
+                ("disk-work", texts, "hue-copy")
+            }
             None if activity.forces => ("fsync", ["↓ fsync", "↓"], "hue-durable"),
             None => match activity.caught_up_by {
                 Some(word @ "TRUNC") => ("catch-up", [word, ""], "hue-loss"),

@@ -46,8 +46,9 @@ impl Sheet<'_> {
             (mark.entrance, mark.data) = (Entrance::Grows, Some(("gap", nth.to_string(), "")));
         }
         self.bracket();
+        let has_footer = self.footer();
         match plan.has_no_margin() {
-            true => self.upright_names(),
+            true => self.upright_names(!has_footer),
             false => self.names(left, first - m.either(18.0, 8.0)),
         }
     }
@@ -159,7 +160,7 @@ impl Sheet<'_> {
     }
 
     /// Without a margin the highlight is named by a key below the picture.
-    fn upright_names(&mut self) {
+    fn upright_names(&mut self, has_key: bool) {
         let (plan, m, lang) = (self.plan, self.plan.metrics, self.plan.lang);
         for (name, word, top, bottom) in [
             (
@@ -192,7 +193,11 @@ impl Sheet<'_> {
             &[names.join(lang.pick(", ", "，"))],
             "",
         );
-        if self.overlay.bracket.is_none() && plan.buttons == 0.0 && !words.text.is_empty() {
+        if has_key
+            && self.overlay.bracket.is_none()
+            && plan.buttons == 0.0
+            && !words.text.is_empty()
+        {
             let y = plan.disk_bottom + m.rim + m.small;
             self.add(
                 None,

@@ -1,10 +1,11 @@
-//! What memory shows: one card, the first that applies of ballots, a leader's count and the [tree](super::tree).
+//! What memory shows: one card, the first that applies of ballots, its
+//! [sessions](super::sessions), a leader's count and the [tree](super::tree).
 
 use super::{Layer, Sheet, fitting};
 use crate::stage::columns::Column;
 use crate::stage::draw::{Ballot, Shape};
 use crate::stage::geometry::{Area, area, point, within};
-use crate::stage::scene::{Activity, Comparison, Count, Counted};
+use crate::stage::scene::{Activity, Comparison, Count, Counted, DiskWork};
 use crate::stage::state::{Role, Server};
 use crate::stage::timing::FIELD;
 use crate::stage::width::{bold, regular};
@@ -44,7 +45,15 @@ impl Sheet<'_> {
         );
         let owner = Some(End::Server(server.id));
         let is_bare = self.outline.story.is_bare;
-        match (&server.ballot, &activity.counts[..]) {
+        // A lone voter has nobody to count, and at the end of a recovery the tree is the result.
+        let shows_tree =
+            self.outline.voters == 1 || activity.disk_work == Some(DiskWork::EndsRecovery);
+        let counts = if shows_tree {
+            &[]
+        } else {
+            &activity.counts[..]
+        };
+        match (&server.ballot, counts) {
             _ if card.height < m.small => {}
             (Some(ballot), [count]) => self.votes(
                 (server.id, column),
@@ -66,8 +75,10 @@ impl Sheet<'_> {
                     ),
                 );
             }
+            _ if let Some(why) = &server.refusal => self.refusal(server, card, why),
+            _ if self.shows_sessions(server, activity) => self.sessions(server, activity, card),
             (_, []) if self.overlay.is_quiet => {}
-            (_, []) => self.tree(server.id, card, &activity.znodes),
+            (_, []) => self.tree(server, card, &activity.znodes),
             (_, [count]) => self.count(server.id, card, count),
             (_, counts) => self.counts(server.id, card, counts),
         }

@@ -3,15 +3,22 @@
 
 mod client;
 mod disk;
+mod files;
+mod footer;
 mod margin;
 mod memory;
 mod pile;
 mod server;
+mod sessions;
+mod store;
 mod tree;
+mod vault;
 
 pub(super) use client::client_status;
 pub(super) use pile::Pile;
 pub(crate) use server::role_words;
+pub(super) use store::store_words;
+pub(super) use vault::{backup_words, restore_words};
 
 use std::rc::Rc;
 
@@ -43,6 +50,8 @@ pub(super) struct Mark {
     pub(super) sender: Option<ServerId>,
     pub(super) entrance: Entrance,
     pub(super) delay: f32,
+    /// If it is new, it comes from this box: a znode from the record that is replayed, for example.
+    pub(super) source: Option<Area>,
     /// `data-kind`, `data-id` and `data-state`.
     pub(super) data: Option<(&'static str, String, &'static str)>,
     /// It is left out where its words would cover others.
@@ -72,6 +81,8 @@ pub(super) enum Entrance {
     Grows,
     /// It is a ring that runs down to its level.
     RunsDown,
+    /// It carries files, and everything else waits for them.
+    Travels,
 }
 
 /// Collects the marks of a scene.
@@ -105,9 +116,12 @@ pub(super) fn of(
             sheet.server(column, server, activity);
             sheet.disk(column, server, activity);
             sheet.memory(column, server, activity);
+            sheet.trace_disk_work(server, activity);
         }
     }
     sheet.clients();
+    sheet.store();
+    sheet.vault();
     sheet.margins();
     sheet.marks
 }
@@ -135,9 +149,15 @@ impl Sheet<'_> {
             sender: None,
             entrance: Entrance::Fades,
             delay: 0.0,
+            source: None,
             data: None,
             is_optional: false,
         })
+    }
+
+    fn area_of(&self, key: &str) -> Option<Area> {
+        let mark = self.marks.iter().find(|it| &*it.key == key)?;
+        Some(mark.area)
     }
 
     /// A line of text; nothing if it is empty.

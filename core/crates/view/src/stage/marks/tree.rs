@@ -6,11 +6,12 @@ use std::sync::Arc;
 use super::{Layer, Sheet, fitting};
 use crate::stage::draw::{Icon, Node, Shape};
 use crate::stage::geometry::{Area, Point, area, point};
-use crate::stage::scene::Znode;
+use crate::stage::state::Server;
 use crate::stage::width::{bold, regular};
 use crate::stage::words;
+use crate::stage::znodes::{Znode, split};
 use zablab_sim::world::End;
-use zablab_store::base::{Order, ServerId};
+use zablab_store::base::{ClientId, Order, ServerId};
 
 /// The forms of a znode's text, from the longest.
 const WITH_PATH: usize = 0;
@@ -19,8 +20,8 @@ const VALUE: usize = 2;
 const NAME: usize = 3;
 
 impl Sheet<'_> {
-    pub(super) fn tree(&mut self, server: ServerId, card: Area, znodes: &[Znode]) {
-        let m = self.plan.metrics;
+    pub(super) fn tree(&mut self, whole: &Server, card: Area, znodes: &[Znode]) {
+        let (server, m) = (whole.id, self.plan.metrics);
         let height = m.either(32.0, 19.0);
         if znodes.is_empty() {
             return;
@@ -89,6 +90,7 @@ impl Sheet<'_> {
                 pitch.min(room),
             ),
         };
+        self.watched_parents(whole, &shown);
         let families = shown.chunk_by(|a, b| split(&a.path).0 == split(&b.path).0);
         let hidden = |all: &[&Znode]| {
             all[0]
@@ -230,10 +232,13 @@ impl Sheet<'_> {
             bold(m.small),
             place.width - m.either(12.0, 7.0),
         );
-        let text = font.fitting(
-            room,
-            &forms.iter().map(|form| &texts[*form]).collect::<Vec<_>>(),
-        );
+        let mut choices: Vec<String> = forms.iter().map(|form| texts[*form].clone()).collect();
+        // The beginning of a long value says more than none of it.
+        if room >= font.width(&texts[NAME]) + 4.0 * m.small {
+            let before_name = forms.iter().position(|it| *it == NAME).unwrap_or(0);
+            choices.insert(before_name, font.shortened(room, &texts[WITH_NAME]));
+        }
+        let text = font.fitting(room, &choices);
         let node = Node {
             text: if text.is_empty() {
                 font.shortened(room, &texts[NAME])
@@ -241,7 +246,8 @@ impl Sheet<'_> {
                 text
             },
             root,
-            is_ephemeral: znode.is_ephemeral,
+            is_ephemeral: znode.owner.is_some(),
+            is_saved: znode.is_saved,
             is_undecided: znode.is_undecided,
             is_fresh: znode.is_fresh,
             is_gone: znode.is_gone,
@@ -254,10 +260,66 @@ impl Sheet<'_> {
             Shape::Node(node),
         );
         mark.data = Some(("znode", format!("{server}{}", znode.path), state));
+        let corner = point(place.right() - place.height * 0.7, place.bottom() + 1.0);
+        self.watch(server, &znode.path, &znode.watchers, (corner, root.y < 0.0));
     }
 
-    /// All forms of its text. The value of a sequential znode is left out, because its number is what matters.
-    fn znode_texts(&self, znode: &Znode) -> [String; 4] {
+    /// A watch on the children of a znode hangs beside its name.
+    fn watched_parents(&mut self, server: &Server, shown: &[&Znode]) {
+        for family in shown.chunk_by(|a, b| split(&a.path).0 == split(&b.path).0) {
+            let parent = split(&family[0].path).0;
+            let key = format!("{}/parent{parent}", server.id);
+            let Some(mark) = self.marks.iter().find(|it| *it.key == key) else {
+                continue;
+            };
+            if let Shape::Words(words) = &mark.shape {
+                let x = mark.area.x + words.font.width(&words.text) / 2.0 + words.font.size;
+                self.watch(
+                    server.id,
+                    parent,
+                    &server.watchers(parent),
+                    (point(x, mark.area.y), false),
+                );
+            }
+        }
+    }
+
+    /// An eye, with the name of the first client that watches if there is room for one.
+    fn watch(
+        &mut self,
+        server: ServerId,
+        path: &str,
+        watchers: &[ClientId],
+        (at, has_room): (Point, bool),
+    ) {
+        let (m, Some(first)) = (self.plan.metrics, watchers.first()) else {
+            return;
+        };
+        let person = self.scene.people.iter().find(|it| it.id == *first);
+        let name = person.filter(|_| has_room && m.is_roomy && watchers.len() == 1);
+        let name =
+            bold(m.small).fitting(40.0, &[name.map_or("", |it| it.name.get(self.plan.lang))]);
+        let height = m.either(18.0, 11.0);
+        let beside = if name.is_empty() {
+            0.0
+        } else {
+            bold(m.small).width(&name) + 6.0
+        };
+        let at = point(at.x, at.y + if name.is_empty() { 0.0 } else { 3.0 });
+        let place = Area::around(at, height * 1.3 + beside, height);
+        let key = format!("watch{path}");
+        let mark = self.add(
+            Some(End::Server(server)),
+            &key,
+            (Layer::Words, place),
+            Shape::Watch(name),
+        );
+        (mark.is_optional, mark.data) = (true, Some(("watch", format!("{server}{path}"), "")));
+    }
+
+    /// All forms of its text. The value of a sequential znode is left out, because its number is what matters,
+    /// and an ephemeral znode without a value names its owner.
+    pub(super) fn znode_texts(&self, znode: &Znode) -> [String; 4] {
         let (path, (name, is_sequential)) = (&znode.path, words::znode_name(&znode.path));
         let named = self
             .outline
@@ -271,7 +333,18 @@ impl Sheet<'_> {
         } else {
             ""
         };
+        let owner = (self.scene.people.iter()).find(|it| Some(it.session) == znode.owner);
         match () {
+            () if let Some(owner) = owner.filter(|_| is_sequential || value.is_empty()) => {
+                let owner = owner.name.get(self.plan.lang);
+                let short = name.find('…').map_or(&*name, |at| &name[at..]);
+                [
+                    format!("{}: {owner}", if is_sequential { &*name } else { path }),
+                    format!("{short}: {owner}"),
+                    format!("{short}: {owner}"),
+                    short.to_owned(),
+                ]
+            }
             () if is_sequential => [name.clone(), name.clone(), String::new(), name],
             () if value.is_empty() => [path.to_string(), name.clone(), String::new(), name],
             () => [
@@ -281,13 +354,5 @@ impl Sheet<'_> {
                 name,
             ],
         }
-    }
-}
-
-/// The parent of a znode and its name.
-fn split(path: &str) -> (&str, &str) {
-    match path.rsplit_once('/') {
-        Some(("", name)) => ("/", name),
-        parts => parts.unwrap_or(("/", path)),
     }
 }

@@ -1,0 +1,151 @@
+//! The files of one disk: which snapshots and logs it has, and what stands in the snapshots.
+
+use std::collections::BTreeMap;
+
+use zablab_sim::protocol::Config;
+use zablab_sim::world::Host;
+use zablab_store::base::{Order, ServerId};
+use zablab_store::model::Zxid;
+use zablab_store::storage::{
+    Content, FileName, Packing, ReadFiles, SnapshotReader, scan, snapshot,
+};
+use zablab_store::tree::DataTree;
+
+/// Larger snapshots are drawn without their content.
+const BYTES_MAX: u64 = 1 << 18;
+
+/// What the picture needs of a disk's files.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Files {
+    /// The snapshot that a recovery would load.
+    pub(super) usable: Option<SnapshotFile>,
+    /// A later one that it would not load.
+    pub(super) newer: Option<SnapshotFile>,
+    /// The number of snapshots before the usable one.
+    pub(super) older: usize,
+    /// The log files with the zxids in their names, oldest first.
+    pub(super) logs: Vec<(Zxid, FileName)>,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct SnapshotFile {
+    pub(super) name: FileName,
+    pub(super) zxid: Zxid,
+    /// It may have some of the writes up to this one, because they went on while it was written.
+    pub(super) fuzzy_to: Option<Zxid>,
+    pub(super) state: SnapshotState,
+    /// The znodes that can be read from it.
+    pub(super) tree: Option<DataTree>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum SnapshotState {
+    Whole,
+    /// The server copies its tree into it just now.
+    Writing,
+    /// It is complete, but a power loss would take it, or it still has its temporary name.
+    Unforced,
+    Unfinished,
+    Damaged,
+}
+
+/// Snapshots that have been read, so that each is decoded only once.
+#[derive(Debug, Default)]
+pub(super) struct SnapshotCache(BTreeMap<(ServerId, FileName), (Content, Decoded)>);
+
+#[derive(Clone, Debug, Default)]
+struct Decoded {
+    tree: Option<DataTree>,
+    is_corrupt: bool,
+    digest_at: Option<Zxid>,
+}
+
+impl Files {
+    /// `usable` is the zxid of the snapshot that the model of writes goes by.
+    pub(super) fn of(
+        host: &Host,
+        config: &Config,
+        usable: Option<Zxid>,
+        cache: &mut SnapshotCache,
+    ) -> Self {
+        let names = host.disk.names().into_iter();
+        let mut all: Vec<(Zxid, FileName)> = names.map(|it| (snapshot::zxid_of(&it), it)).collect();
+        all.retain(|(zxid, _)| *zxid >= Zxid::ZERO);
+        all.order();
+        let place = all.iter().position(|(zxid, _)| Some(*zxid) == usable);
+        let newer = all.last().filter(|(zxid, _)| Some(*zxid) > usable);
+        let mut file = |(zxid, name): &(Zxid, FileName)| {
+            let content = host.disk.content(name)?;
+            let decoded = cache.decoded((host.id, name), content, config);
+            let peer = host.process.as_ref();
+            let writer = peer.filter(|it| it.walk().is_some_and(|walk| walk.zxid == *zxid));
+            let is_pending = host.disk.file(name)?.pending_bytes() > 0;
+            let fuzzy_to = writer.map(|it| it.status().applied).or(decoded.digest_at);
+            Some(SnapshotFile {
+                name: name.clone(),
+                zxid: *zxid,
+                fuzzy_to: fuzzy_to.filter(|to| to > zxid && !to.is_epoch_start()),
+                state: match () {
+                    () if writer.is_some() => SnapshotState::Writing,
+                    () if !Packing::of_name(name).looks_whole(content) => SnapshotState::Unfinished,
+                    () if decoded.is_corrupt => SnapshotState::Damaged,
+                    () if is_pending || name.ends_with(".tmp") => SnapshotState::Unforced,
+                    () => SnapshotState::Whole,
+                },
+                tree: decoded.tree,
+            })
+        };
+        Self {
+            usable: place.and_then(|at| file(&all[at])),
+            newer: newer.and_then(file),
+            older: place.unwrap_or(0),
+            logs: scan::log_files(&host.disk),
+        }
+    }
+
+    pub(super) fn newest(&self) -> Option<&SnapshotFile> {
+        self.newer.as_ref().or(self.usable.as_ref())
+    }
+
+    pub(super) fn writing(&self) -> Option<&SnapshotFile> {
+        self.newest()
+            .filter(|it| it.state == SnapshotState::Writing)
+    }
+}
+
+impl SnapshotCache {
+    fn decoded(
+        &mut self,
+        (server, name): (ServerId, &FileName),
+        content: &Content,
+        config: &Config,
+    ) -> Decoded {
+        let (known, decoded) = self.0.entry((server, name.clone())).or_default();
+        let is_same = known.len() == content.len() && content.same_until(known) == content.len();
+        if !is_same {
+            (*known, *decoded) = (content.clone(), decode(name, content, config));
+        }
+        decoded.clone()
+    }
+}
+
+/// Of a file that is still being written, the znodes before its end are kept.
+fn decode(name: &FileName, content: &Content, config: &Config) -> Decoded {
+    if content.stored_bytes() > BYTES_MAX {
+        return Decoded::default();
+    }
+    let rules = config.recover_options().read_rules();
+    let Ok(mut reader) = SnapshotReader::open(name.clone(), content.clone(), rules) else {
+        return Decoded {
+            is_corrupt: true,
+            ..Decoded::default()
+        };
+    };
+    let is_corrupt = reader.advance(u64::MAX).is_err();
+    let loaded = reader.finish();
+    Decoded {
+        tree: Some(loaded.database.tree),
+        is_corrupt,
+        digest_at: loaded.digest.map(|(zxid, _)| zxid),
+    }
+}

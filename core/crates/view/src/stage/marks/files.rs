@@ -1,0 +1,289 @@
+//! The files on a disk: snapshots beside the log, with what they hold where there is room, and the names of both.
+
+use super::{Entrance, Layer, Sheet, fitting};
+use crate::moves::RecoveryPart;
+use crate::stage::columns::Column;
+use crate::stage::draw::{Card, Shape, Snapshot, Words};
+use crate::stage::files::{SnapshotFile, SnapshotState};
+use crate::stage::geometry::{Area, area, point};
+use crate::stage::scene::{Activity, DiskWork};
+use crate::stage::state::Server;
+use crate::stage::svg::Anchor;
+use crate::stage::timing::LOSS;
+use crate::stage::width::{bold, regular};
+use crate::stage::words;
+use crate::stage::znodes::{Znode, split};
+use zablab_sim::protocol::HaltReason;
+use zablab_sim::world::End;
+use zablab_store::base::Order;
+
+/// A snapshot lists its content from this width on.
+const LISTS_FROM: f32 = 76.0;
+
+impl Sheet<'_> {
+    pub(super) fn width_of_snapshots(&self, column: &Column, server: &Server, room: f32) -> f32 {
+        let files = [&server.files.usable, &server.files.newer];
+        let has_one = (files.into_iter().flatten()).any(|it| self.rows.reach_of(it.zxid) > 0.0);
+        match self.outline.has_snapshots {
+            true if column.is_open && room * 0.42 >= LISTS_FROM => room * 0.42,
+            true if has_one || room > 100.0 => (room * 0.22).max(room.min(24.0) * 0.3),
+            _ => 0.0,
+        }
+    }
+
+    /// A snapshot stands beside the log and is as high as the history that it holds. One that a recovery would not load stands
+    /// beside the one that it would.
+    pub(super) fn snapshots(&mut self, column: &Column, server: &Server, mut foot: Area) {
+        let files = [&server.files.usable, &server.files.newer];
+        let mut files: Vec<&SnapshotFile> = files.into_iter().flatten().collect();
+        let newest = files.last().map(|it| it.zxid);
+        // The snapshot of an empty tree matters only where a recovery begins with it.
+        files.retain(|it| {
+            let is_needed = server.role.is_starting() || newest == Some(it.zxid);
+            self.rows.reach_of(it.zxid) > 0.0 || column.is_open && is_needed
+        });
+        let (Some(main), other) = (files.pop(), files.pop()) else {
+            return;
+        };
+        let Some(other) = other else {
+            return self.snapshot(server, main, foot);
+        };
+        let narrow = (foot.width / 2.0).min(self.plan.metrics.tag);
+        let widths = match server.role.is_starting() {
+            true => [foot.width - narrow, narrow],
+            false => [narrow, foot.width - narrow],
+        };
+        for (file, width) in [other, main].into_iter().zip(widths) {
+            foot.width = width - 1.5;
+            self.snapshot(server, file, foot);
+            foot.x += width + 1.5;
+        }
+    }
+
+    fn snapshot(&mut self, server: &Server, file: &SnapshotFile, foot: Area) {
+        let (plan, m) = (self.plan, self.plan.metrics);
+        let between = plan.record_height().1;
+        let lists = foot.width >= LISTS_FROM;
+        let height_of = |reach: f32| {
+            let least = if lists {
+                Card::height(1, &m)
+            } else {
+                plan.row * 0.55
+            };
+            (plan.row * reach - between).max(least)
+        };
+        let sure = height_of(self.rows.reach_of(file.zxid));
+        let height = (file.fuzzy_to).map_or(sure, |to| height_of(self.rows.reach_of(to)));
+        let place = Area {
+            y: foot.y - between / 2.0 - height,
+            height,
+            ..foot
+        };
+        let (class, state) = match file.state {
+            SnapshotState::Whole => ("", "whole"),
+            SnapshotState::Writing => ("snapshot-open", "writing"),
+            SnapshotState::Unforced => ("snapshot-open", "unforced"),
+            SnapshotState::Unfinished => ("snapshot-damaged", "unfinished"),
+            SnapshotState::Damaged => ("snapshot-damaged", "damaged"),
+        };
+        let shape = Shape::Snapshot(Snapshot {
+            class,
+            fuzzy: 1.0 - sure / height,
+            word: (!lists).then(|| plan.lang.pick("snapshot", "快照")),
+        });
+        let (owner, name) = (
+            Some(End::Server(server.id)),
+            format!("snapshot{}", file.zxid),
+        );
+        let mark = self.add(owner, &name, (Layer::Card, place), shape);
+        mark.entrance = Entrance::Arrives;
+        mark.data = Some((
+            "snapshot",
+            format!("{}/{}", server.id, file.zxid.on_page()),
+            state,
+        ));
+        if lists {
+            self.snapshot_content(server, file, place);
+        }
+    }
+
+    /// Its title at the foot, and above that the znodes of the picture with the values that the file has.
+    fn snapshot_content(&mut self, server: &Server, file: &SnapshotFile, place: Area) {
+        let (m, owner) = (self.plan.metrics, Some(End::Server(server.id)));
+        let line = Card::height(1, &m) - Card::height(0, &m);
+        let (margin, room) = (
+            Card::height(0, &m) / 2.0,
+            place.width - 2.0 * m.either(9.0, 4.0),
+        );
+        let at = |nth: usize| {
+            let y = place.bottom() - margin - line * (nth as f32 + 0.5);
+            point(place.center().x - room / 2.0, y)
+        };
+        let left = |words: Words| Words {
+            anchor: Anchor::Start,
+            ..words
+        };
+        let titles = words::snapshot(file, self.plan.lang).map(|it| self.outline.numbered(&it));
+        let class = match file.state {
+            SnapshotState::Unfinished | SnapshotState::Damaged => "hue-loss text-hue",
+            _ => "hue-copy text-hue",
+        };
+        let title = fitting(bold(m.small), room, &titles, class);
+        self.label(
+            (owner, &format!("snapshot{}/title", file.zxid)),
+            at(0),
+            left(title),
+        );
+
+        let is_readable = file.state != SnapshotState::Damaged && !self.overlay.is_quiet;
+        let Some(tree) = file.tree.as_ref().filter(|_| is_readable) else {
+            return;
+        };
+        let lines = ((place.height - 2.0 * margin + 0.5) / line) as usize;
+        let znodes = self.scene.paths.iter().filter_map(|it| Znode::of(tree, it));
+        let mut znodes: Vec<Znode> = znodes.take(lines.saturating_sub(1)).collect();
+        znodes.order_by_key(|it| (split(&it.path).0.to_owned(), it.path.clone()));
+        for (nth, znode) in znodes.iter().rev().enumerate() {
+            let [with_path, with_name, _, name] = self.znode_texts(znode);
+            let shortened = regular(m.small).shortened(room, &with_name);
+            let words = fitting(regular(m.small), room, &[with_path, shortened, name], "");
+            let name = format!("snapshot{}/znode{}", file.zxid, znode.path);
+            self.label((owner, &name), at(nth + 1), left(words));
+        }
+    }
+
+    /// The names of the files below them, and a line between two records where the log goes on in a new file.
+    pub(super) fn file_names(&mut self, server: &Server, inner: Area, indent: f32) {
+        let (plan, m, owner) = (self.plan, self.plan.metrics, Some(End::Server(server.id)));
+        let (files, font) = (&server.files, regular(m.small));
+        let y = (plan.log_bottom + plan.disk_bottom) / 2.0;
+        let mut x = inner.x;
+        let shown = files.usable.as_ref().filter(|_| server.role.is_starting());
+        if let Some(file) = shown.or(files.newest()).filter(|_| indent > 0.0) {
+            let others = files.older + usize::from(files.usable.is_some() && files.newer.is_some());
+            let with_others = (others > 0).then(|| format!("{} +{others}", file.name));
+            let texts = [with_others.unwrap_or_default(), file.name.to_string()];
+            let words = fitting(font, (inner.width * 0.56).max(indent), &texts, "text-quiet");
+            let width = font.width(&words.text).max(indent - m.pad / 2.0);
+            self.label((owner, "snapshot-name"), point(x + width / 2.0, y), words);
+            x += width + 6.0;
+        }
+        let names: Vec<&str> = files.logs.iter().map(|(_, name)| &**name).collect();
+        let texts = match &names[..] {
+            [] => vec![plan.lang.pick("no log", "没有日志").to_owned()],
+            [older @ .., newest] => vec![
+                names.join("  "),
+                format!("{newest} +{}", older.len()),
+                (*newest).to_owned(),
+            ],
+        };
+        let words = fitting(font, inner.right() - x, &texts, "text-quiet");
+        self.label(
+            (owner, "log-names"),
+            point((x + inner.right()) / 2.0, y),
+            words,
+        );
+        for (first, name) in files.logs.iter().skip(1) {
+            let row = self
+                .rows
+                .row_of(*first)
+                .filter(|_| server.records.iter().any(|it| it.zxid == *first));
+            if let Some(row) = row.filter(|it| *it > 0 && self.rows.is_single(*it)) {
+                let y = plan.log_bottom - plan.row * row as f32;
+                let line = area(inner.x + indent, y, inner.width - indent + m.pad, 0.0);
+                self.add(
+                    owner,
+                    name,
+                    (Layer::Outline, line),
+                    Shape::Line("file-boundary"),
+                );
+            }
+        }
+    }
+
+    /// Frames what a recovery reads, and lets znodes travel between the tree and the file that they are read from or
+    /// copied to.
+    pub(super) fn trace_disk_work(&mut self, server: &Server, activity: &Activity) {
+        let id = server.id;
+        let snapshot = |file: Option<&SnapshotFile>| Some(format!("{id}/snapshot{}", file?.zxid));
+        let read = match activity.disk_work {
+            Some(DiskWork::Recovers(RecoveryPart::SkipsSnapshot)) => {
+                snapshot(server.files.newer.as_ref())
+            }
+            Some(DiskWork::Recovers(RecoveryPart::LoadsSnapshot)) => {
+                snapshot(server.files.usable.as_ref())
+            }
+            Some(DiskWork::Recovers(RecoveryPart::Replays(_, last))) => {
+                let row = self.rows.row_of(last).map(|it| self.plan.row_y(it));
+                let prefix = format!("{id}/record/");
+                let mut own = self.marks.iter().filter(|it| it.key.starts_with(&prefix));
+                own.find(|it| Some(it.area.y) == row)
+                    .map(|it| it.key.to_string())
+            }
+            Some(DiskWork::Saves) => {
+                let file = snapshot(server.files.newest()).unwrap_or_default();
+                for znode in &activity.znodes {
+                    let source = self.area_of(&format!("{id}/znode{}", znode.path));
+                    let key = format!("{file}/znode{}", znode.path);
+                    let lines = self.marks.iter_mut().filter(|it| *it.key == key);
+                    lines.for_each(|it| it.source = source.map(|it| Area { width: 0.0, ..it }));
+                }
+                None
+            }
+            _ => None,
+        };
+        let Some(read) = read.and_then(|key| self.area_of(&key)) else {
+            return;
+        };
+        let prefix = format!("{id}/znode");
+        for mark in self
+            .marks
+            .iter_mut()
+            .filter(|it| it.key.starts_with(&prefix))
+        {
+            let (width, height) = (mark.area.width, mark.area.height);
+            (mark.source, mark.delay) =
+                (Some(Area::around(read.center(), width, height)), LOSS / 3.0);
+        }
+        let frame = (Layer::Record, read.inset(-2.5, -2.5));
+        self.add(
+            Some(End::Server(id)),
+            "reading",
+            frame,
+            Shape::Frame("reading"),
+        );
+    }
+
+    /// Why a server does not start, in place of its tree.
+    pub(super) fn refusal(&mut self, server: &Server, card: Area, why: &HaltReason) {
+        let m = self.plan.metrics;
+        let (reason, file) = words::refusal(why, self.plan.lang);
+        let room = card.width - 6.0;
+        let mut lines = vec![fitting(bold(m.small), room, &reason, "hue-loss text-hue")];
+        lines.extend(file.map(|it| fitting(regular(m.small), room, &[it], "text-quiet")));
+        lines.retain(|it| !it.text.is_empty());
+        lines.truncate(if Card::height(2, &m) <= card.height {
+            2
+        } else {
+            1
+        });
+        let widest = lines.iter().map(|it| it.font.width(&it.text));
+        let Some(widest) = widest.reduce(f32::max) else {
+            return;
+        };
+        let width = (widest + 2.0 * m.pad + 8.0).min(card.width);
+        let place = Area::around(card.center(), width, Card::height(lines.len(), &m));
+        let shape = Shape::Card(Card {
+            class: "card-bad",
+            lines,
+            filled: None,
+        });
+        self.add(
+            Some(End::Server(server.id)),
+            "refusal",
+            (Layer::Card, place),
+            shape,
+        )
+        .data = Some(("refusal", server.id.to_string(), ""));
+    }
+}

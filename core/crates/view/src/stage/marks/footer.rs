@@ -1,0 +1,189 @@
+//! The one line below the disks. It shows the first that applies of files on their way, a restore, and the cause of a broken
+//! guarantee.
+
+use super::{Entrance, Layer, Sheet, restore_words};
+use crate::Lang;
+use crate::stage::cause::Cause;
+use crate::stage::draw::{Shape, Transfer};
+use crate::stage::geometry::{Area, area, point, within};
+use crate::stage::vault::{self, Cargo};
+use crate::stage::width::bold;
+
+impl Sheet<'_> {
+    /// False if it has nothing to show, so that the line is free for a key.
+    pub(super) fn footer(&mut self) -> bool {
+        let (overlay, lang) = (self.overlay, self.plan.lang);
+        if !self.outline.has_footer || overlay.bracket.is_some() || self.plan.buttons > 0.0 {
+            return false;
+        }
+        let is_shown =
+            |it: &&Cause| it.steps <= self.scene.steps && !overlay.asks && !overlay.asks_later;
+        let (first, last) = self.columns.extent();
+        if !self.scene.transfers.is_empty() {
+            self.transfers();
+        } else if let Some(restore) = &self.scene.restore {
+            let texts = restore_words(restore, overlay.asks, lang);
+            let (hue, state) = match restore.is_done {
+                true => ("hue-committed", "done"),
+                false => ("hue-copy", "running"),
+            };
+            self.flag(("restore", state), (first + last) / 2.0, &texts, hue);
+        } else if let Some(cause) = self.outline.cause.as_ref().filter(is_shown) {
+            self.cause(cause);
+        } else {
+            return false;
+        }
+        true
+    }
+
+    fn flag(
+        &mut self,
+        (kind, state): (&'static str, &'static str),
+        x: f32,
+        texts: &[String],
+        hue: &'static str,
+    ) {
+        let (plan, m) = (self.plan, self.plan.metrics);
+        let texts: Vec<String> = texts.iter().map(|it| self.outline.numbered(it)).collect();
+        let text = bold(m.small).fitting(plan.width - m.tag - 2.0, &texts);
+        let width = bold(m.small).width(&text) + m.tag;
+        let x = within(x, width / 2.0 + 1.0, plan.width - width / 2.0 - 1.0);
+        let place = Area::around(point(x, plan.footer_y()), width, m.tag);
+        if !text.is_empty() {
+            self.add(None, kind, (Layer::Words, place), Shape::Flag(text, hue))
+                .data = Some((kind, kind.to_owned(), state));
+        }
+    }
+
+    fn cause(&mut self, cause: &Cause) {
+        let (plan, m) = (self.plan, self.plan.metrics);
+        let (first, last) = self.columns.extent();
+        let column = cause.server.and_then(|it| self.columns.server(it));
+        if let Some(column) = column {
+            let reach = (m.gap / 2.0).min(6.0);
+            let top = match cause.is_disk {
+                true => plan.disk_top - m.rim - reach,
+                false => plan.memory_top - reach,
+            };
+            let bottom = plan.disk_bottom + m.rim + reach.min(3.0);
+            let ring = area(
+                column.x - reach,
+                top,
+                column.width + 2.0 * reach,
+                bottom - top,
+            );
+            self.add(
+                None,
+                "cause/ring",
+                (Layer::Outline, ring),
+                Shape::Frame("cause"),
+            );
+            let stem = area(column.middle(), bottom, 0.0, plan.footer_y() - bottom);
+            self.add(
+                None,
+                "cause/stem",
+                (Layer::Outline, stem),
+                Shape::Line("cause"),
+            );
+        }
+        let texts: Vec<String> = cause
+            .texts
+            .iter()
+            .map(|it| it.get(plan.lang).to_owned())
+            .collect();
+        let x = column.map_or((first + last) / 2.0, |it| it.middle());
+        self.flag(("cause", ""), x, &texts, "hue-loss");
+    }
+
+    /// Like transfers share their lane and one name, which the one with the longest way carries.
+    fn transfers(&mut self) {
+        let (plan, m) = (self.plan, self.plan.metrics);
+        let vault = self.side().center().x;
+        let mut legs: Vec<(f32, &vault::Transfer)> = Vec::new();
+        for column in &self.columns.servers {
+            let own = self
+                .scene
+                .transfers
+                .iter()
+                .find(|it| it.server == column.id);
+            legs.extend(own.map(|it| (column.middle(), it)));
+        }
+        let nearest = legs.last().map_or(0.0, |(x, _)| *x);
+        for (nth, (x, transfer)) in legs.into_iter().enumerate() {
+            let texts = if nth == 0 {
+                self.cargo(transfer, plan.lang)
+            } else {
+                Vec::new()
+            };
+            let beside = |room: f32| bold(m.small).fitting(room - Transfer::width("", &m), &texts);
+            // A name that does not fit on its wire stands to the left of it.
+            let (text, rests_at) = match beside(vault - nearest - m.lane * 0.8) {
+                text if text.is_empty() => {
+                    let text = beside(x - m.lane * 0.4);
+                    let half = Transfer::width(&text, &m) / 2.0;
+                    (text, x - m.lane * 0.4 - half + 1.0)
+                }
+                text => (text, (nearest + vault) / 2.0),
+            };
+            let (from, to) = match transfer.cargo {
+                Cargo::Back => (vault, x),
+                _ => (x, vault),
+            };
+            let place = area(from, plan.disk_bottom + m.rim + 2.0, to - from, 0.0);
+            let shape = Shape::Transfer(Transfer {
+                lane: plan.footer_y(),
+                text,
+                rests_at,
+            });
+            let key = format!("transfer{}/{}", self.scene.steps, transfer.server);
+            let mark = self.add(
+                None,
+                &key,
+                (if nth == 0 { Layer::Token } else { Layer::Words }, place),
+                shape,
+            );
+            mark.entrance = Entrance::Travels;
+            mark.data = Some((
+                "transfer",
+                format!("{}/{}", transfer.backup, transfer.server),
+                "",
+            ));
+        }
+    }
+
+    fn cargo(&self, transfer: &vault::Transfer, lang: Lang) -> Vec<String> {
+        let snapshot = lang.pick("snapshot", "快照");
+        let texts = match &transfer.cargo {
+            Cargo::File(name) if name.starts_with("log.") => {
+                vec![&**name, lang.pick("log", "日志")]
+            }
+            Cargo::File(name) => vec![&**name, snapshot],
+            Cargo::AllFiles => vec![
+                lang.pick("all files", "全部文件"),
+                lang.pick("files", "文件"),
+            ],
+            Cargo::Tree => vec![lang.pick("tree from memory", "内存中的数据树"), snapshot],
+            Cargo::Back => return self.chain(&transfer.backup, lang),
+        };
+        texts.into_iter().map(str::to_owned).collect()
+    }
+
+    /// A backup is restored together with those that it goes on from.
+    fn chain(&self, name: &str, lang: Lang) -> Vec<String> {
+        let backups = &self.scene.state.vault.backups;
+        let parent = |name: &&str| {
+            backups
+                .iter()
+                .find(|it| *it.name == **name)?
+                .parent
+                .as_deref()
+        };
+        let mut chain: Vec<&str> = std::iter::successors(Some(name), parent)
+            .take(backups.len().max(1))
+            .collect();
+        chain.reverse();
+        let called = self.outline.story.backups.iter().find(|(id, _)| id == name);
+        let all = called.map_or_else(|| chain.join(" + "), |(_, it)| it.get(lang).to_owned());
+        vec![all, name.to_owned(), lang.pick("backup", "备份").to_owned()]
+    }
+}

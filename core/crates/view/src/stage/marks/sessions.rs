@@ -1,0 +1,92 @@
+//! The leader's card of sessions: a bar for what is left of each timeout. It is shown while a client is silent.
+
+use super::{Entrance, Layer, Sheet, fitting};
+use crate::stage::draw::{Shape, Words};
+use crate::stage::geometry::{Area, area, point};
+use crate::stage::scene::Activity;
+use crate::stage::state::{Role, Server, SessionTimer};
+use crate::stage::svg::Anchor;
+use crate::stage::width::{bold, regular};
+use zablab_sim::world::End;
+use zablab_store::base::Order;
+
+impl Sheet<'_> {
+    /// Without an expiry in the run, a silent client is no reason to hide the tree.
+    pub(super) fn shows_sessions(&self, server: &Server, activity: &Activity) -> bool {
+        let is_silent = server.sessions.iter().any(|it| it.is_silent);
+        !activity.expires.is_empty()
+            || self.outline.has_expiry
+                && server.role == Role::Leader
+                && is_silent
+                && activity.counts.is_empty()
+    }
+
+    pub(super) fn sessions(&mut self, server: &Server, activity: &Activity, card: Area) {
+        let (m, lang, owner) = (
+            self.plan.metrics,
+            self.plan.lang,
+            Some(End::Server(server.id)),
+        );
+        let ending = activity.expires.iter().map(|client| SessionTimer {
+            client: *client,
+            left: 0.0,
+            is_silent: true,
+        });
+        let others = server
+            .sessions
+            .iter()
+            .filter(|it| !activity.expires.contains(&it.client));
+        let mut timers: Vec<SessionTimer> = ending.chain(others.copied()).collect();
+        let (bar, between) = (m.either(11.0, 6.0), m.either(5.0, 2.0));
+        let pitch = m.small + bar + 2.5 * between;
+        timers.order_by_key(|it| !it.is_silent);
+        timers.truncate((((card.height + between) / pitch) as usize).min(3));
+        timers.order_by_key(|it| it.client);
+        let card = card.inset((card.width - 220.0).max(0.0) / 2.0, 0.0);
+        let top = card.center().y - (pitch * timers.len() as f32 - 1.5 * between) / 2.0;
+        for (nth, timer) in timers.iter().enumerate() {
+            let person = self.scene.people.iter().find(|it| it.id == timer.client);
+            let name = person.map_or("", |it| it.name.get(lang));
+            let texts = [
+                say!(lang, "session of {name}", "{name} 的会话"; name),
+                name.to_owned(),
+            ];
+            let (font, class, hue) = match timer.is_silent {
+                true => (bold(m.small), "hue-loss text-hue", "hue-loss"),
+                false => (regular(m.small), "text-quiet", "hue-slate"),
+            };
+            let (y, key) = (
+                top + pitch * nth as f32,
+                format!("session{}", timer.client.0),
+            );
+            let words = Words {
+                anchor: Anchor::Start,
+                ..fitting(font, card.width, &texts, class)
+            };
+            self.label(
+                (owner, &format!("{key}/name")),
+                point(card.x, y + m.small / 2.0),
+                words,
+            );
+            // A bar that runs out is a new mark, because only new marks are animated from their full length.
+            let runs_out = activity.expires.contains(&timer.client);
+            let key = if runs_out { key + "/ending" } else { key };
+            let place = area(card.x, y + m.small + between, card.width, bar);
+            let mark = self.add(owner, &key, (Layer::Card, place), Shape::Timer(hue));
+            mark.level = timer.left;
+            mark.entrance = if runs_out {
+                Entrance::RunsDown
+            } else {
+                Entrance::Fades
+            };
+            let id = person
+                .map(|it| it.name_in_script.clone())
+                .unwrap_or_default();
+            mark.data = Some((
+                "session",
+                id,
+                if timer.is_silent { "silent" } else { "alive" },
+            ));
+        }
+    }
+}

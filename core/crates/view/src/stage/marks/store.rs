@@ -1,0 +1,130 @@
+//! The store at the right edge, which is not a part of ZooKeeper: the last writes of lock holders, with their tokens.
+
+use super::{Layer, Sheet, fitting};
+use crate::Lang;
+use crate::stage::draw::{Card, Shape};
+use crate::stage::geometry::area;
+use crate::stage::scene::Scene;
+use crate::stage::width::{bold, regular};
+use zablab_sim::world::Store;
+
+/// A write that has reached the store.
+pub(in crate::stage) struct StoreLine {
+    /// Who wrote with which token, and what came of it, each with the longest form first.
+    pub(in crate::stage) who: [String; 2],
+    pub(in crate::stage) result: [String; 2],
+    /// The token is lower than one that the store had seen before.
+    is_stale: bool,
+}
+
+/// The writes of a store, oldest first. Those that only repeat the one before them are left out.
+pub(in crate::stage) fn store_words(store: &Store, scene: &Scene, lang: Lang) -> Vec<StoreLine> {
+    let mut writes: Vec<_> = store.writes().collect();
+    writes.dedup_by_key(|it| (it.client, it.token));
+    let mut highest = None;
+    let mut lines = Vec::new();
+    for write in writes {
+        let person = scene.people.iter().find(|it| it.id == write.client);
+        let (name, token) = (
+            person.map_or("", |it| it.name.get(lang)),
+            write.token.on_page(),
+        );
+        let newer = highest.filter(|it| write.token < *it);
+        highest = highest.max(Some(write.token));
+        let result = match (newer.map(|it| it.on_page()), write.accepted) {
+            (None, _) => [String::new(), lang.pick("✓ written", "✓ 已写入").to_owned()],
+            (Some(newer), false) => [
+                say!(lang, "below {newer}: refused", "小于 {newer}：拒绝"; newer),
+                lang.pick("✕ refused", "✕ 拒绝").to_owned(),
+            ],
+            (Some(_), true) => [
+                lang.pick("stale, yet written", "已过时，却写入了")
+                    .to_owned(),
+                lang.pick("written!", "却写入了").to_owned(),
+            ],
+        };
+        lines.push(StoreLine {
+            who: [
+                say!(lang, "{name}, token {token}", "{name}，令牌 {token}"; name, token),
+                format!("{name}: {token}"),
+            ],
+            result,
+            is_stale: newer.is_some(),
+        });
+    }
+    lines
+}
+
+impl Sheet<'_> {
+    pub(super) fn store(&mut self) {
+        let (m, lang) = (self.plan.metrics, self.plan.lang);
+        if !self.outline.has_store {
+            return;
+        }
+        let store = self.scene.state.store.clone().unwrap_or_default();
+        let (lid, between) = (Card::height(1, &m) + 2.0, m.either(8.0, 4.0));
+        let pitch = Card::height(2, &m) + between;
+        let mut side = self.side();
+        if self.outline.backups.is_some() {
+            side.height = side.height / 2.0 - between;
+        }
+        let fit = (((side.height - lid - between) / pitch) as usize).min(3);
+        let height = lid + between + pitch * fit as f32;
+        let place = area(side.x, side.bottom() - height, side.width, height);
+        let names = match store.fencing() {
+            true => [
+                lang.pick("store with fencing", "带 fencing 的存储"),
+                lang.pick("fenced store", "fencing 存储"),
+            ],
+            false => [lang.pick("store, no fencing", "无 fencing 的存储"), ""],
+        };
+        let names = [names[0], names[1], lang.pick("store", "存储")];
+        let shape = Shape::Cabinet(fitting(
+            bold(m.small),
+            place.width - 4.0,
+            &names,
+            "hue-slate",
+        ));
+        self.add(None, "store", (Layer::Machine, place), shape).data =
+            Some(("store", "store".to_owned(), ""));
+
+        let lines = store_words(&store, self.scene, lang);
+        let (inset, first) = (m.either(11.0, 4.5), lines.len().saturating_sub(fit));
+        let writer = store.last().and_then(|it| self.columns.client(it.client));
+        for (nth, line) in lines.iter().enumerate().skip(first) {
+            let y = place.bottom() - pitch * (nth - first + 1) as f32;
+            let own = area(
+                place.x + inset,
+                y,
+                place.width - 2.0 * inset,
+                pitch - between,
+            );
+            let (class, tone) = match line.is_stale {
+                true => ("card-bad", "hue-loss text-hue"),
+                false => ("card-good", ""),
+            };
+            let numbered =
+                |texts: &[String; 2]| texts.each_ref().map(|it| self.outline.numbered(it));
+            let card = Card {
+                class,
+                lines: vec![
+                    fitting(bold(m.small), own.width - 4.0, &numbered(&line.who), ""),
+                    fitting(
+                        regular(m.small),
+                        own.width - 4.0,
+                        &numbered(&line.result),
+                        tone,
+                    ),
+                ],
+                filled: None,
+            };
+            self.add(
+                None,
+                &format!("store/{nth}"),
+                (Layer::Token, own),
+                Shape::Card(card),
+            )
+            .source = writer.map(|it| it.area);
+        }
+    }
+}

@@ -1,0 +1,157 @@
+//! The stage draws what a scenario is about: snapshots, recoveries, backups, sessions and the cause of a loss.
+
+use zablab_core::base::Lang;
+use zablab_core::lab::Lab;
+use zablab_core::view::stage::Group;
+
+/// The picture at rest after a move.
+struct Seen {
+    line: String,
+    groups: Vec<Group>,
+    is_asking: bool,
+}
+
+impl Seen {
+    fn marks(&self, kind: &str) -> impl Iterator<Item = &Group> {
+        let groups = self.groups.iter();
+        groups.filter(move |it| attribute(it, "data-kind") == kind)
+    }
+
+    /// The `data-id` and `data-state` of all marks of a kind.
+    fn states(&self, kind: &str) -> Vec<String> {
+        let state = |it| {
+            format!(
+                "{} {}",
+                attribute(it, "data-id"),
+                attribute(it, "data-state")
+            )
+        };
+        self.marks(kind)
+            .map(|it| state(it).trim().to_owned())
+            .collect()
+    }
+
+    /// Is this text in a mark whose key begins so?
+    fn says(&self, key: &str, text: &str) -> bool {
+        let mut groups = self.groups.iter();
+        groups.any(|it| it.key.starts_with(key) && it.content.contains(&format!(">{text}<")))
+    }
+}
+
+fn attribute<'a>(group: &'a Group, name: &str) -> &'a str {
+    let found = group.attributes.iter().find(|(it, _)| *it == name);
+    found.map_or("", |(_, value)| value)
+}
+
+fn moves_of(mut lab: Lab) -> Vec<Seen> {
+    let mut all = Vec::new();
+    loop {
+        let shot = lab.shot().expect("it tells a story");
+        all.push(Seen {
+            line: shot.line.en.clone(),
+            groups: shot.animation(1220, 600, Lang::En).at(u32::MAX).groups,
+            is_asking: lab.is_asking(),
+        });
+        if !super::stage::forward(&mut lab) {
+            return all;
+        }
+    }
+}
+
+fn scenario(id: &str) -> Vec<Seen> {
+    moves_of(Lab::open_story(Some(id)))
+}
+
+#[track_caller]
+fn at<'a>(moves: &'a [Seen], words: &str) -> &'a Seen {
+    let found = moves.iter().find(|it| it.line.contains(words));
+    found.unwrap_or_else(|| panic!("no line has {words:?}"))
+}
+
+#[test]
+fn a_fuzzy_snapshot_shows_its_old_value_until_the_replay_repairs_it() {
+    let moves = scenario("snapshot-photo");
+    let written = at(&moves, "is complete. It may have");
+    assert!(written.says("S1/snapshot", "/apples: 8") && written.says("S1/snapshot", "/pears: 7"));
+    assert!(written.says("S1/znode", "/apples: 7"));
+    assert!(at(&moves, "loads its newest snapshot").says("S1/znode", "/apples: 8"));
+    assert!(at(&moves, "replays write 4").says("S1/znode", "/apples: 7"));
+    assert!(
+        at(&moves, "replays write 5")
+            .line
+            .contains("had it already")
+    );
+}
+
+#[test]
+fn a_torn_record_is_dropped_and_a_damaged_one_is_refused() {
+    let moves = scenario("half-a-write");
+    let has = |words, state: &str| {
+        at(&moves, words)
+            .states("entry")
+            .contains(&state.to_owned())
+    };
+    assert!(has("replays write 3", "S1/e1·4 torn"));
+    assert!(has("only half written", "S1/e1·4 trunc"));
+    let refused = at(&moves, "refuses to start");
+    assert!(refused.says("S1/refusal", "log.100000001"));
+    assert!(refused.says("S1/record/e1·4", "out of reach"));
+    assert!(at(&moves, "is emptied").says("S1/fault", "empty disk"));
+}
+
+#[test]
+fn a_restore_ends_in_a_success_and_what_it_gives_up_is_not_red() {
+    let moves = scenario("point-in-time");
+    let copying = at(&moves, "copies snapshot.0");
+    assert_eq!(copying.states("backup"), ["b1 copying"]);
+    assert!(copying.says("transfer", "snapshot.0"));
+    assert_eq!(
+        at(&moves, "beside the old ones").states("transfer").len(),
+        3
+    );
+    let end = moves.last().expect("it has moves");
+    assert_eq!(end.states("restore"), ["restore done"]);
+    assert!(end.says("S2/znode", "/orders: 42"));
+    assert!(end.groups.iter().all(|it| !it.content.contains("hue-loss")));
+}
+
+#[test]
+fn a_verification_blames_one_backup_and_those_that_rest_on_it_are_unusable() {
+    let script = "zablab 1\nensemble servers=3\nuntil quiet\nclient a\nuntil quiet\nbeat start\n\
+        backup full from=1 as=b1\nrun 1s\na create /p\nrun 1s\nbackup incremental from=1 parent=b1 as=b2\nrun 1s\n\
+        a create /q\nrun 1s\nbackup incremental from=1 parent=b2 as=b3\nrun 1s\nvault flip b2 file=log.100000001 offset=20 bit=0\nbeat flipped\nbackup verify b3\nbeat end\n";
+    let mut lab = Lab::new(script).expect("it is valid");
+    lab.ask_questions(true);
+    let moves = moves_of(lab);
+    let whole = ["b1 whole", "b2 whole", "b3 whole"];
+    assert_eq!(at(&moves, "flips").states("backup"), whole);
+    let end = moves.last().expect("it has moves");
+    assert!(end.says("vault/b2", "✕ damaged") && end.says("vault/b3", "needs b2"));
+    assert!(end.states("backup").contains(&"b1 whole".to_owned()));
+}
+
+#[test]
+fn a_lock_shows_its_queue_the_session_that_ends_and_the_store() {
+    let moves = scenario("lock-with-fencing");
+    let silence = at(&moves, "hears nothing from client a");
+    assert_eq!(silence.states("session"), ["a silent", "b alive"]);
+    assert!(silence.says("S1/znode", "…0: a") && silence.says("S1/znode", "…1: b"));
+    assert_eq!(silence.states("watch"), ["S2/lock/a-1-0000000000"]);
+    assert!(at(&moves, "The store refuses").says("store/", "below e1·6: refused"));
+}
+
+#[test]
+fn a_broken_guarantee_has_one_marker_and_none_before_a_question() {
+    for id in ["lying-disk", "backup", "old-backup-shipped"] {
+        let moves = scenario(id);
+        let last_question = moves.iter().rposition(|it| it.is_asking).unwrap_or(0);
+        let markers: Vec<usize> = moves.iter().map(|it| it.marks("cause").count()).collect();
+        assert!(markers[..=last_question].iter().all(|it| *it == 0), "{id}");
+        assert_eq!(markers.last(), Some(&1), "{id}");
+    }
+    assert!(
+        scenario("safe-restore")
+            .iter()
+            .all(|it| it.marks("cause").count() == 0)
+    );
+}
