@@ -16,10 +16,10 @@ pub(super) fn newest_of_server(server: ServerId, recall: Recall<'_>) -> Option<T
     Some(said(newest.find(|step| step.server == server)?, recall))
 }
 
-/// The newest step of anybody who still looks for a leader.
-pub(super) fn newest(recall: Recall<'_>, looks: impl Fn(ServerId) -> bool) -> Option<Text> {
+/// The newest step of anybody who takes part in an election now.
+pub(super) fn newest(recall: Recall<'_>, votes: impl Fn(ServerId) -> bool) -> Option<Text> {
     let mut steps = recall.election_steps().take(BACK);
-    Some(said(steps.find(|step| looks(step.server))?, recall))
+    Some(said(steps.find(|step| votes(step.server))?, recall))
 }
 
 fn said(step: &ElectionStep, recall: Recall<'_>) -> Text {
@@ -83,7 +83,7 @@ fn before(step: &ElectionStep, recall: Recall<'_>) -> Option<Vote> {
     own.next().map(|step| step.vote)
 }
 
-/// Why one vote is better than another: epoch, then log, then id.
+/// Why one vote is better than another: epoch, then zxid, then id.
 fn better(vote: Vote, than: Option<Vote>) -> Text {
     let Some(than) = than.filter(|than| than.leader.0 > 0) else {
         return text!("it had none", "此前没有投票");
@@ -92,10 +92,13 @@ fn better(vote: Vote, than: Option<Vote>) -> Text {
     if vote.peer_epoch != than.peer_epoch {
         let (new, old) = (vote.peer_epoch, than.peer_epoch);
         text!("a newer epoch, e{new} over e{old}", "纪元更新，e{new} 高于 e{old}"; new, old)
+    } else if vote.zxid != than.zxid && zx.counter == 0 {
+        // No log has a record with this zxid, so a reader would look for it in vain.
+        text!("a higher zxid, {zx} (no write yet) over {other}", "zxid 更大，{zx}（尚无写入）大于 {other}"; zx, other)
     } else if vote.zxid != than.zxid {
-        text!("a longer log, {zx} over {other}", "日志更长，{zx} 超过 {other}"; zx, other)
+        text!("a higher zxid, {zx} over {other}", "zxid 更大，{zx} 大于 {other}"; zx, other)
     } else {
-        text!("equal logs, higher number", "日志相同，编号大者优先")
+        text!("same zxid, higher id", "zxid 相同，编号大者优先")
     }
 }
 

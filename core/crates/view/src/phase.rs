@@ -4,8 +4,8 @@
 //! is: one slot for each voter with what it says, a tick where a quorum begins, one fact, one reason.
 //!
 //! ```text
-//!   election         S1▸S3  S2▸S3  S3▸S3     S2 changes to S3: its log is longer, e1·7 over e1·6
-//!   discovery        S1 e1  S2 e1  S3 –      e2 is one above the highest that S2 heard
+//!   election         S1▸S3  S2▸S3  S3▸S3     S2 changes to S3: a higher zxid, e1·7 over e1·6
+//!   discovery        S1 e2  S2 e2  S3 –      e2 is one above the highest that S2 heard
 //!   synchronisation  S1 DIFF  S2 =  S3 –     S1 gets 2 writes: DIFF e1·6–e1·7
 //! ```
 //!
@@ -183,18 +183,25 @@ impl Scene<'_> {
             }
             (None, None) => election_step::votes(favourite, slots.len(), majority),
         };
-        let reason = election_step::newest(self.recall, looks).unwrap_or_default();
+        // The last step of a server that has restarted and not voted yet belongs to an earlier election.
+        let has_begun = |id| {
+            looking
+                .clone()
+                .any(|row| row.id == id && row.ballot.is_some())
+        };
+        let reason = election_step::newest(self.recall, has_begun).unwrap_or_default();
         Some(self.view(Phase::Election, slots, fact, reason))
     }
 
     fn discovery(&self, id: ServerId, leading: &Leading) -> PhaseView {
         let slots = self.slots(|row| {
             let announced = leading.announced.get(&row.id);
-            let says = announced.map_or_else(String::new, |epoch| format!("e{epoch}"));
             let counts = match leading.epoch {
                 Some(_) => leading.epoch_acks.contains(&row.id),
                 None => announced.is_some(),
             };
+            let accepted = leading.epoch.filter(|_| counts).or(announced.copied());
+            let says = accepted.map_or_else(String::new, |epoch| format!("e{epoch}"));
             (says, counts)
         });
         let count = slots.iter().filter(|slot| slot.counts).count();

@@ -6,7 +6,7 @@ use super::quorum;
 use zablab_sim::protocol::zab::Peer;
 use zablab_sim::protocol::zab::state::{Phase, Role};
 use zablab_sim::world::{Step, World};
-use zablab_store::base::Text;
+use zablab_store::base::{ServerId, Text};
 
 /// The sentences of a step.
 pub(super) fn caption(world: &World, step: Option<&Step>) -> CaptionView {
@@ -61,7 +61,15 @@ fn heading(world: &World) -> Text {
 
 fn leaderless(world: &World) -> Text {
     let peers = || world.hosts().iter().filter_map(|h| h.process.as_ref());
-    if peers().any(|peer| peer.status().leader.is_some()) {
+    let following = || peers().filter_map(|peer| Some((peer, peer.status().leader?)));
+    // Each server ends the election by itself, and the winner may be the last.
+    let has_just_chosen = |(peer, leader): &(&Peer, ServerId)| {
+        peer.status().phase == Phase::Discovery && world.host(*leader).is_up()
+    };
+    if let Some((peer, leader)) = following().find(has_just_chosen) {
+        return text!("Election, {s} has chosen {leader}", "选举，{s} 已选定 {leader}"; s = peer.id(), leader);
+    }
+    if following().next().is_some() {
         return text!("The leader is gone", "领导者已失联");
     }
     match peers().map(Peer::round).max() {

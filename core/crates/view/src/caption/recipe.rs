@@ -67,7 +67,7 @@ fn lock(client: &str, path: &str, now: &Standing) -> Text {
             text!("Client {client} gives the lock {path} back.", "客户端 {client} 释放锁 {path}。"; client, path)
         }
         (RecipeState::Lost, _) => text!(
-            "Client {client} learns that it no longer has a claim to the lock {path}.", "客户端 {client} 得知自己已失去对锁 {path} 的权利。"; client, path
+            "Client {client} learns that it no longer has a claim to the lock {path}.", "客户端 {client} 得知自己已不在锁 {path} 的队列中。"; client, path
         ),
         (RecipeState::Doubting, _) => text!(
             "Client {client} cannot know whether it still holds the lock {path}.", "客户端 {client} 无法确定自己是否仍持有锁 {path}。"; client, path
@@ -213,7 +213,7 @@ pub(super) fn state(state: RecipeState) -> Text {
         RecipeState::Member => text!("member", "成员"),
         RecipeState::Leaving => text!("leaving", "离开"),
         RecipeState::Done => text!("done", "完成"),
-        RecipeState::Lost => text!("lost", "失去"),
+        RecipeState::Lost => text!("out", "退出"),
         RecipeState::Failed => text!("failed", "失败"),
     }
 }
