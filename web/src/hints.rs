@@ -23,8 +23,8 @@ crate::words::words! {
         "有八十多个现成的场景可以逐步查看，点击标题打开列表。";
     Break: "Select a server and break it here. Your action becomes a line of the script and starts a branch. The old run is kept.",
         "先选中一台服务器，再在这里弄坏它。你的操作会成为脚本里的一行和一个新分支，原来的运行保留。";
-    Lamps: "Six guarantees are checked at every step. If one is broken, it turns red, the run stops, and you see the steps that show it.",
-        "每一步都会核对六个检查项。哪一项不成立就会变红，播放随即暂停，并列出相关步骤。";
+    Lamps: "Six guarantees are checked at every step. If one is broken, this mark turns red, the run stops, and you see why.",
+        "每一步都会核对六项保证。有一项不成立，这里就会变红，播放随即暂停，并说明原因。";
 }
 
 /// Each with the class of its place.

@@ -1,52 +1,79 @@
-//! The six invariants as lamps. Shape says it, colour repeats it.
+//! The six guarantees: one chip that counts what broke first, and their list behind it. Shape says it, colour repeats it.
 
 use yew::prelude::*;
-use zablab_view::Target;
 use zablab_view::frame::Lamp;
+use zablab_view::{Lang, Target, guarantee};
 
-use crate::desk::{Desk, Layout};
-use crate::words::Word;
+use crate::desk::{Desk, use_desk};
+use crate::popover::{Popover, use_close};
+use crate::words::{Word, plurals};
 
-/// The lamps, each a button. On a phone the whole ones share a place, and so do the broken ones.
+plurals! {
+    /// `1 guarantee broken`.
+    broken(n: usize): "{n} guarantee broken" | "{n} guarantees broken", "{n} 项保证不成立";
+}
+
+/// The chip.
 pub(crate) fn lamps(desk: &Desk, lamps: &[Lamp]) -> Html {
-    let together = desk.layout == Layout::Phone;
-    let broken = |lamp: &&Lamp| lamp.holds == Some(false);
-    let red = lamps.iter().filter(broken).count();
-    let shown: Vec<&Lamp> = match together {
-        true => lamps.iter().find(broken).into_iter().collect(),
-        false => lamps.iter().collect(),
+    let first = guarantee::broken_first(lamps);
+    let (holds, said) = match first.len() {
+        // That all hold would answer the question that is open.
+        _ if desk.asks => (None, desk.lang.pick("Guarantees", "各项保证").to_owned()),
+        0 => (
+            Some(true),
+            desk.lang.pick("Guarantees hold", "各项保证成立").to_owned(),
+        ),
+        n => (Some(false), broken(desk.lang, n)),
     };
+    let (state, _) = state(holds);
+    let face = html! {<>{ sign(holds) }<span class="lampsaid">{ said }</span></>};
     html! {
-        <ul class="lamps" aria-label={desk.word(Word::Invariants)}>
-            if together && red == 0 && !lamps.is_empty() {
-                <li class="lamp ok">{ sign(Some(true)) }<span>{ "I1–I6" }</span></li>
-            }
-            { for shown.into_iter().map(|lamp| one(desk, lamp)) }
-            if together && red > 1 { <li class="lamp bad">{ format!("+{}", red - 1) }</li> }
-        </ul>
+        <div class={classes!("lamps", state)} data-kind="guarantees" data-id={first.len().to_string()} data-state={state}>
+            <Popover id="guarantees" label={desk.word(Word::Invariants)} {face} class={classes!((state != "bad").then_some("quiet"))} keeps_children=true>
+                <ul>{ for lamps.iter().map(|lamp| html! { <Line lamp={lamp.clone()} is_first={first.contains(&lamp)} /> }) }</ul>
+            </Popover>
+        </div>
     }
 }
 
-fn one(desk: &Desk, lamp: &Lamp) -> Html {
-    let (class, verdict) = match lamp.holds {
+const fn state(holds: Option<bool>) -> (&'static str, Word) {
+    match holds {
         Some(true) => ("ok", Word::Holds),
-        Some(false) => ("bad", Word::Broken),
+        Some(false) => ("bad", Word::BrokenHead),
         None => ("un", Word::NotApplicable),
-    };
-    let said = format!("{} {}", lamp.meaning.get(desk.lang), desk.word(verdict));
-    let title = format!("{} {said}", lamp.id);
-    let inside =
-        html! {<>{ sign(lamp.holds) }<span>{ &lamp.id }</span><span class="sr">{ said }</span></>};
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct LineProps {
+    lamp: Lamp,
+    is_first: bool,
+}
+
+#[component]
+fn Line(props: &LineProps) -> Html {
+    let (desk, close, lamp) = (use_desk(), use_close(), &props.lamp);
+    let (state, verdict) = state(lamp.holds);
+    let is_later = lamp.broken.is_some() && !props.is_first;
     let target = Target::Lamp(lamp.id.clone());
     let broken = lamp.broken.as_ref();
     // A broken one also leads to the step that shows it.
-    let onclick = match broken.and_then(|broken| broken.witness.last()) {
+    let look = match broken.and_then(|broken| broken.witness.last()) {
         Some(step) => desk.go_and_look(*step, target),
         None => desk.look_at(target),
     };
+    let onclick = Callback::from(move |event: MouseEvent| {
+        close.emit(());
+        look.emit(event);
+    });
     html! {
-        <li class={classes!("lamp", class)} {title} data-kind="lamp" data-id={lamp.id.clone()} data-state={class}>
-            <button type="button" {onclick}>{ inside }</button>
+        <li class={classes!("lamp", state, is_later.then_some("later"))} data-kind="lamp" data-id={lamp.id.clone()} data-state={state}>
+            <button type="button" class="item" {onclick}>
+                { sign(lamp.holds) }<b>{ &lamp.id }</b>
+                <span>{ lamp.meaning.get(desk.lang) }{ " " }
+                    <small class={classes!(broken.is_none().then_some("sr"))}>{ desk.word(if is_later { Word::BrokenLater } else { verdict }) }</small>
+                </span>
+            </button>
         </li>
     }
 }

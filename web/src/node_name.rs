@@ -2,16 +2,23 @@
 
 use yew::prelude::*;
 
-/// Characters at the end that are always seen.
+/// Characters at the end of a long name that are always seen.
 const SEEN: usize = 4;
+/// A last part of a path that is no longer than this, with its slash, is seen whole.
+const WHOLE: usize = 7;
 
 /// A text that may end with a numbered znode, such as `delete /lock/a-1-0000000007` or `create /orders/book2`.
 pub(crate) fn node_name(text: &str) -> Html {
     let numbered = text.contains('/') && text.ends_with(|it: char| it.is_ascii_digit());
-    let end = text.len().saturating_sub(SEEN);
+    let last_part = text.rfind('/').filter(|at| text.len() - at <= WHOLE);
+    let end = last_part.unwrap_or(text.len().saturating_sub(SEEN));
     match text.split_at_checked(end).filter(|_| numbered) {
         Some((head, tail)) if !head.is_empty() && !head.ends_with(' ') && !tail.contains(' ') => {
-            html! {<><span class="seqh">{ head.to_owned() }</span><span class="seqt">{ tail.to_owned() }</span></>}
+            let length = format!("seq{}", tail.len());
+            html! {<>
+                <span class={classes!("seqh", &length)}>{ head.to_owned() }</span>
+                <span class={classes!("seqt", &length)}>{ tail.to_owned() }</span>
+            </>}
         }
         _ => text.into(),
     }

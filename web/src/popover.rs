@@ -41,6 +41,9 @@ pub(crate) struct Props {
     /// Opens the box from elsewhere, by a key say: it opens whenever this becomes another number than 0.
     #[prop_or_default]
     pub(crate) summons: u32,
+    /// The children stay in the document while the box is closed, for hosts that read their `data-` attributes.
+    #[prop_or_default]
+    pub(crate) keeps_children: bool,
     pub(crate) children: Html,
 }
 
@@ -139,6 +142,8 @@ pub(crate) fn Popover(props: &Props) -> Html {
                     tabindex="-1" data-kind="box" data-id={props.id.clone()}>
                     <ContextProvider<Close> context={Close(close)}>{ props.children.clone() }</ContextProvider<Close>>
                 </div>
+            } else if props.keeps_children {
+                <div hidden=true>{ props.children.clone() }</div>
             }
         </span>
     }

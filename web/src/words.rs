@@ -128,9 +128,8 @@ words! {
     Theme: "Light or dark", "明暗主题";
     OtherLanguage: "中文", "English";
     FullScreen: "Full screen", "全屏";
-    Invariants: "Guarantees I1 to I6", "检查项 I1 至 I6";
+    Invariants: "Guarantees I1 to I6", "保证 I1 至 I6";
     Holds: "holds", "成立";
-    Broken: "broken", "不成立";
     NotApplicable: "not applicable", "不适用";
     // panels
     Panel: "Panel", "面板";
@@ -168,8 +167,13 @@ words! {
     Working: "Progress", "进度";
     GiveUp: "Stop", "停止";
     BrokenHead: "Broken", "不成立";
+    BrokenLater: "Broken later", "随后也不成立";
+    BrokenEarlier: "Broken for a while", "曾一度不成立";
+    SafeAgain: "Now every write with an OK is on a majority of disks again.", "现在，返回成功的写入又都在过半的磁盘上了。";
+    Cause: "Cause", "原因";
+    GoToCause: "Go to the cause", "跳到起因";
     ShouldHold: "Should be true", "应当成立";
-    Witnesses: "Steps that show it:", "能看出问题的步骤：";
+    Witnesses: "Details and steps", "详情与相关步骤";
     Undo: "Undo", "撤销";
     Redo: "Redo", "重做";
 }

@@ -131,7 +131,7 @@ fn a_snapshot_and_a_backup_are_brackets_and_what_they_miss_is_a_gap() {
         go_to(&page, "later", &gap).await;
         assert_eq!(page.count("[data-kind=span][data-id=S1]").await, 1);
         assert_eq!(page.count("[data-kind=backup][data-id=b1]").await, 1);
-        assert!(page.text(".bvault").await.contains("RPO gap: 2 writes"));
+        assert!(page.text(".bvault").await.contains("2 not backed up"));
         assert_sound(&page, &site).await;
     });
 }

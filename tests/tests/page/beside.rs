@@ -134,3 +134,25 @@ fn the_second_run_shows_its_own_messages() {
         .await;
     });
 }
+
+#[test]
+fn two_tables_leave_room_for_the_time_diagram_and_one_guarantee_is_red() {
+    in_browser(async |site, browser| {
+        let (query, view) = ("s=queued-history&ui=full", View::sized(1440, 900));
+        let page = browser
+            .switch(&site.page(), query, "at=beat:back", &view)
+            .await;
+        page.wait_until(
+            "document.querySelector('.time')?.getBoundingClientRect().bottom
+                <= document.querySelector('.transport').getBoundingClientRect().top + 1",
+        )
+        .await;
+        let broken = "[data-kind=lamp][data-state=bad]";
+        assert_eq!(page.count(broken).await, 3);
+        page.press("popover", "guarantees").await;
+        page.wait_until(&format!("{} !== null", of("box", "guarantees")))
+            .await;
+        assert_eq!(page.count(&format!("{broken}:not(.later)")).await, 1);
+        assert_sound(&page, &site).await;
+    });
+}

@@ -112,6 +112,9 @@ fn a_red_lamp_pauses_the_page_and_its_witnesses_lead_to_their_steps() {
                 "{card}"
             );
             assert_sound(&page, &site).await;
+            let chip = "[data-kind=guarantees][data-state=bad][data-id='1']";
+            assert_eq!(page.count(chip).await, 1);
+            page.press("breach", "details").await;
             page.click("[data-kind=witness]").await;
             page.wait_until(&format!(
                 "Number(document.documentElement.dataset.step) < {at}"

@@ -6,6 +6,7 @@ mod contrast;
 mod decisions;
 mod defects;
 mod durability;
+mod full_view;
 mod golden;
 mod histories;
 mod imports;

@@ -14,7 +14,7 @@ use zablab_core::protocol::{Decision, Effect};
 use zablab_core::scenario::generate::{self, Class};
 use zablab_core::scenario::{Options, Runner};
 use zablab_core::storage::{LastLog, recover, scan};
-use zablab_core::view::frame::{CellState, InLog};
+use zablab_core::view::frame::{CellState, InLog, counted_first};
 use zablab_core::view::ledger::LedgerView;
 use zablab_core::view::writes::{Fate, Gone, Notes, Told, WriteId, WriteState, Writes};
 use zablab_core::view::{Frame, FrameInput, LogIndex};
@@ -303,6 +303,7 @@ fn with_views(
     for row in &ledger.rows {
         let id = WriteId::request(row.client, row.entry);
         let (why, is_lost) = (brief(&now[&id]), matches!(row.fate, Fate::Lost(_)));
+        let is_given_up = row.fate == Fate::Lost(Gone::Declared) && row.told.is_some();
         let client = &writes.world().clients()[usize::from(row.client.0)];
         if client.history.len() == row.entry as usize + 1 {
             let line = frame.clients[usize::from(row.client.0)].request.as_ref();
@@ -310,6 +311,10 @@ fn with_views(
             ensure!(
                 is_marked == (is_lost && row.told.is_some()),
                 "client: {why}"
+            );
+            ensure!(
+                line.is_some_and(|it| it.given_up) == is_given_up,
+                "client, given up: {why}"
             );
         }
         let mut shown = frame.columns.shown.iter();
@@ -331,6 +336,14 @@ fn with_views(
             "column: {why}"
         );
         ensure!(
+            is_shared || frame.columns.given_up.contains(&at) == is_given_up,
+            "column, given up: {why}"
+        );
+        ensure!(
+            frame.columns.lens != Some(at) || row.fate == Fate::Open,
+            "highlighted as undecided: {why}"
+        );
+        ensure!(
             frame.columns.open.contains(&at) == (row.fate == Fate::Open),
             "open: {why}"
         );
@@ -346,6 +359,11 @@ fn with_views(
                 says_committed == row.fate.was_committed(),
                 "{}: {why}",
                 line.fact.en
+            );
+            let bar = counted_first(&line.slots, |it| it.durable);
+            ensure!(
+                bar[usize::from(line.majority) - 1].durable == (row.durable >= line.majority),
+                "majority mark: {why}"
             );
             let is_gone = frame.followed.as_ref().is_some_and(|it| it.is_gone);
             ensure!(is_gone == row.fate.gone().is_some(), "followed: {why}");

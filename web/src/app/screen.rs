@@ -130,7 +130,7 @@ impl App {
                 <aside class="side">
                     { self.caption(desk, lab, frame) }
                     if let Some(name) = whose { <h3 class="runname">{ name }</h3> }
-                    { breaches(lab, frame) }
+                    { self.breaches(lab, frame) }
                     <div class="pane">
                         <Tabs {shown} on_show={&self.callbacks.show} />
                         { self.panel(shown, lab, frame) }
@@ -146,7 +146,7 @@ impl App {
         let inside = match shown {
             Panel::Caption => html! {<>
                 <div class="said">
-                    <div>{ breaches(lab, frame) }{ self.caption(desk, lab, frame) }</div>
+                    <div>{ self.breaches(lab, frame) }{ self.caption(desk, lab, frame) }</div>
                     <Actions lab={self.moment()} rows={frame.servers.clone()} cut={!frame.cuts.is_empty()} transport={lab.transport()} />
                 </div>
                 if self.room.layout == Layout::Embed && self.room.height >= TALL && lab.breaches().is_empty() {
@@ -179,6 +179,17 @@ impl App {
         }
         let chosen = self.story.chosen();
         html! { <LessonCard {told} {chosen} playing={lab.is_playing()} tell={self.callbacks.tell.clone()} /> }
+    }
+
+    /// What is broken, if anything is.
+    fn breaches(&self, lab: &Lab, frame: &Frame) -> Html {
+        let breaches = lab.breaches();
+        if breaches.is_empty() {
+            return Html::default();
+        }
+        self.time.deferred.pane("breaches", || {
+            html! { <BreachCard lab={self.moment()} breaches={breaches.to_vec()} step={frame.step} /> }
+        })
     }
 
     /// The lab, for what changes with the moment shown.
@@ -311,13 +322,4 @@ fn events(lab: &Lab, frame: &Frame) -> Html {
     html! {
         <Events page={lab.event_page()} filter={lab.event_filter()} step={frame.step} differs={lab.differs_from()} />
     }
-}
-
-/// What is broken, if anything is.
-fn breaches(lab: &Lab, frame: &Frame) -> Html {
-    let breaches = lab.breaches();
-    if breaches.is_empty() {
-        return Html::default();
-    }
-    html! { <BreachCard breaches={breaches.to_vec()} step={frame.step} /> }
 }

@@ -3,7 +3,7 @@
 
 use yew::prelude::*;
 use zablab_view::Lang;
-use zablab_view::frame::{Phase, PhaseView, Say};
+use zablab_view::frame::{Phase, PhaseView, Say, counted_first};
 
 use super::bench_words as say;
 use crate::desk::use_desk;
@@ -35,7 +35,7 @@ pub(super) fn PhaseBand(props: &Props) -> Html {
     }
 }
 
-/// Two lines for each voter: who, and what it says. The tick counts those that count.
+/// Two lines for each voter: who, and what it says. Those that count come first, and reach the tick when they are enough.
 fn bar(view: &PhaseView, lang: Lang) -> Html {
     let names: Vec<String> = view.slots.iter().map(|slot| say::say(lang, slot)).collect();
     let pitch: u32 = match (view.slots.len(), view.phase) {
@@ -51,7 +51,7 @@ fn bar(view: &PhaseView, lang: Lang) -> Html {
     html! {
         <svg class={classes!("pbar", enough.then_some("enough"))} width={width.to_string()} height="40" viewBox={format!("-4 -4 {width} 40")}
             role="img" aria-label={names.join(", ")}>
-            { for view.slots.iter().enumerate().map(|(at, s)| slot(at as u32 * pitch, pitch - 3, s)) }
+            { for counted_first(&view.slots, |it| it.counts).into_iter().enumerate().map(|(at, s)| slot(at as u32 * pitch, pitch - 3, s)) }
             <rect class="ptrack" x="0" y="31" width={(width - 11).to_string()} height="3" />
             <rect class="pfill" x="0" y="31" width={(counted * pitch).saturating_sub(3).to_string()} height="3" />
             <path class="qt" d={format!("M{} 27V36", tick.saturating_sub(2))} />

@@ -89,7 +89,7 @@ pub(crate) fn Bench(props: &Props) -> Html {
                         { client_line(client, frame.now_us, &desk) }
                     }
                 } else {
-                    { legend(desk.lang, frame, &strip) }
+                    { legend(&desk, frame, &strip) }
                 }
                 if let (Some(store), true) = (&frame.store, narrow) { <StoreLine store={store.clone()} /> }
                 if let Some(verdict) = frame.verdict.as_ref().filter(|_| !desk.asks) { <VerdictLine verdict={verdict.clone()} full={!narrow && frame.phase.is_none()} /> }

@@ -18,6 +18,7 @@ words! {
     Purged: "in snapshot only", "仅在快照中";
     Log: "Log columns", "日志列";
     LostWrite: "lost", "丢失";
+    GivenUp: "given up", "已放弃";
     Coverage: "Backup coverage", "备份覆盖";
 }
 
@@ -30,13 +31,15 @@ phrases! {
     more(count: usize): ", {count} more", "，另 {count} 份";
     /// `round 2 · 2 of 3`: so many of the votes heard are its own.
     agree(round: u64, agree: u8, of: usize): "round {round} · {agree} of {of}", "第 {round} 轮 · {agree}/{of} 票";
+    /// `14 not backed up`, said of writes.
+    gap(n: u64): "{n} not backed up", "{n} 个未备份";
     /// `S1 | S2 S3`, on the wall between them.
     wall(groups: &str): "no connection: {groups}", "网络不通：{groups}";
 }
 
 plurals! {
-    /// `RPO gap: 14 writes`.
-    gap(n: u64): "RPO gap: {n} write" | "RPO gap: {n} writes", "RPO 缺口：{n} 个";
+    /// `1 write queued`: received, and not in the log yet.
+    queued(n: usize): "{n} write queued" | "{n} writes queued", "{n} 个写入在排队";
 }
 
 /// What a server holds of a transaction, for who cannot see the cell.

@@ -91,7 +91,7 @@ pub(super) fn is_long(number: &str) -> Option<&'static str> {
     }
 }
 
-/// A node that a later write deleted again, or displaced.
+/// A write that a later one displaced, or that a restore gave up.
 pub(super) fn undone(shape: Shape, label: &str) -> Html {
     let Shape { x, w, h } = shape;
     let (half, mid) = (h as i32 / 2, (x + w / 2) as i32);

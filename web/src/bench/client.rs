@@ -97,7 +97,7 @@ fn chip(class: &'static str, client: &ClientView, now_us: u64, desk: &Desk, insi
 fn short(client: &ClientView, now_us: u64, desk: &Desk) -> Html {
     let lang = desk.lang;
     let inside = html! {<>
-        <div class="cm">{ mark(client, 20) }{ bar(client, now_us, lang) }</div>
+        <div class="cm">{ mark(client, 18) }{ bar(client, now_us, lang) }</div>
         <div class="ct"><b>{ node_name(&headline(client, lang)) }</b>{ for details(client, now_us, desk).into_iter().take(1) }</div>
         { bell(client, lang) }
     </>};
@@ -111,7 +111,7 @@ fn mark(client: &ClientView, size: u32) -> Html {
         <svg class="ctok" width={size.clone()} height={size} viewBox="-13 -13 26 26" aria-hidden="true">
             <path class="cb" d="M-11 -11H11V7H3L-3 12V7H-11Z" />
             if client.paused { <path class="qh" d="M-11 -11H11V7H3L-3 12V7H-11Z" /> }
-            <text class="cid" y="-1.5" textLength={(letter.chars().count() > 1).then_some("17")} lengthAdjust="spacingAndGlyphs">{ letter.to_ascii_uppercase() }</text>
+            <text class="cid" y="-1.5" textLength={(letter.chars().count() > 1).then_some("17")} lengthAdjust="spacingAndGlyphs">{ letter.clone() }</text>
         </svg>
     }
 }
@@ -222,9 +222,14 @@ fn outcome(client: &ClientView, request: &RequestView, desk: &Desk) -> Html {
         OutcomeView::NeverSent => "never",
     };
     let said = say::outcome(desk, request);
-    let bad = request.outcome == OutcomeView::Unknown || say::is_lost(desk, request);
+    // The client still believes in its OK, but a tick beside "lost" would contradict the word.
+    let (sign, bad) = match (say::is_lost(desk, request), request.given_up) {
+        (true, true) => ("never", false),
+        (true, false) => ("fail", true),
+        (false, _) => (mark, request.outcome == OutcomeView::Unknown),
+    };
     html! {
-        <span data-kind="outcome" data-id={client.name.clone()} data-state={mark}>{ shape(mark) }
+        <span data-kind="outcome" data-id={client.name.clone()} data-state={mark}>{ shape(sign) }
             if bad { <em class="bad">{ said }</em> } else { { said } }</span>
     }
 }

@@ -19,6 +19,9 @@ pub(super) fn outcome(desk: &Desk, request: &RequestView) -> String {
     let plain = match &request.outcome {
         OutcomeView::Pending => lang.pick("waiting", "等待响应"),
         OutcomeView::Confirmed(None) => lang.pick("OK", "成功"),
+        OutcomeView::Confirmed(Some(zxid)) if is_lost(desk, request) && request.given_up => {
+            return say!(lang, "given up: {zxid}", "已放弃：{zxid}"; zxid);
+        }
         OutcomeView::Confirmed(Some(zxid)) if is_lost(desk, request) => {
             return say!(lang, "OK: {zxid}, lost", "成功后丢失：{zxid}"; zxid);
         }
@@ -98,6 +101,8 @@ pub(super) fn clock(lang: Lang, client: &ClientView, session: &SessionView, now_
 crate::words::plurals! {
     /// `3 watches`.
     watches(n: u32): "{n} watch" | "{n} watches", "{n} 个监听";
+    /// `External store: 2 writes`.
+    stored(n: u32): "External store: {n} write" | "External store: {n} writes", "外部存储：写入 {n} 次";
 }
 
 /// `3 watches: /a /b; heard NodeDeleted /a at 3.246 s`.
@@ -148,24 +153,22 @@ pub(super) fn about(desk: &Desk, client: &ClientView, now_us: u64) -> String {
     said.join("\n")
 }
 
-/// `Store: 4 accepted, 1 refused`.
+/// `External store: 4 writes, 1 refused`.
 pub(super) fn store(lang: Lang, store: &StoreView) -> String {
     let StoreView {
         accepted, refused, ..
     } = store;
     if store.out_of_order {
         return lang
-            .pick("Store: took an old token", "存储：接受了旧令牌")
+            .pick("External store took an old token", "外部存储接受了旧令牌")
             .to_owned();
     }
+    let stored = stored(lang, *accepted);
     match refused {
-        0 => say!(lang, "Store: {accepted} accepted", "存储：接受 {accepted} 次"; accepted),
-        _ => say!(
-            lang,
-            "Store: {accepted} accepted, {refused} refused",
-            "存储：接受 {accepted} 次，拒绝 {refused} 次";
-            accepted, refused
-        ),
+        0 => stored,
+        _ => {
+            say!(lang, "{stored}, {refused} refused", "{stored}，拒绝 {refused} 次"; stored, refused)
+        }
     }
 }
 
@@ -176,8 +179,8 @@ pub(super) fn about_store(lang: Lang, store: &StoreView) -> String {
     } = store;
     let mut said = say!(
         lang,
-        "External store: {accepted} accepted, {refused} refused",
-        "外部存储：接受 {accepted} 次，拒绝 {refused} 次";
+        "The holder of the lock writes to this store outside of ZooKeeper: {accepted} accepted, {refused} refused",
+        "持锁者写入的存储，在 ZooKeeper 之外：接受 {accepted} 次，拒绝 {refused} 次";
         accepted, refused
     );
     said += if store.fencing {

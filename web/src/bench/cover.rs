@@ -4,7 +4,7 @@
 //! ```text
 //!   └─ snapshot e1·30 ────────┘▨▨      hatched: effects up to there may be in it
 //!   └─ snapshot e1·30 ────────╳         it cannot be read
-//!   └─ B3 ───────────┘┌╌ RPO gap: 7 ╌┐
+//!   └─ B3 ───────────┘┌╌ 7 not backed up ╌┐
 //! ```
 
 use yew::prelude::*;
@@ -286,7 +286,7 @@ impl Gap {
         // Few words in it or behind it are better than many over the name of a backup.
         let space = (x2 - free).max(room.saturating_sub(x2 + 6));
         let mut text = say::gap(lang, gap.count);
-        let short = format!("RPO {}", gap.count);
+        let short = format!("+{}", gap.count);
         if log::text_width(&text) > space && log::text_width(&short) <= space {
             text = short;
         }

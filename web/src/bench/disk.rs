@@ -22,7 +22,15 @@ pub(super) struct Props {
 /// Equal as long as nothing else would be drawn: most of a frame is no matter of a disk.
 impl PartialEq for Props {
     fn eq(&self, other: &Self) -> bool {
-        let note = |row: &ServerRow| (row.id, row.accepted, row.current, is_ahead_of_log(row));
+        let note = |row: &ServerRow| {
+            (
+                row.id,
+                row.phase,
+                row.accepted,
+                row.current,
+                is_ahead_of_log(row),
+            )
+        };
         let same = |a: &ServerRow, b: &ServerRow| note(a) == note(b) && a.disk == b.disk;
         let rows = self.row().zip(other.row());
         self.frame.scale == other.frame.scale && rows.is_some_and(|(a, b)| same(a, b))
@@ -52,7 +60,12 @@ pub(super) fn DiskCell(props: &Props) -> Html {
         _ => None,
     };
     let (accepted, current) = words::epochs(desk.lang);
-    let own_file = disk.file.as_ref().filter(|_| scale.file.is_none());
+    // Until a server serves again, its epochs decide what happens, and nothing else in its row shows them.
+    let serves = row.phase == Some(Phase::Broadcast);
+    let own_file = disk
+        .file
+        .as_ref()
+        .filter(|_| scale.file.is_none() && serves);
     let (id, file) = (row.id, disk.file.clone());
     let looked = file.clone().map(|name| Target::File(id, name));
     let pressed = looked.is_some() && desk.inspected == looked;
@@ -101,7 +114,10 @@ fn bar(disk: &DiskRow, scale: &ByteScale) -> Html {
         .filter(|end| **end > scale.from && **end < disk.durable);
     html! {
         <svg class="dbar" width="100%" height="16" aria-hidden="true">
-            <rect class="alloc" x="0" y="2.5" width="100%" height="11" />
+            // The longest log always fills the width, so a frame around the bar would read as a full disk.
+            if disk.full {
+                <rect class="lossb" x="0" y="2.5" width="100%" height="11" />
+            }
             <rect class="durb" x="0" y="2.5" width={wide(scale.from, disk.durable)} height="11" />
             if disk.pending > 0 {
                 <rect class={classes!("pendb", disk.syncing.then_some("sync"))} x={at(disk.durable)} y="2.5"

@@ -1,19 +1,20 @@
 //! What the cells on the bench mean: those that occur, and those that always may.
 
 use yew::prelude::*;
-use zablab_view::Lang;
 use zablab_view::frame::{Cell, CellState, Damage, Frame, InLog};
 use zablab_view::strip::Strip;
 
 use super::bench_words as say;
 use super::cell::{self, Shape};
+use crate::desk::Desk;
 use crate::words::Word;
 
 /// Entries that have room in any window.
 const ROOM: usize = 5;
 
 /// The legend of a frame.
-pub(super) fn legend(lang: Lang, frame: &Frame, strip: &Strip) -> Html {
+pub(super) fn legend(desk: &Desk, frame: &Frame, strip: &Strip) -> Html {
+    let lang = desk.lang;
     let cell = |state, record, told| Cell {
         state,
         durable: true,
@@ -69,6 +70,13 @@ pub(super) fn legend(lang: Lang, frame: &Frame, strip: &Strip) -> Html {
             true,
         )
     }));
+    if !desk.asks && !strip.given_up.is_empty() {
+        let undone = Cell {
+            displaced: true,
+            ..Cell::default()
+        };
+        entries.push((undone, say::Word::GivenUp.get(lang), true));
+    }
     // What does not occur makes room for what is rare.
     while entries.len() > ROOM
         && let Some(at) = entries.iter().position(|(.., occurs)| !occurs)

@@ -71,7 +71,11 @@ impl Props {
 
     /// Is that column crossed out? Not while the reader is asked what becomes of it.
     fn is_lost(&self, at: usize, desk: &Desk) -> bool {
-        !desk.asks && self.strip.lost.contains(&at)
+        !desk.asks && self.strip.lost.contains(&at) && !self.is_given_up(at, desk)
+    }
+
+    fn is_given_up(&self, at: usize, desk: &Desk) -> bool {
+        !desk.asks && self.strip.given_up.contains(&at)
     }
 
     /// Where the lens begins, and how wide it is.
@@ -154,6 +158,9 @@ fn column_head(desk: &Desk, props: &Props, at: usize, zx: Zx, tabindex: &'static
         .then(|| say::Word::LostWrite.get(desk.lang));
     let name = match lost {
         Some(lost) => format!("{} {lost} ({zx})", zx.counter),
+        None if props.is_given_up(at, desk) => {
+            format!("{zx}: {}", say::Word::GivenUp.get(desk.lang))
+        }
         None => say::column(desk.lang, zx, &holders, props.majority(), open),
     };
     let hot = (strip.lens == Some(at)).then_some("hot");
@@ -275,17 +282,22 @@ impl Line<'_> {
         let (m, id) = (self.props.metrics, self.row.id);
         let prime = if cell.rival { "′" } else { "" };
         let number = format!("{}{prime}", zx.counter);
-        let name = format!("{id} {zx}{prime}: {}", say::cell(self.desk.lang, cell));
+        let empty = cell.state == CellState::Missing;
+        let is_given_up = empty && self.props.is_given_up(at, self.desk);
+        let state = match is_given_up {
+            true => say::Word::GivenUp.get(self.desk.lang).to_owned(),
+            false => say::cell(self.desk.lang, cell),
+        };
+        let name = format!("{id} {zx}{prime}: {state}");
         let lit = self.props.spot.cell(id, zx);
         let (looked, onclick) = self.desk.closely(Target::Entry(id, zx));
-        let empty = cell.state == CellState::Missing;
         let hot = self.props.strip.lens == Some(at) && !empty;
         html! {
             <button type="button" class={classes!("cell", hot.then_some("hot"), lit)} {tabindex}
                 title={name.clone()} aria-label={name} aria-pressed={looked.to_string()} {onclick}
                 data-kind="entry" data-id={format!("{id}/{zx}")} data-state={cell::look(cell)}>
                 <svg class="ov" width={m.pitch.to_string()} height="1" aria-hidden="true">
-                    { cell::draw(m.shape(), cell, &number) }
+                    if is_given_up { { cell::undone(m.shape(), &number) } } else { { cell::draw(m.shape(), cell, &number) } }
                     if empty && self.props.is_lost(at, self.desk) { <use href="#ev-lost" x={(m.pitch / 2).to_string()} /> }
                 </svg>
             </button>

@@ -27,20 +27,29 @@ impl PartialEq for Props {
         let is = |row: &ServerRow| {
             let state = (row.id, row.observer, row.role, row.phase, row.leader);
             let epochs = (row.claims, row.accepted, row.current, row.quorum);
-            let holds = (row.snapshot, row.reaches, row.disk.lost);
+            let holds = (row.snapshot, row.reaches, row.disk.lost, row.queued());
             (state, epochs, holds, row.vote)
         };
         let same = |a: &ServerRow, b: &ServerRow| {
             is(a) == is(b) && a.power == b.power && a.ballot == b.ballot && a.sync == b.sync
         };
         let rows = self.row().zip(other.row());
-        self.metrics == other.metrics && rows.is_some_and(|(a, b)| same(a, b))
+        self.metrics == other.metrics
+            && self.has_two_leaders() == other.has_two_leaders()
+            && rows.is_some_and(|(a, b)| same(a, b))
     }
 }
 
 impl Props {
     fn row(&self) -> Option<&ServerRow> {
         self.frame.servers.get(self.at)
+    }
+
+    fn has_two_leaders(&self) -> bool {
+        let leads = |row: &&ServerRow| {
+            (row.role, row.phase) == (Some(Role::Leading), Some(Phase::Broadcast))
+        };
+        self.frame.servers.iter().filter(leads).count() > 1
     }
 }
 
@@ -53,12 +62,15 @@ pub(super) fn Plate(props: &Props) -> Html {
     };
     let metrics = &props.metrics;
     let id = row.id;
-    // That nobody follows it any more would answer the question that is open.
+    // That nobody follows it any more would answer the question that is open, unless another leader is in sight.
     let row = &ServerRow {
-        claims: row.claims && !desk.asks,
+        claims: row.claims && (!desk.asks || props.has_two_leaders()),
         ..row.clone()
     };
     let mut lines = lines(row, desk.lang);
+    if row.claims && desk.asks {
+        lines.truncate(1);
+    }
     if let (1, Some(short)) = (metrics.lines, short(row)) {
         lines[0] = short;
     }
@@ -166,6 +178,9 @@ fn running(row: &ServerRow, role: Role, lang: Lang) -> Vec<String> {
                 Some(leader) => words::follows(lang, leader),
             };
             match &row.sync {
+                Some(sync) if row.queued() > 0 => {
+                    vec![whom, sync.what.clone(), say::queued(lang, row.queued())]
+                }
                 Some(sync) => vec![whom, sync.what.clone(), sync.why.get(lang).to_owned()],
                 None if observes => vec![whom, phase, word(Word::NoVote)],
                 None => vec![whom, phase, words::at_epoch(lang, row.current)],

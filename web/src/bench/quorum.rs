@@ -1,10 +1,10 @@
-//! Quorum bars: one slot per voter in id order, and a tick where a majority begins.
+//! Quorum bars: one slot per voter, those with the write on disk first, and a tick that a majority reaches.
 //!
 //! The full one stands in the line under the lens; a compact one stands over each column whose fate
 //! is open. A slot's outline says how far a transaction has come there, a hatch that the voter is down.
 
 use yew::prelude::*;
-use zablab_view::frame::{Cell, CellState, ServerRow, Slot};
+use zablab_view::frame::{Cell, CellState, ServerRow, Slot, counted_first};
 
 /// The slots of one column.
 pub(super) fn slots(rows: &[ServerRow], cell: impl Fn(&ServerRow) -> Cell) -> Vec<Slot> {
@@ -32,7 +32,7 @@ pub(super) fn compact(slots: &[Slot], majority: u8, width: u32) -> Html {
     let tick = px(each * u32::from(majority));
     html! {
         <svg class="qmini" width={width.to_string()} height="9" aria-hidden="true">
-            { for slots.iter().enumerate().map(|(at, slot)| {
+            { for counted_first(slots, |it| it.durable).into_iter().enumerate().map(|(at, slot)| {
                 let x = px(each * at as u32 + 500);
                 let w = px(each.saturating_sub(1_500).max(2_000));
                 html! {<>

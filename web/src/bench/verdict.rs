@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 use zablab_view::Target;
-use zablab_view::frame::{CellState, Slot, Verdict};
+use zablab_view::frame::{CellState, Slot, Verdict, counted_first};
 
 use super::{bench_words as say, quorum};
 use crate::desk::{Desk, use_desk};
@@ -36,13 +36,13 @@ pub(super) fn VerdictLine(props: &Props) -> Html {
     }
 }
 
-/// One slot per voter, and a tick where a majority begins.
+/// One slot per voter, those with the write on disk first, and a tick that a majority reaches.
 fn bar(desk: &Desk, verdict: &Verdict) -> Html {
     let many = verdict.slots.len() > 5;
     let pitch: u32 = if many { 28 } else { 34 };
     let width = pitch * verdict.slots.len() as u32 + 8;
     let tick = u32::from(verdict.majority) * pitch;
-    let zx = verdict.zxid;
+    let (zx, slots) = (verdict.zxid, counted_first(&verdict.slots, |it| it.durable));
     let button = |slot: &Slot| {
         let id = slot.server;
         let name = say::slot(desk.lang, &id.to_string(), slot.durable, slot.down);
@@ -55,11 +55,11 @@ fn bar(desk: &Desk, verdict: &Verdict) -> Html {
     html! {
         <div class={classes!("quo", many.then_some("q28"))}>
             <svg width={width.to_string()} height="36" viewBox={format!("-4 -8 {width} 36")} aria-hidden="true">
-                { for verdict.slots.iter().enumerate().map(|(at, s)| slot(at as u32 * pitch, pitch - 3, s)) }
+                { for slots.iter().enumerate().map(|(at, s)| slot(at as u32 * pitch, pitch - 3, s)) }
                 <path class="qt" d={format!("M{tick} -7V27")} />
                 <path class="qtt" d={format!("M{} -7h8l-4 5Z", tick as i32 - 4)} />
             </svg>
-            <div class="qbtns">{ for verdict.slots.iter().map(button) }</div>
+            <div class="qbtns">{ for slots.iter().copied().map(button) }</div>
         </div>
     }
 }

@@ -36,6 +36,9 @@ crate::words::words! {
     Told: "and this server has answered the client", "并已由这台服务器向客户端返回成功";
     Missing: "not on this server", "这台服务器没有";
     Truncated: "cut off (TRUNC)", "被截断（TRUNC）";
+    Lost: "had an OK, and is lost", "曾返回成功，却已丢失";
+    GivenUp: "given up on purpose by a restore", "还原时主动放弃";
+    FullView: "The other marks are those of the full view.", "以下标记用于完整视图。";
     Messages: "Messages: shape and letter are the kind", "消息：形状与字母表示种类";
     Proposal: "PROPOSAL", "PROPOSAL，提案";
     Ack: "ACK: it is on my disk", "ACK：已在我的磁盘上";
@@ -50,8 +53,8 @@ crate::words::words! {
     Reply: "answer", "响应";
     Ping: "heartbeats (PING)", "心跳（PING）";
     Elsewhere: "Elsewhere", "其他";
-    LampGreen: "a guarantee holds", "检查项成立";
-    LampRed: "a guarantee is broken: click it", "检查项不成立：点击查看";
+    LampGreen: "the guarantees hold", "各项保证成立";
+    LampRed: "a guarantee is broken: click it", "有保证不成立：点击查看";
     Lens: "highlighted: the write that is not decided yet", "高亮列：去留未定的写入";
     Bytes: "bytes that survive a power loss, and bytes that do not", "断电后仍在的字节，与会丢失的字节";
     RealHead: "Real", "真实的部分";

@@ -52,7 +52,7 @@ fn servers() -> [(ServerRow, Word); 6] {
 }
 
 /// Class of an entry, its meaning.
-const ENTRIES: [(&str, Word); 7] = [
+const ENTRIES: [(&str, Word); 9] = [
     ("vol", Word::Proposed),
     ("dur", Word::Durable),
     ("com", Word::Committed),
@@ -60,6 +60,8 @@ const ENTRIES: [(&str, Word); 7] = [
     ("com", Word::Told),
     ("miss", Word::Missing),
     ("trunc", Word::Truncated),
+    ("miss", Word::Lost),
+    ("undone", Word::GivenUp),
 ];
 
 fn cell(class: &'static str, word: Word) -> Html {
@@ -69,6 +71,8 @@ fn cell(class: &'static str, word: Word) -> Html {
             if matches!(word, Word::Applied | Word::Told) { <rect class="bar" x="-13" y="5" width="26" height="4" rx="1" /> }
             if word == Word::Told { <path class="flag" d="M4 -9H13V0Z" /> }
             if word == Word::Truncated { <path class="strike" d="M-15 0H15" /> }
+            if word == Word::Lost { <path class="lostx" d="M-5-5 5 5M5-5-5 5" /> }
+            if word == Word::GivenUp { <path class="undo1" d="M-8 5 8-5" /> }
         </g></svg>
     }
 }

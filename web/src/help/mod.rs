@@ -45,7 +45,7 @@ pub(crate) fn Help(props: &Props) -> Html {
                 if calls > 0 {
                     <div class="hbody" tabindex="0" role="region" aria-label={Word::Help.get(lang)}>
                         <section><h3>{ Word::Marks.get(lang) }</h3>
-                            if desk.ui.view() == "story" { <h4>{ Word::Stage.get(lang) }</h4>{ explained(&STAGE) } }
+                            if desk.ui.view() == "story" { <h4>{ Word::Stage.get(lang) }</h4>{ explained(&STAGE) }<p class="hnote">{ Word::FullView.get(lang) }</p> }
                             { legend::legend(lang) }
                         </section>
                         <section class="keysof"><h3>{ Word::Keys.get(lang) }</h3>

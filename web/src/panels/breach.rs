@@ -1,84 +1,108 @@
-//! What is broken: the sentence, the assumption that did not hold, and the steps that show it.
+//! What broke first and why. The steps that show it, and what else is broken, are one press away.
 
 use yew::prelude::*;
 use zablab_lab::{Action, Breach};
-use zablab_view::Lang;
+use zablab_view::{Lang, guarantee};
 
-use crate::desk::{set_to, use_desk};
+use crate::desk::{Desk, set_to, use_desk};
+use crate::lab_handle::LabHandle;
 use crate::words::{self, Word};
 
 /// Properties of [`BreachCard`].
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
-    /// Those with a lamp first.
+    pub(crate) lab: LabHandle,
+    /// Those with a lamp first, and then in the order of time.
     pub(crate) breaches: Vec<Breach>,
     /// Steps shown.
     pub(crate) step: u64,
 }
 
-/// The card: one breach in full, the others by name.
+/// The card.
 #[component]
 pub(crate) fn BreachCard(props: &Props) -> Html {
     let desk = use_desk();
     let chosen = use_state(String::new);
-    let found = props.breaches.iter().find(|b| b.property == *chosen);
-    let Some(breach) = found.or(props.breaches.first()) else {
+    let is_safe_again = *use_memo(props.lab.clone(), |lab| {
+        lab.ask_mut(|lab| guarantee::is_safe_again(&lab.lamps(), || lab.ledger()))
+    });
+    let Some(first) = props.breaches.first() else {
         return Html::default();
     };
-    let others = props.breaches.iter().map(|other| {
+    let find = |is: &dyn Fn(&Breach) -> bool| props.breaches.iter().find(|it| is(it));
+    // The run pauses where a further guarantee breaks, and the card has to say why.
+    let just_now = find(&|it| it.at == props.step && it.lamp.is_some());
+    let breach = find(&|it| it.property == *chosen)
+        .or(just_now)
+        .unwrap_or(first);
+    let head = match (&breach.lamp, &breach.why) {
+        // No guarantee is broken, and what was done to a server explains it.
+        (None, Some(_)) => Word::SideEffect,
+        _ if is_safe_again => Word::BrokenEarlier,
+        _ if breach.at > first.at => Word::BrokenLater,
+        _ => Word::BrokenHead,
+    };
+    let tabs = props.breaches.iter().map(|other| {
         let onclick = set_to(&chosen, other.property.clone());
         html! {
             <button type="button" {onclick} aria-pressed={(other.property == breach.property).to_string()}
                 data-kind="breach" data-id={other.property.clone()}>{ name(desk.lang, other) }</button>
         }
     });
-    // No guarantee is broken, and what was done to a server explains it.
-    let head = match (&breach.lamp, &breach.why) {
-        (None, Some(_)) => Word::SideEffect,
-        _ => Word::BrokenHead,
+    let go = |id: &'static str, step: u64, words: String| {
+        html! {
+            if step != props.step {
+                <button type="button" class="btn" onclick={desk.ask(Action::Seek(step))} data-kind="breach" data-id={id}>{ words }</button>
+            }
+        }
     };
     html! {
-        <section class={classes!("breach", breach.lamp.is_none().then_some("quiet"))} role="alert"
-            data-kind="breach-card" data-id={breach.property.clone()}>
-            <div class="tabs">
-                <b>{ desk.word(head) }</b>
-                { for others }
-            </div>
-            <p class="bwhy">{ words::named(desk.lang, Word::ShouldHold, breach.title.get(desk.lang)) }</p>
+        <section class={classes!("breach", (first.lamp.is_none() || is_safe_again).then_some("quiet"))} role="alert"
+            data-kind="breach-card" data-id={breach.property.clone()} data-state={if is_safe_again { "over" } else { "broken" }}>
+            <p class="bname">{ words::named(desk.lang, head, &name(desk.lang, breach)) }</p>
             <p class="bwhat">
                 // Later it may be otherwise.
                 if breach.at != props.step { <span class="num">{ words::back_then(desk.lang, breach.at, &words::instant(breach.at_us)) }</span> }
                 { breach.what.get(desk.lang) }
+                if is_safe_again { { desk.lang.pick(" ", "") }<b>{ desk.word(Word::SafeAgain) }</b> }
             </p>
-            if let Some(why) = &breach.why { <p class="bwhy">{ why.get(desk.lang) }</p> }
-            <p class="bwhy">{ desk.word(Word::Witnesses) }</p>
-            <ol class="bwit">{ for breach.witness.iter().map(|line| {
-                let now = line.step + 1 == props.step;
-                html! {
-                    <li class={classes!(now.then_some("now"))}>
-                        <button type="button" onclick={desk.ask(Action::Seek(line.step + 1))}
-                            aria-current={now.then_some("step")} data-kind="witness" data-id={line.step.to_string()}>
-                            <span class="n">{ format!("#{}", line.step + 1) }</span>
-                            <span class="n">{ words::instant(line.at_us) }</span>
-                            <span>{ line.text.get(desk.lang) }</span>
-                        </button>
-                    </li>
-                }
-            }) }</ol>
-            // Away from the step that broke it, a way back.
-            if props.step != breach.at {
-                <button type="button" class="btn" onclick={desk.ask(Action::Seek(breach.at))} data-kind="breach" data-id="back">
-                    { words::back_to_break(desk.lang, breach.at) }
-                </button>
-            }
+            if let Some(why) = &breach.why { <p class="bwhy">{ words::named(desk.lang, Word::Cause, why.get(desk.lang)) }</p> }
+            <div class="bgo">
+                { go("back", breach.at, words::back_to_break(desk.lang, breach.at)) }
+                { for breach.cause_at.map(|at| go("cause", at, desk.word(Word::GoToCause).to_owned())) }
+            </div>
+            <details>
+                <summary data-kind="breach" data-id="details">{ desk.word(Word::Witnesses) }</summary>
+                if props.breaches.len() > 1 { <div class="tabs">{ for tabs }</div> }
+                <p class="bwhy">{ words::named(desk.lang, Word::ShouldHold, breach.title.get(desk.lang)) }</p>
+                { witnesses(&desk, breach, props.step) }
+            </details>
         </section>
     }
 }
 
-/// `I1 no OK is lost`.
+fn witnesses(desk: &Desk, breach: &Breach, step: u64) -> Html {
+    html! {
+        <ol class="bwit">{ for breach.witness.iter().map(|line| {
+            let now = line.step + 1 == step;
+            html! {
+                <li class={classes!(now.then_some("now"))}>
+                    <button type="button" onclick={desk.ask(Action::Seek(line.step + 1))}
+                        aria-current={now.then_some("step")} data-kind="witness" data-id={line.step.to_string()}>
+                        <span class="n">{ format!("#{}", line.step + 1) }</span>
+                        <span class="n">{ words::instant(line.at_us) }</span>
+                        <span>{ line.text.get(desk.lang) }</span>
+                    </button>
+                </li>
+            }
+        }) }</ol>
+    }
+}
+
+/// `I1 “commits are safe”`. Without the quotation marks the name would read as if it held.
 fn name(lang: Lang, breach: &Breach) -> String {
     let lamp = breach.lamp.as_deref().unwrap_or_default();
-    format!("{lamp} {}", breach.name.get(lang))
+    format!("{lamp} “{}”", breach.name.get(lang))
         .trim()
         .to_owned()
 }

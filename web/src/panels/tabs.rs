@@ -56,8 +56,13 @@ impl Panel {
     }
 }
 
-/// So many names stand there at first.
-const FIRST: usize = 5;
+/// So many names stand there at first. An embed is wide enough for the backups, too.
+const fn first(layout: Layout) -> usize {
+    match layout {
+        Layout::Embed => 6,
+        Layout::Cockpit | Layout::Phone => 5,
+    }
+}
 
 /// Properties of [`Tabs`].
 #[derive(PartialEq, Properties)]
@@ -78,7 +83,7 @@ pub(crate) fn Tabs(props: &Props) -> Html {
         .filter(|it| !cockpit || !own_place(it));
     let tab = |(at, panel): (usize, Panel)| {
         let (id, name) = panel.names();
-        let away = at >= FIRST && !*all && panel != props.shown;
+        let away = at >= first(desk.layout) && !*all && panel != props.shown;
         html! {
             <button type="button" aria-pressed={(panel == props.shown).to_string()} hidden={away}
                 onclick={props.on_show.reform(move |_| panel)} data-kind="tab" data-id={id}>

@@ -5,7 +5,7 @@
 use yew::prelude::*;
 use zablab_lab::{Action, Lab};
 use zablab_view::frame::{CellState, Slot};
-use zablab_view::ledger::{Fate, LedgerRow, LedgerView};
+use zablab_view::ledger::{Fate, Gone, LedgerRow, LedgerView};
 
 use super::piece::{line, piece, sign, span};
 use super::service_words::{self as words, Word};
@@ -46,7 +46,7 @@ fn summary(desk: &Desk, view: &LedgerView) -> Html {
     html! {
         <p class="svsum sums" data-kind="ledger" data-id="summary">
             { span("", confirmed) }
-            if !desk.asks { { piece(if view.lost > 0 { "b" } else { "span" }, "losses", lost.into()) } }
+            if !desk.asks { { piece(if view.lost > view.given_up { "b" } else { "span" }, "losses", lost.into()) } }
             { unknown.map(|unknown| span("", unknown)).unwrap_or_default() }
         </p>
     }
@@ -56,13 +56,18 @@ fn write(desk: &Desk, row: &LedgerRow) -> Html {
     let id = format!("{}/{}", row.name, row.entry);
     // What became of it would answer the question that is open.
     let class = if desk.asks { "veiled" } else { class(row) };
+    // Hosts still read it as lost, but a write that was given up on purpose is not drawn as a failure.
+    let look = match row.fate {
+        Fate::Lost(Gone::Declared) if !desk.asks => "never",
+        _ => class,
+    };
     let zxid = row
         .zxid
         .map_or_else(|| "–".to_owned(), |zxid| zxid.to_string());
     let (fate, place) = match desk.asks {
         true => (Html::default(), Word::AfterAnswer.get(desk.lang).to_owned()),
         false => (
-            html! {<>{ sign("lsign", class) }{ words::fate(desk.lang, row) }</>},
+            html! {<>{ sign("lsign", look) }{ words::fate(desk.lang, row) }</>},
             words::place(desk.lang, row),
         ),
     };
@@ -74,7 +79,7 @@ fn write(desk: &Desk, row: &LedgerRow) -> Html {
     let told = span("ltold", words::who_was_told(desk.lang, row));
     let told = piece("span", "lline", html! {<>{ told }{ slots(row) }</>});
     html! {
-        <li key={id.clone()} class={classes!("lrow", class)}>
+        <li key={id.clone()} class={classes!("lrow", look)}>
             <button type="button" onclick={desk.ask(Action::SeekTold(row.client, row.entry))}
                 data-kind="write" data-id={id} data-state={class}>
                 { span("lz", zxid) }

@@ -2,7 +2,7 @@
 //!
 //! ```text
 //!  ────┼─────────┼──────●───   the run
-//!   └b1 e1·4┘ ╵▨▨ RPO gap ▨    copied from here to there; up to here it reaches; what it lacks
+//!   └b1 e1·4┘ ╵▨▨ the gap ▨    copied from here to there; up to here it reaches; what it lacks
 //! ```
 //! The vault panel says the same in words, so the picture is hidden from who hears the page.
 

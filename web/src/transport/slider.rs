@@ -20,6 +20,8 @@ use crate::words as page;
 const AROUND: u32 = 720;
 /// Marks of one kind nearer than this, in pixels, are one mark.
 pub(super) const CLOSE: u64 = 4;
+/// The same for the round sign of a crash, which is this wide.
+const CRASH: u64 = 17;
 
 /// The slider; `sentence` is that of the step shown, for who cannot see the stage.
 pub(super) fn slider(desk: &Desk, t: &Transport, sentence: &str) -> Html {
@@ -122,7 +124,12 @@ fn named<'a>(desk: &Desk, t: &'a Transport) -> Vec<(&'a Mark, bool)> {
     let told = |mark: &&Mark| mark.kind == MarkKind::Beat || !hidden(mark);
     for mark in t.marks.iter().filter(told) {
         let before = last[mark.kind as usize].replace(at(mark));
-        if before.is_some_and(|before| at(mark) < before + CLOSE) && mark.kind != MarkKind::Beat {
+        let close = if mark.kind == MarkKind::Crash {
+            CRASH
+        } else {
+            CLOSE
+        };
+        if before.is_some_and(|before| at(mark) < before + close) && mark.kind != MarkKind::Beat {
             last[mark.kind as usize] = before;
             continue;
         }

@@ -46,7 +46,7 @@ crate::words::words! {
     Phase: "phase", "阶段";
     AboutPhase: "proposal, majority, commit, apply; round, epoch, sync", "提案、过半、提交、应用；轮次、纪元、同步";
     Notable: "notable", "要点";
-    AboutNotable: "leader, commit, truncation, crash, snapshot, guarantee", "领导者、提交、截断、宕机、快照、检查项";
+    AboutNotable: "leader, commit, truncation, crash, snapshot, guarantee", "领导者、提交、截断、宕机、快照、保证不成立";
     Chapter: "chapter", "章节";
     AboutChapter: "a moment that the script names", "脚本中命名的时刻";
 }

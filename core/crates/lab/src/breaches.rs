@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use super::events::events;
 use super::transport::EventLine;
+use zablab_sim::check::assumption::BrokenAssumption;
 use zablab_sim::check::verdict::LAMPS;
 use zablab_sim::check::{Property, Verdicts, Violation};
 use zablab_sim::history::Timeline;
@@ -28,6 +29,8 @@ pub struct Breach {
     pub what: Text,
     /// The assumption that did not hold; none means that the engine itself is wrong.
     pub why: Option<Text>,
+    /// The number of steps after which a disk was damaged, if that is the cause.
+    pub cause_at: Option<u64>,
     /// The step that broke it is the last of `at` steps.
     pub at: u64,
     /// When that was, in microseconds.
@@ -36,8 +39,8 @@ pub struct Breach {
     pub witness: Vec<EventLine>,
 }
 
-/// The breaches of the moment that is shown, those with a lamp first. Witnesses are found by replay, so they are looked up only
-/// when another property breaks.
+/// The breaches of the moment that is shown, those with a lamp first, and then in the order of time. Witnesses are found by
+/// replay, so they are looked up only when another property breaks.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Cache {
     key: Vec<(Property, StepId)>,
@@ -51,7 +54,7 @@ impl Cache {
         if key != self.key {
             let found = verdicts.violations().map(|v| described(v, timeline));
             let mut found: Vec<Breach> = found.collect();
-            found.order_by_key(|breach| (breach.lamp.is_none(), breach.lamp.clone()));
+            found.order_by_key(|breach| (breach.lamp.is_none(), breach.at, breach.lamp.clone()));
             self.shown = found.into();
             self.key = key;
         }
@@ -71,6 +74,10 @@ fn described(violation: &Violation, timeline: &Timeline) -> Breach {
         title: guarantee::sentence(violation.property),
         what: breach::what(&violation.what, world),
         why: violation.assumption.as_ref().map(breach::assumption),
+        cause_at: match &violation.assumption {
+            Some(BrokenAssumption::Damaged(damage)) => Some(damage.at.0 + 1),
+            _ => None,
+        },
         at: violation.at.0 + 1,
         at_us: timeline.index(violation.at.0).map_or(0, |brief| brief.at.0),
         witness: witness.collect(),

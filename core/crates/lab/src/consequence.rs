@@ -113,6 +113,13 @@ fn said(frame: &Frame, write: &FollowedView) -> Consequence {
     let up = electors(frame);
     let is_on_majority = have * 2 > usize::from(all);
     let (head, text) = match write.fate {
+        Fate::Lost(Gone::Declared) => (
+            text!("The restore gave up the write.", "还原时放弃了这次写入。"),
+            text!(
+                "It came after the moment that was restored.",
+                "它发生在还原到的时刻之后。"
+            ),
+        ),
         Fate::Lost(_) if knows_success(write) => (
             text!(
                 "The write is lost, although its client got an OK.",

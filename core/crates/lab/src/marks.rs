@@ -1,4 +1,4 @@
-//! What is marked on the slider: named moments, deaths, broken lamps, bookmarks, and where breakpoints
+//! What is marked on the slider: named moments, deaths, the first broken lamp, bookmarks, and where breakpoints
 //! are hit.
 
 use super::Lab;
@@ -35,6 +35,7 @@ impl Lab {
             let step = lamp.verdict.violation()?.at.0 + 1;
             Some(mark(step, MarkKind::Broken, Text::same(lamp.name)))
         });
+        let broken = broken.min_by_key(|mark| mark.step);
         let bookmarks = self.bookmarks().into_iter();
         let bookmarks = bookmarks.map(|it| mark(it.step, MarkKind::Bookmark, it.text));
         let mut marks: Vec<Mark> = beats.chain(deaths).chain(broken).chain(bookmarks).collect();

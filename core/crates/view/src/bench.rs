@@ -3,12 +3,10 @@
 use std::collections::BTreeSet;
 
 use super::followed::{Followed, ReadView};
-use super::frame::{
-    self, ByteScale, CellState, Columns, EnsembleView, Fold, Frame, Lamp, ServerRow, Zx,
-};
+use super::frame::{self, ByteScale, Columns, EnsembleView, Fold, Frame, Lamp, ServerRow, Zx};
 use super::log_index::LogIndex;
 use super::rows::Source;
-use super::writes::{Fate, Told, WriteState, Writes};
+use super::writes::{Fate, Gone, Told, WriteState, Writes};
 use super::{backup_transfers, clients, cover, phase, quorum, said, verdict, wire};
 use zablab_sim::protocol::zab::state::{Phase, Role};
 use zablab_sim::world::{Cause, Message, Outcome, Step, World};
@@ -55,7 +53,7 @@ impl Frame {
         let zxids = newest(&input, &sources, until, logs);
         let state = |zxid: &Zxid| writes.state(writes.named_by(*zxid), logs);
         let states: Vec<WriteState> = zxids.iter().map(state).collect();
-        let servers = rows(&sources, &zxids, &states, logs);
+        let servers = rows(writes, &sources, &zxids, &states, logs);
         let mut columns = columns(&input, &sources, &zxids, &states, &servers);
         let named = input.followed.and_then(|it| {
             let at = zxids.binary_search(&writes.record(it.id)?.zxid()).ok()?;
@@ -187,38 +185,40 @@ fn is_transaction(zxid: &Zxid) -> bool {
 }
 
 fn rows(
+    writes: &Writes<'_>,
     sources: &[Source<'_>],
     zxids: &[Zxid],
     states: &[WriteState],
     logs: &mut LogIndex,
 ) -> Vec<ServerRow> {
+    let folded = last_folded(sources, zxids).map(|last| last_that_counts(writes, last, logs));
     let row = |source: &Source<'_>| {
         let mut row = source.row();
         let columns = zxids.iter().zip(states);
         row.cells = columns
             .map(|(zxid, write)| source.cell(*zxid, write, logs))
             .collect();
-        // Older transactions are as far as the oldest one shown, which follows them.
-        if let (Some(first), Some(last)) = (zxids.first(), last_folded(sources, zxids)) {
-            row.fold.state = folded(source, last, row.cells[0].state);
-            row.fold.durable = source.is_durable_before(*first);
+        // A server that has only a part of the range lacks its end. [`ServerRow::reaches`] says how far it comes.
+        if let Some((zxid, write)) = &folded {
+            let end = source.cell(*zxid, write, logs);
+            if end.state.is_held() {
+                (row.fold.state, row.fold.durable) = (end.state, end.durable);
+            }
         }
         row
     };
     sources.iter().map(row).collect()
 }
 
-/// What a server holds of everything up to `last`: all of it, or it counts as missing. How far one
-/// comes that holds a part is in [`ServerRow::reaches`].
-fn folded(source: &Source<'_>, last: Zxid, at_next: CellState) -> CellState {
-    let applied = source.status().map(|status| status.applied);
-    let holds = at_next >= CellState::Durable
-        || source.tail.snapshot() >= Some(last)
-        || source.zxids().any(|zxid| zxid == last);
-    match applied {
-        Some(applied) if applied >= last => CellState::Applied,
-        _ if holds => CellState::Committed,
-        _ => CellState::Missing,
+/// The write that stands for all up to `last`. No server misses one that was dropped, so the last commit takes its place.
+fn last_that_counts(writes: &Writes<'_>, last: Zxid, logs: &mut LogIndex) -> (Zxid, WriteState) {
+    let mut at = |zxid| (zxid, writes.state(writes.named_by(zxid), logs));
+    let end = at(last);
+    let mut commits = writes.commits().all().iter().rev();
+    let is_before = |(step, zxid): &&(u64, Zxid)| *step <= writes.world().steps() && *zxid < last;
+    match end.1.fate {
+        Fate::Dropped(_) => commits.find(is_before).map_or(end, |(_, zxid)| at(*zxid)),
+        _ => end,
     }
 }
 
@@ -235,10 +235,9 @@ fn columns(
     // A column in which servers have another write is not crossed out.
     let has_rival = |at: usize| rows.iter().any(|row| row.cells[at].rival);
     let lost = all.filter(|at| states[*at].is_broken_promise() && !has_rival(*at));
+    let is_given_up = |at: &usize| states[*at].fate == Fate::Lost(Gone::Declared);
     let later = input.until.and_then(|until| later(sources, until));
-    let committed = input.writes.commits().newest(world.steps());
-    let is_undecided = zxids.last().is_some_and(|last| *last > committed)
-        || states.last().is_some_and(|last| last.fate == Fate::Open);
+    let is_undecided = states.last().is_some_and(|last| last.fate == Fate::Open);
     let lens = is_undecided && later.is_none();
     let statuses = || sources.iter().filter_map(Source::status);
     let has_leader = world.config().protocol.has_leader();
@@ -264,6 +263,7 @@ fn columns(
         later,
         open: open.collect(),
         lens: lens.then(|| zxids.len() - 1),
+        given_up: lost.clone().filter(is_given_up).collect(),
         lost: lost.collect(),
         leaders,
         next_epoch: (newest_epoch > last_epoch).then_some(newest_epoch),

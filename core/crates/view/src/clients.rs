@@ -14,7 +14,7 @@ use serde::Serialize;
 
 use super::caption;
 use super::log_index::LogIndex;
-use super::writes::{Told, WriteId, Writes};
+use super::writes::{Gone, Told, WriteId, Writes};
 use zablab_sim::protocol::zab::Peer;
 use zablab_sim::protocol::zab::broadcast::Leading;
 use zablab_sim::protocol::zab::peer::Part;
@@ -124,6 +124,8 @@ pub struct RequestView {
     pub read: Option<(String, ServerId)>,
     /// It got OK for a write that no server has any more.
     pub lost: bool,
+    /// It is lost because a restore gave it up on purpose.
+    pub given_up: bool,
 }
 
 /// What a client knows of its request.
@@ -213,7 +215,7 @@ pub(super) fn views(
             client,
             leading,
             step,
-            last_is_lost(writes, client, logs),
+            last_loss(writes, client, logs),
         )
     };
     world.clients().iter().map(view).collect()
@@ -221,13 +223,15 @@ pub(super) fn views(
 
 /// One client, without what became of its last write.
 pub(super) fn as_it_believes(world: &World, client: &world::Client) -> ClientView {
-    view(world, client, leading(world), None, false)
+    view(world, client, leading(world), None, None)
 }
 
-fn last_is_lost(writes: &Writes<'_>, client: &world::Client, logs: &mut LogIndex) -> bool {
+/// Why the newest write of a client is gone although it had an OK.
+fn last_loss(writes: &Writes<'_>, client: &world::Client, logs: &mut LogIndex) -> Option<Gone> {
     let last = client.history.len().saturating_sub(1);
     let id = WriteId::request(client.id, u32::try_from(last).unwrap_or(u32::MAX));
-    matches!(writes.told(id), Told::Ok(_)) && writes.state(id, logs).is_broken_promise()
+    let write = matches!(writes.told(id), Told::Ok(_)).then(|| writes.state(id, logs))?;
+    write.fate.gone().filter(|_| write.is_broken_promise())
 }
 
 /// The store, when the run uses it.
@@ -270,7 +274,7 @@ fn view(
     client: &world::Client,
     leading: Option<&Leading>,
     step: Option<&Step>,
-    lost: bool,
+    loss: Option<Gone>,
 ) -> ClientView {
     let newest = client.history.iter().rev().take(HISTORY);
     let unknown = newest
@@ -305,7 +309,8 @@ fn view(
             },
             outcome: outcome(&i.outcome),
             read: read(&i.outcome),
-            lost,
+            lost: loss.is_some(),
+            given_up: loss == Some(Gone::Declared),
         }),
         pending: count(client.pending()),
         unknown: count(unknown),
@@ -453,7 +458,7 @@ fn standing(running: &Running, session_over: bool) -> Text {
         }
         (RecipeState::Leaving, _) => text!("about to leave {path}", "准备离开 {path}"; path),
         (RecipeState::Done, _) => text!("done with {path}", "已用完 {path}"; path),
-        (RecipeState::Lost, _) => text!("out of {path}", "已失去 {path}"; path),
+        (RecipeState::Lost, _) => text!("out of {path}", "已退出 {path}"; path),
         (RecipeState::Failed, _) => text!("gave up {path}", "放弃 {path}"; path),
     }
 }

@@ -130,6 +130,8 @@ pub struct Columns {
     pub lens: Option<usize>,
     /// Indexes of writes that a client was told of and that are lost.
     pub lost: Vec<usize>,
+    /// Those among the lost that a restore gave up on purpose.
+    pub given_up: Vec<usize>,
     /// Who led the epochs, as far as anybody alive knows.
     pub leaders: Vec<(i64, ServerId)>,
     /// An epoch that has begun and has no transaction yet.
@@ -208,6 +210,14 @@ pub struct Slot {
     pub durable: bool,
     /// It does not run.
     pub down: bool,
+}
+
+/// Voters in the order of a bar with a mark after the first majority. Those that count come first, so that they reach the
+/// mark exactly when they are enough.
+pub fn counted_first<T>(voters: &[T], counts: impl Fn(&T) -> bool) -> Vec<&T> {
+    let (mut first, rest): (Vec<&T>, Vec<&T>) = voters.iter().partition(|it| counts(it));
+    first.extend(rest);
+    first
 }
 
 impl Slot {

@@ -2,7 +2,28 @@
 //! reports: on the page it would look like a server.
 
 use super::Text;
+use super::frame::Lamp;
+use super::ledger::LedgerView;
 use zablab_sim::check::Property;
+
+/// The guarantees that broke in the earliest step. Those that broke later may only be consequences of these.
+pub fn broken_first(lamps: &[Lamp]) -> Vec<&Lamp> {
+    let at = |lamp: &Lamp| lamp.broken.as_ref()?.witness.last().copied();
+    let first = lamps.iter().filter_map(at).min();
+    let is_first = |lamp: &&Lamp| first.is_some() && at(lamp) == first;
+    lamps.iter().filter(is_first).collect()
+}
+
+/// Whether committed writes were in danger and all are safe again. The checks keep a guarantee broken for the rest of a run,
+/// so they do not tell. Beside that guarantee only the one of a single leader may be broken, since the others are about data
+/// that may still be wrong.
+pub fn is_safe_again(lamps: &[Lamp], ledger: impl FnOnce() -> LedgerView) -> bool {
+    let broken = lamps.iter().filter(|lamp| lamp.broken.is_some());
+    let mut broken = broken.filter_map(|lamp| Property::from_name(&lamp.property));
+    broken.clone().any(|it| it == Property::S9)
+        && broken.all(|it| matches!(it, Property::S9 | Property::S1))
+        && Some(ledger()).is_some_and(|it| it.confirmed > 0 && it.kept == it.confirmed)
+}
 
 macro_rules! guarantees {
     ($($property:ident: $en:literal, $zh:literal => $sentence_en:literal, $sentence_zh:literal;)*) => {

@@ -34,7 +34,9 @@ pub struct LedgerView {
     pub more: u64,
     /// Writes that a client was told succeeded.
     pub confirmed: u64,
-    /// Those of them that are lost.
+    /// Those of them that a majority of disks holds.
+    pub kept: u64,
+    /// Those of the confirmed that are lost.
     pub lost: u64,
     /// Those of the lost that a restore gave up, as it had listed before.
     pub given_up: u64,
@@ -82,7 +84,10 @@ impl LedgerView {
         for it in &listed {
             let write = writes.of_request(it.client.id, it.entry, logs);
             match write.told {
-                Told::Ok(_) => view.confirmed += 1,
+                Told::Ok(_) => {
+                    view.confirmed += 1;
+                    view.kept += u64::from(write.fate == Fate::Kept);
+                }
                 _ => view.unknown += 1,
             }
             if write.is_broken_promise() {

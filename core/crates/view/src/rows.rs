@@ -72,7 +72,9 @@ impl<'a> Source<'a> {
 
     /// The epochs that it has accepted and joined. What the leader of the second had, it has.
     fn epochs(&self) -> (Epoch, Epoch) {
-        match self.status() {
+        // A process that was just started has not read its epoch files yet.
+        let is_unread = |it: &Status| it.role == Role::Looking && it.accepted == Epoch::default();
+        match self.status().filter(|it| !is_unread(it)) {
             Some(status) => (status.accepted, status.current),
             None => epochs::read(&self.host.disk, Zxid::ZERO, true).map_or_else(
                 |_| Default::default(),
@@ -128,14 +130,6 @@ impl<'a> Source<'a> {
             reaches: self.reaches().map(Into::into),
             disk: self.disk(),
         }
-    }
-
-    /// A power loss would leave what it holds of everything before `first`.
-    pub(super) fn is_durable_before(&self, first: Zxid) -> bool {
-        let mut older = self.tail.records.iter().rev().filter(|r| r.zxid < first);
-        older.next().is_some_and(|r| r.durable)
-            || self.tail.find(first).is_some_and(|it| it.durable)
-            || self.tail.durable_snapshot().is_some()
     }
 
     /// The newest transaction on this disk, forced or not.

@@ -57,6 +57,12 @@ pub struct ServerRow {
 }
 
 impl ServerRow {
+    /// How many of the writes shown it has received and not yet added to its log.
+    pub fn queued(&self) -> usize {
+        let waits = |cell: &&Cell| cell.state == CellState::Proposed && cell.record == InLog::No;
+        self.cells.iter().filter(waits).count()
+    }
+
     /// A follower in step that holds nothing: what a drawing or a test begins with.
     pub fn follower(id: ServerId) -> Self {
         Self {

@@ -21,6 +21,8 @@ pub struct Strip {
     pub open: Vec<usize>,
     /// Indexes among `columns` of those that were committed and are lost.
     pub lost: Vec<usize>,
+    /// Those among the lost that a restore gave up on purpose.
+    pub given_up: Vec<usize>,
     /// Index among `columns` of the one under the lens.
     pub lens: Option<usize>,
     /// Brackets over the columns, left to right.
@@ -71,6 +73,7 @@ impl Strip {
             later: columns.later,
             open: left(&columns.open),
             lost: left(&columns.lost),
+            given_up: left(&columns.given_up),
             lens: columns.lens.and_then(|lens| lens.checked_sub(skip)),
             epochs: brackets(&shown, &columns.leaders),
             next_epoch: columns.next_epoch,
@@ -90,6 +93,7 @@ impl Strip {
             later: None,
             open: Vec::new(),
             lost: Vec::new(),
+            given_up: Vec::new(),
             lens: Some(0),
             epochs: Vec::new(),
             next_epoch: None,

@@ -394,6 +394,9 @@ fn cost(toll: &DisasterCost) -> Text {
             "RPO 0: every write with an OK is still on some server.",
             "RPO 为 0：已返回成功的写入都还在某台服务器上。"
         ),
+        (_, Some(rpo)) if toll.undeclared == 0 => text!(
+            "RPO: the restore gave up {lost}, the last {last}.", "RPO：还原时放弃了 {lost}，即最后 {last} 的数据。"; lost = writes(count), last = length(rpo)
+        ),
         (_, Some(rpo)) => text!(
             "RPO: {lost} lost, the last {last}.", "RPO：丢失 {lost}，即最后 {last}。"; lost = writes(count), last = length(rpo)
         ),

@@ -52,6 +52,7 @@ fn stray(world: &World, write: &WriteState) -> Option<Text> {
 fn fact(world: &World, write: &WriteState) -> Text {
     let (held, all) = (write.durable_on.len(), world.config().ensemble.voters.len());
     match write.fate {
+        Fate::Lost(Gone::Declared) => text!("committed, but given up", "曾提交，现已放弃"),
         Fate::Lost(_) => text!(
             "committed, but lost; on {held} of {all} disks",
             "已提交却丢失；{held}/{all} 台已落盘";

@@ -88,8 +88,8 @@ crate::words::plurals! {
     backups(n: usize, bytes: &str): "{n} backup, {bytes} B" | "{n} backups, {bytes} B", "{n} 份备份，{bytes} B";
     /// What came after the newest backup.
     gap_after(n: u64, after: Zx, lost: &str):
-        "{n} write after {after} is in no backup (RPO gap){lost}" | "{n} writes after {after} are in no backup (RPO gap){lost}",
-        "{after} 之后有 {n} 个写入不在任何备份中（RPO 缺口）{lost}";
+        "{n} write after {after} is in no backup{lost}" | "{n} writes after {after} are in no backup{lost}",
+        "{after} 之后有 {n} 个写入不在任何备份中{lost}";
 }
 
 /// What a plan means, whatever the drill shows.
@@ -275,12 +275,12 @@ pub(super) fn gap(lang: Lang, gap: GapView, lost: usize) -> String {
     };
     match (after.counter, count) {
         (0, 1) => {
-            say!(lang, "the only write is in no usable backup (RPO gap){lost}", "全部 1 个写入都不在可用的备份中（RPO 缺口）{lost}"; lost)
+            say!(lang, "the only write is in no usable backup{lost}", "全部 1 个写入都不在可用的备份中{lost}"; lost)
         }
         (0, _) => say!(
             lang,
-            "all {count} writes are in no usable backup (RPO gap){lost}",
-            "全部 {count} 个写入都不在可用的备份中（RPO 缺口）{lost}";
+            "all {count} writes are in no usable backup{lost}",
+            "全部 {count} 个写入都不在可用的备份中{lost}";
             count, lost
         ),
         _ => gap_after(lang, count, after, &lost),

@@ -276,16 +276,25 @@ fn what_was_purged_from_the_logs_is_still_held_by_the_snapshots() {
 }
 
 #[test]
-fn a_write_that_a_restore_left_out_stays_in_the_picture_as_lost() {
+fn a_write_that_a_restore_left_out_stays_in_the_picture_as_given_up() {
     let mut lab = Lab::open(Some("safe-restore"));
     let frame = at_beat(&mut lab, "serves");
     let request = frame.clients[0].request.as_ref().expect("it has asked");
     assert_eq!(request.text, "create /final");
-    assert!(request.lost, "{request:?}");
+    assert!(request.lost && request.given_up, "{request:?}");
     assert_eq!(frame.columns.lost.len(), 1, "{:?}", frame.columns);
+    assert_eq!(frame.columns.given_up, frame.columns.lost);
     let verdict = frame.verdict.as_ref().expect("there are writes");
     let fact = verdict.fact.en.as_str();
-    assert!(fact.starts_with("committed, but lost"), "{verdict:?}");
+    assert_eq!(fact, "committed, but given up", "{verdict:?}");
+}
+
+#[test]
+fn a_write_that_waits_for_the_log_is_counted_as_queued() {
+    let mut lab = Lab::open(Some("queued-history"));
+    let frame = at_beat(&mut lab, "queued");
+    let queued: Vec<usize> = frame.servers.iter().map(|row| row.queued()).collect();
+    assert_eq!(queued, [1, 0, 0]);
 }
 
 #[test]
