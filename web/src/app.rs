@@ -32,8 +32,10 @@ pub use self::story_state::Tell;
 use self::time::Time;
 use crate::bench::Definitions;
 use crate::desk::{Desk, Layout, window_size};
+use crate::figure::Figures;
 use crate::gallery::note_done;
 use crate::host::{self, Asked};
+use crate::lab_handle::LabHandle;
 use crate::listen::listeners;
 use crate::motion::is_still;
 use crate::panels::{Panel, sentences};
@@ -356,7 +358,7 @@ impl Component for App {
         html! {
             <ContextProvider<Desk> context={desk}>
                 <Definitions />
-                { inside }
+                <Figures lab={LabHandle::new(&self.lab, |_| ())}>{ inside }</Figures>
             </ContextProvider<Desk>>
         }
     }

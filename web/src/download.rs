@@ -69,7 +69,8 @@ pub(crate) fn gzip() -> Result<(ReadableStream, WritableStream), JsValue> {
     ))
 }
 
-fn save(blob: &Blob, name: &str) -> Result<(), JsValue> {
+/// Offers what the browser has made.
+pub(crate) fn save(blob: &Blob, name: &str) -> Result<(), JsValue> {
     let link = gloo_utils::document().create_element("a")?;
     let address = Url::create_object_url_with_blob(blob)?;
     link.set_attribute("href", &address)?;

@@ -22,6 +22,7 @@
 //! still      the story as plain HTML           single     the page as one file
 //! scorm      that file for a learning platform     callback   closures with clones of what they use
 //! own_files  the served files that go into it     stage      the picture of a story, mounted
+//! figure     that picture as a file, or on paper
 //! ```
 
 #[macro_use]
@@ -34,6 +35,7 @@ mod app;
 mod bench;
 mod desk;
 mod download;
+mod figure;
 mod focus;
 mod gallery;
 mod help;

@@ -6,7 +6,7 @@
 use js_sys::{Array, Uint8Array, WebAssembly};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{Element, Response, Url};
+use web_sys::{CssStyleSheet, Element, Response, Url};
 
 /// Why there is no copy.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -31,6 +31,20 @@ pub(crate) async fn style() -> Result<String, Failure> {
     }
     let whole = Some(all).filter(|all| !all.is_empty());
     whole.ok_or_else(|| missing("*.css"))
+}
+
+/// The rules of the page's style sheets as the browser holds them, without a request.
+pub(crate) fn rules() -> String {
+    let mut text = String::new();
+    for sheet in Array::from(&gloo_utils::document().style_sheets()).iter() {
+        // The sheet of an extension may not be read.
+        let rules = sheet.unchecked_ref::<CssStyleSheet>().css_rules();
+        if let Ok(rules) = rules {
+            let rules = (0..rules.length()).filter_map(|at| rules.item(at));
+            text.extend(rules.map(|rule| rule.css_text()));
+        }
+    }
+    text
 }
 
 /// The script that binds the wasm to the browser.

@@ -1,5 +1,6 @@
 //! "Share": the moment and the language are chosen once; below stands what comes of them, each with one button.
 
+use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
@@ -7,8 +8,9 @@ use yew::prelude::*;
 use zablab_lab::LINK_MAX;
 use zablab_view::{Lang, Text};
 
-use crate::desk::use_desk;
+use crate::desk::{set_to, use_desk};
 use crate::download;
+use crate::figure::Chooser;
 use crate::icon::Icon;
 use crate::own_files::Failure;
 use crate::scorm;
@@ -34,6 +36,9 @@ crate::words::words! {
     AboutFile: "opens with a double click, also without internet", "双击即可打开，无需联网";
     Platform: "Learning platform", "学习平台";
     AboutPlatform: "a zip (SCORM 1.2) for Moodle and others; always starts at the beginning", "zip 包（SCORM 1.2），用于 Moodle 等，总是从头开始";
+    Picture: "Picture", "图片";
+    AboutPicture: "this moment, a sequence chart or an animation, for slides and papers", "此刻的画面、时序图或动画，用于幻灯片和论文";
+    Choose: "Choose…", "选择……";
     TooLong: "This run is too long for a link. Save it as a file.", "这次运行太长，放不进链接。请保存为文件。";
     NotServed: "You opened this page from a file, so a link would not work for others. Send a file instead.",
         "这个页面是从本地文件打开的，链接对别人无效。请改为发送文件。";
@@ -89,6 +94,16 @@ pub(crate) fn Share(props: &Props) -> Html {
     let node = use_sheet(*opened);
     let wanted = use_state(Wanted::default);
     let done = use_state(|| None::<Outcome>);
+    let is_picture = use_state(|| false);
+    // An animation must not play on, or be recorded, in a sheet that is closed.
+    use_effect_with((node.clone(), is_picture.setter()), |(node, is_picture)| {
+        let is_picture = is_picture.clone();
+        let closed = move |_: &Event| is_picture.set(false);
+        let listener = node
+            .get()
+            .map(|it| EventListener::new(&it, "close", closed));
+        move || drop(listener)
+    });
     let onclick = callback!([opened, done], move |_: MouseEvent| {
         done.set(None);
         opened.set(*opened + 1);
@@ -98,17 +113,17 @@ pub(crate) fn Share(props: &Props) -> Html {
         html! {<>
             <button type="button" class="tool i" {onclick} aria-haspopup="dialog" title={name} data-kind="tool" data-id="share">
                 { Icon::Share.html() }<span class="sr">{ name }</span></button>
-            <Sheet {node} id="share" title={name}>{ inside }</Sheet>
+            <Sheet {node} id="share" title={if *is_picture { Word::Picture.get(lang) } else { name }}>{ inside }</Sheet>
         </>}
     };
     if *opened == 0 {
         return sheet(Html::default());
     }
+    if *is_picture {
+        return sheet(html! { <Chooser lang={wanted.lang.unwrap_or(lang)} /> });
+    }
     let title = props.title.get(lang);
     let link = props.address.emit(*wanted);
-    if link.is_empty() {
-        return sheet(html! { <p>{ desk.word(Page::LinkWithoutDisks) }</p> });
-    }
     let framed = props.address.emit(Wanted {
         embed: true,
         ..*wanted
@@ -125,7 +140,7 @@ pub(crate) fn Share(props: &Props) -> Html {
             done.set(None);
             wanted.set(to);
         };
-        html! { <button type="button" aria-pressed={on.to_string()} {onclick} data-kind="share-choice" data-id={id}>{ label }</button> }
+        (id, label, on, Callback::from(onclick))
     };
     let starts = |begin: bool| Wanted { begin, ..*wanted };
     let speaks = |lang: Option<Lang>| Wanted { lang, ..*wanted };
@@ -140,6 +155,13 @@ pub(crate) fn Share(props: &Props) -> Html {
                 <button type="button" class="btn" {onclick} data-kind="share" data-id={id}>{ said.get(lang) }</button></li>
         }
     };
+    let words = [Word::Picture, Word::AboutPicture, Word::Choose];
+    let picture = row("picture", words, Html::default(), set_to(&is_picture, true));
+    if link.is_empty() {
+        return sheet(
+            html! { <ul class="shlist"><li>{ desk.word(Page::LinkWithoutDisks) }</li>{ picture }</ul> },
+        );
+    }
     let text = |id: &'static str, head: Word, about: Word, text: String| {
         let field = format!("share-{id}");
         let copy = copy(field.clone(), text.clone(), id, done.setter());
@@ -167,13 +189,15 @@ pub(crate) fn Share(props: &Props) -> Html {
     let reason = done.as_ref().and_then(|outcome| outcome.reason.as_deref());
     sheet(html! {<>
         <div class="shopts">
-            <div><span>{ Word::StartsAt.get(lang) }</span><div class="conf" role="group" aria-label={Word::StartsAt.get(lang)}>
-                { choice("begin", Word::Beginning.get(lang), starts(true)) }
-                { choice("here", Word::ThisMoment.get(lang), starts(false)) }</div></div>
-            <div><span>{ Word::Language.get(lang) }</span><div class="conf" role="group" aria-label={Word::Language.get(lang)}>
-                { choice("reader", Word::Readers.get(lang), speaks(None)) }
-                { choice("en", "English", speaks(Some(Lang::En))) }
-                { choice("zh", "中文", speaks(Some(Lang::Zh))) }</div></div>
+            { choices(Word::StartsAt.get(lang), "share-choice", vec![
+                choice("begin", Word::Beginning.get(lang), starts(true)),
+                choice("here", Word::ThisMoment.get(lang), starts(false)),
+            ]) }
+            { choices(Word::Language.get(lang), "share-choice", vec![
+                choice("reader", Word::Readers.get(lang), speaks(None)),
+                choice("en", "English", speaks(Some(Lang::En))),
+                choice("zh", "中文", speaks(Some(Lang::Zh))),
+            ]) }
         </div>
         <ul class="shlist">
             if !link.starts_with("http") {
@@ -185,11 +209,23 @@ pub(crate) fn Share(props: &Props) -> Html {
             } else {
                 <li>{ Word::TooLong.get(lang) }</li>
             }
+            { picture }
             { file("file", Word::OneFile, Word::AboutFile, *wanted) }
             { file("platform", Word::Platform, Word::AboutPlatform, package) }
         </ul>
         <p class={classes!("soft", reason.map(|_| "failed"))} role="status">{ reason.unwrap_or(word.get(lang)) }</p>
     </>})
+}
+
+/// A button in a row of choices: its id, its label, whether it is chosen, and what a press does.
+type Choice = (&'static str, &'static str, bool, Callback<MouseEvent>);
+
+/// Buttons of which one is chosen, below their heading. `kind` is their `data-kind`.
+pub(crate) fn choices(head: &'static str, kind: &'static str, all: Vec<Choice>) -> Html {
+    let button = |(id, label, on, onclick): Choice| {
+        html! { <button type="button" aria-pressed={on.to_string()} {onclick} data-kind={kind} data-id={id}>{ label }</button> }
+    };
+    html! { <div><span>{ head }</span><div class="conf" role="group" aria-label={head}>{ for all.into_iter().map(button) }</div></div> }
 }
 
 type Done = UseStateSetter<Option<Outcome>>;
@@ -218,7 +254,7 @@ fn save(saved: Saved, id: &'static str, lang: Lang, done: Done) -> Callback<Mous
         done.set(Outcome::fine(id, Word::Saving));
         spawn_local(async move {
             let zipped = id == "platform";
-            let name = name(&saved.title) + if zipped { ".zip" } else { ".html" };
+            let name = file_name(&saved.title) + if zipped { ".zip" } else { ".html" };
             let (word, reason) = match write(&saved, &name, zipped).await {
                 Ok(()) => (Word::Saved, None),
                 Err(Failure::Missing(file)) => (Word::Failed, Some(not_delivered(lang, &file))),
@@ -239,7 +275,7 @@ async fn write(saved: &Saved, name: &str, zipped: bool) -> Result<(), Failure> {
 }
 
 /// The name of the file: that of the lesson, without signs that a disk refuses.
-fn name(title: &str) -> String {
+pub(crate) fn file_name(title: &str) -> String {
     let words = title.split(|sign: char| !sign.is_alphanumeric());
     let words: Vec<&str> = words.filter(|word| !word.is_empty()).collect();
     words.join("-")

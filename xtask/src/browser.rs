@@ -1,4 +1,4 @@
-//! What the tests in a browser need: Chromium, chromedriver, fonts, axe-core.
+//! What the tests in a browser need: Chromium, chromedriver, fonts, axe-core, and rsvg-convert as a second reader of SVG.
 //!
 //! As root on Debian (a build server, a container) they are installed here. On a person's machine
 //! nothing is installed without being asked: the exact command is printed instead.
@@ -27,6 +27,9 @@ pub(crate) const HEADLESS: [&str; 8] = [
 
 /// Chromium and chromedriver are on this machine afterwards.
 pub(crate) fn chromium() -> Result<(), Stop> {
+    if root_on_debian() && places::on_path("rsvg-convert").is_none() {
+        apt_get(&["librsvg2-bin"])?;
+    }
     if chromium_is_here() && chinese_font_is_here() {
         return Ok(());
     }

@@ -19,10 +19,12 @@
 //! serve    trunk serve
 //! test     the steps of a test run, their order and their times
 //! shot     pictures of the page, and its figures
+//! animation  the picture at the top of the README
 //! fuzz     changed inputs for every parser
 //! judge    ZooKeeper's own specification
 //! ```
 
+mod animation;
 mod browser;
 mod dist;
 mod fuzz;
@@ -59,6 +61,7 @@ cargo xtask <task>
   bench-page [options]                       the page's figures beside their budgets (bench-page --help)
   screenshots [options]                      pictures of the moments that matter, in target/screenshots/
   stills                                     what stands on the page before its code is there
+  animation                                  the animations at the top of the READMEs
 ";
 
 fn main() -> ExitCode {
@@ -73,6 +76,7 @@ fn main() -> ExitCode {
         "build" => page::run(rest),
         "dist" => dist::run(rest),
         "setup" => tools::run(rest),
+        "animation" => animation::run(rest),
         "fuzz" => fuzz::run(rest),
         "judge" => judge::run(rest),
         "shot" => shot::run("page-shot", rest),

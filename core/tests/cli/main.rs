@@ -3,6 +3,7 @@
 
 mod backup;
 mod datadirs;
+mod figure;
 mod layouts;
 mod oracle;
 mod program;

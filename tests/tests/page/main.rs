@@ -10,6 +10,7 @@ mod disk_pane;
 mod disks;
 mod examples;
 mod faults;
+mod figure;
 mod first;
 mod fit;
 mod framed;

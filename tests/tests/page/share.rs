@@ -9,7 +9,7 @@ use zablab_tests::browser::{Page, Site, View, in_browser};
 use super::{assert_sound, of};
 
 /// What would be saved is kept instead, in letters.
-const KEEP: &str = "(() => { const make = URL.createObjectURL;
+pub(super) const KEEP: &str = "(() => { const make = URL.createObjectURL;
     URL.createObjectURL = blob => {
         const reader = new FileReader();
         reader.onload = () => { window.saved = reader.result.split(',')[1]; };
@@ -23,6 +23,11 @@ pub(super) async fn saved(page: &Page, id: &str) -> Vec<u8> {
     page.value(KEEP).await;
     page.press("tool", "share").await;
     page.press("share", id).await;
+    kept(page).await
+}
+
+/// What was saved since [`KEEP`].
+pub(super) async fn kept(page: &Page) -> Vec<u8> {
     page.wait_until("typeof window.saved === 'string'").await;
     let letters = page.value("window.saved").await;
     let letters = letters.as_str().expect("a text");

@@ -39,7 +39,7 @@ pub(crate) fn Top(props: &Props) -> Html {
             <span class="tag">{ Word::Tag.get(desk.lang) }</span>
             <div class="tools">
                 <Gallery scenario={props.scenario.clone()} label={Word::AllLessons.get(desk.lang)} />
-                if props.size != Size::Phone { <Share title={props.title.clone()} address={props.address.clone()} /> }
+                <Share title={props.title.clone()} address={props.address.clone()} />
                 <button type="button" class="tool" onclick={props.on_lang.clone()} lang={desk.lang.other().tag()}
                     data-kind="tool" data-id="lang">{ desk.word(Page::OtherLanguage) }</button>
                 { icon_button("tool", Icon::Theme.html(), desk.word(Page::Theme), "tool", "theme", props.on_theme.clone()) }

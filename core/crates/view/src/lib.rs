@@ -10,6 +10,7 @@
 //!   Step ──► caption ──► Text               one sentence per thing that happened
 //!   Timeline ──► moves ──► Move              like events together, each with one line
 //!   Move, Writes ──► stage ──► Picture      the picture of a story, as SVG
+//!   Shot, CSS ──► figure ──► Svg            that picture as a file: a moment, a sequence chart, an animation
 //!   Violation ──► breach ──► Text         what is wrong, and which assumption did not hold
 //!   Step ──► text                       the captions, messages and bytes as lines
 //!   Target                                  a name for what a reader points at
@@ -37,6 +38,7 @@ pub mod cover;
 pub mod difference;
 pub mod disk;
 mod election_step;
+pub mod figure;
 pub mod findings;
 pub mod followed;
 pub mod frame;

@@ -13,6 +13,7 @@ mod data_dir;
 mod diff;
 mod earlier;
 mod export;
+mod figure;
 mod inspect;
 mod layout;
 mod lesson;
@@ -59,6 +60,7 @@ fn carry_out(verb: Verb) -> Result<bool, Failure> {
         Verb::Replay(options) => replay::run(&options),
         Verb::Boot(options) => boot::run(&options),
         Verb::Export(options) => export::run(&options),
+        Verb::Figure(options) => figure::run(&options),
         Verb::Inspect(options) => inspect::run(&options),
         Verb::Diff(options) => diff::run(&options),
         Verb::Recover(options) => recover::run(&options),

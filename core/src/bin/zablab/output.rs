@@ -44,8 +44,8 @@ pub struct Script {
     pub show: Show,
 }
 
-/// Reads and parses a script; errors look like `file:line:column: message`.
-pub fn read_script(path: &Path) -> Result<Script, Failure> {
+/// The bytes of a script, or enough of them for the parser to refuse it.
+pub fn script_bytes(path: &Path) -> Result<Vec<u8>, Failure> {
     let name = path.display();
     let file = File::open(path).map_err(|e| Failure::Input(format!("{name}: {e}")))?;
     let mut bytes = Vec::new();
@@ -54,6 +54,12 @@ pub fn read_script(path: &Path) -> Result<Script, Failure> {
     limited
         .read_to_end(&mut bytes)
         .map_err(|e| Failure::Input(format!("{name}: {e}")))?;
+    Ok(bytes)
+}
+
+/// Reads and parses a script; errors look like `file:line:column: message`.
+pub fn read_script(path: &Path) -> Result<Script, Failure> {
+    let bytes = script_bytes(path)?;
     let program = parse_bytes(&bytes).map_err(|e| bad_script(path, &e))?;
     let text = decode_any(&bytes);
     let show = Show::of_script(&text, &program).map_err(|e| bad_script(path, &e))?;

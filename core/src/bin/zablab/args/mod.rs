@@ -16,9 +16,11 @@ use crate::output::Failure;
 
 mod backup;
 mod disks;
+mod figure;
 
 pub use backup::{BackupVerb, ListOptions, RestoreOptions, TakeOptions, VerifyOptions};
 pub use disks::{BootOptions, DiffOptions, ExportOptions, InspectOptions, RecoverOptions, Servers};
+pub use figure::{FigureKind, FigureOptions};
 
 /// What `--help` prints.
 pub const HELP: &str = "\
@@ -33,6 +35,15 @@ usage: zablab VERB [options]
       --verbose          every message, every disk write, every small choice
       --show KIND,...    these kinds of lines besides the notable ones:
                          vote message disk apply choice request link detail
+  figure FILE.zab|ID   a picture of a script or a built-in scenario, as an SVG that needs nothing else
+      --out FILE.svg     where to
+      --at MOMENT        a beat, or 3.2s, t=14, commit:1.3, crash:S1; the last beat without it
+      --chart            the moves up to there as a numbered sequence chart
+      --animate          those moves as an animation
+      --from MOMENT      where they begin; the beat before without it
+      --lang L           en (default), zh-CN
+      --grey             greys instead of colours
+      --no-caption       without the title and the text
   recover DIR          recover one real version-2 directory, or its parent, without changing it
       --as PROFILE       the judgement of 3.8.0 (default), 3.9.4, zablab
       --log-dir D        where the log is, when it is not in DIR too; DIR:D says the same
@@ -106,9 +117,9 @@ exit: 0 reached its result, 1 an expectation, check or comparison failed, 2 bad 
 ";
 
 /// Verbs that this version has.
-const BUILT: [&str; 12] = [
+const BUILT: [&str; 13] = [
     "run", "recover", "boot", "export", "inspect", "diff", "replay", "swarm", "shrink", "bench",
-    "backup", "lesson",
+    "backup", "lesson", "figure",
 ];
 
 /// A verb with its options.
@@ -128,6 +139,8 @@ pub enum Verb {
     Boot(BootOptions),
     /// `export`.
     Export(ExportOptions),
+    /// `figure`.
+    Figure(FigureOptions),
     /// `inspect`.
     Inspect(InspectOptions),
     /// `diff`.
@@ -237,6 +250,7 @@ pub fn parse(args: impl IntoIterator<Item = OsString>) -> Result<Verb, Failure> 
         "recover" => disks::recover(parser),
         "boot" => disks::boot(parser),
         "export" => disks::export(parser),
+        "figure" => figure::parse(parser),
         "inspect" => disks::inspect(parser),
         "diff" => disks::diff(parser),
         "swarm" => swarm(parser),

@@ -1,0 +1,323 @@
+//! Moves as a sequence chart. The wires straighten into numbered rows, time runs down to the servers, and the lines of the
+//! moves are the legend.
+
+use super::layout::{MARGIN, Part, STAGE, Type, markup};
+use super::{Figure, Moment, Svg};
+use crate::stage::geometry::{Area, Coarse, area, point, within};
+use crate::stage::marks::role_words;
+use crate::stage::svg::Canvas;
+use crate::stage::tag::Tag;
+use crate::stage::width::{bold, regular};
+use crate::stage::{Animation, Course, Group, Send, Shot};
+use zablab_sim::world::End;
+
+const LEGEND: Type = Type(19.0);
+/// The room for the numbers, at the left.
+const GUTTER: f32 = 44.0;
+/// The distance between the lifelines of clients that have no place beside the servers.
+const CLIENT: f32 = 150.0;
+/// The length of an arrowhead.
+const HEAD: f32 = 12.0;
+
+/// The part above the servers, in the units of their stage.
+struct Chart<'a> {
+    stage: &'a Animation,
+    /// From left to right, each with its name.
+    lifelines: Vec<(End, f32, String)>,
+    /// Its left and right edge.
+    edges: (f32, f32),
+    /// Where the next row begins.
+    y: f32,
+    /// What lies behind the lifelines, and what before them.
+    bands: Canvas,
+    rows: Canvas,
+}
+
+pub(super) fn of(figure: &Figure, moments: &[Moment]) -> Option<Svg> {
+    let shots = moments.iter().map(|it| &*it.shot);
+    let shots: Vec<&Shot> = shots.filter(|it| !it.is_still()).collect();
+    let stage = shots
+        .last()?
+        .animation(STAGE.0 as u32, STAGE.1 as u32, figure.lang);
+    let mut chart = Chart::new(&stage, &shots, figure);
+    let lines: Vec<&str> = shots.iter().map(|it| it.line.get(figure.lang)).collect();
+    for (nth, shot) in shots.iter().enumerate() {
+        chart.add_move(shot, nth + 1, nth + 1 == shots.len(), figure);
+    }
+    let (left, right) = chart.edges;
+    let (mut words, width) = (Canvas::default(), right - left + 2.0 * MARGIN);
+    let mut top = figure.head(&mut words, width) + MARGIN / 2.0;
+    // The first of two runs may follow other rules than ZooKeeper's, so it is named even without a caption.
+    if let Some(([name, _], _)) = &moments[0].beside {
+        top += LEGEND.write(
+            &mut words,
+            name.get(figure.lang),
+            area(MARGIN, top, right - left, 0.0),
+        );
+    }
+    let (picture, height) = chart.on_servers();
+    let mut bottom = top + height + MARGIN / 2.0;
+    if figure.has_caption {
+        let place = area(MARGIN, bottom, right - left, 0.0);
+        bottom += legend(&mut words, &lines, place) + MARGIN / 2.0;
+    }
+    let corner = point(MARGIN - left, top);
+    let body = format!(
+        r#"{}<g transform="translate({corner})">{picture}</g>"#,
+        words.content()
+    );
+    Some(figure.file((width, bottom), &lines.join(" "), &body))
+}
+
+/// Writes the numbered lines in two columns, and gives their height.
+fn legend(c: &mut Canvas, lines: &[&str], place: Area) -> f32 {
+    let (width, between) = (place.width / 2.0, 8.0);
+    let room = width - GUTTER - MARGIN;
+    let height = |line: &str| LEGEND.lines(line, room).len() as f32 * LEGEND.line() + between;
+    let all: f32 = lines.iter().map(|it| height(it)).sum();
+    let mut heights = [0.0_f32; 2];
+    for (nth, line) in lines.iter().enumerate() {
+        let column = usize::from(heights[1] > 0.0 || heights[0] + height(line) / 2.0 > all / 2.0);
+        let (x, y) = (place.x + width * column as f32, place.y + heights[column]);
+        number(c, nth + 1, (x, y + LEGEND.line() / 2.0));
+        heights[column] += LEGEND.write(c, line, area(x + GUTTER, y, room, 0.0)) + between;
+    }
+    heights[0].max(heights[1])
+}
+
+/// The number of a move, in the gutter that begins at `x`.
+fn number(c: &mut Canvas, number: usize, (x, y): (f32, f32)) {
+    let center = point(x + GUTTER / 2.0, y);
+    c.circle(center, 13.0, "fill-ink");
+    c.centered(center, &number.to_string(), bold(15.0), "text-reverse");
+}
+
+impl<'a> Chart<'a> {
+    fn new(stage: &'a Animation, shots: &[&Shot], figure: &Figure) -> Self {
+        let (columns, is_above) = (&stage.columns, stage.plan.clients_above.is_some());
+        let mut lifelines: Vec<(End, f32, String)> = Vec::new();
+        let mut left = if is_above { CLIENT * 0.8 } else { 0.0 };
+        for scene in shots.iter().map(|it| it.scene()) {
+            let servers = scene.state.servers.iter().map(|it| End::Server(it.id));
+            for end in servers.chain(scene.sends.iter().flat_map(|it| [it.from, it.to])) {
+                if lifelines.iter().any(|(it, ..)| *it == end) {
+                    continue;
+                }
+                let (x, name) = match end {
+                    End::Server(id) => (columns.server(id).map(|it| it.middle()), id.to_string()),
+                    End::Client(id) => {
+                        let seat = columns.client(id).filter(|_| !is_above);
+                        let person = scene.people.iter().find(|it| it.id == id);
+                        let name = person.map_or("", |it| it.name.get(figure.lang));
+                        (
+                            seat.map(|it| it.area.x + it.area.width / 2.0),
+                            name.to_owned(),
+                        )
+                    }
+                };
+                let x = x.unwrap_or_else(|| {
+                    left -= CLIENT;
+                    left + CLIENT / 2.0
+                });
+                lifelines.insert(lifelines.partition_point(|it| it.1 < x), (end, x, name));
+            }
+        }
+        Self {
+            stage,
+            lifelines,
+            edges: (left.min(0.0) - GUTTER, stage.area().width),
+            y: stage.plan.metrics.tag,
+            bands: Canvas::default(),
+            rows: Canvas::default(),
+        }
+    }
+
+    fn x(&self, end: End) -> f32 {
+        let lifeline = self.lifelines.iter().find(|(it, ..)| *it == end);
+        lifeline.map_or(0.0, |(_, x, _)| *x)
+    }
+
+    fn row_height(&self) -> f32 {
+        self.stage.plan.metrics.tag + 8.0
+    }
+
+    /// Takes the next row, and gives its middle.
+    fn next_row(&mut self) -> f32 {
+        self.y += self.row_height();
+        self.y - self.row_height() / 2.0
+    }
+
+    /// A message has its row in the move that ends its way. Only after the last move can one still be under way.
+    fn add_move(&mut self, shot: &Shot, nth: usize, is_last: bool, figure: &Figure) {
+        let (top, (left, right), scene) = (self.y, self.edges, shot.scene());
+        let (mut deeds, mut roles) = (Vec::new(), Vec::new());
+        for ((server, it), before) in scene.servers().zip(&shot.before.state.servers) {
+            let x = self.x(End::Server(server.id));
+            if it.times_out {
+                deeds.push((x, figure.lang.pick("timeout", "超时"), "hue-loss"));
+            }
+            if it.forces {
+                deeds.push((x, "fsync", "hue-durable"));
+            }
+            let [role, _] = role_words(&scene.state, server, figure.lang);
+            if role != role_words(&shot.before.state, before, figure.lang)[0] {
+                let is_down = server.role.is_down();
+                roles.push((x, role, if is_down { "hue-loss" } else { "hue-slate" }));
+            }
+        }
+        self.add_messages(shot, |it| it.course == Course::Arrives && it.phase == 0);
+        self.add_notes(&deeds);
+        self.add_messages(shot, |it| it.course == Course::Arrives && it.phase > 0);
+        self.add_notes(&roles);
+        self.add_messages(shot, |it| it.course == Course::Lost);
+        self.add_messages(shot, |it| it.course == Course::UnderWay && is_last);
+        if self.y == top {
+            let font = regular(self.stage.plan.metrics.small);
+            let line = font.shortened(right - left - 2.0 * GUTTER, shot.line.get(figure.lang));
+            let (y, width) = (self.next_row(), font.width(&line) + 24.0);
+            let center = point((left + GUTTER + right) / 2.0, y);
+            let place = Area::around(center, width, font.size * 1.8);
+            self.rows.rect(place, 4.0, "pill hue-slate");
+            self.rows.centered(center, &line, font, "");
+        }
+        if nth % 2 == 1 {
+            let band = area(left, top, right - left, self.y - top);
+            self.bands.rect(band, 6.0, "exception");
+        }
+        let y = top + self.row_height() / 2.0;
+        number(&mut self.rows, nth, (left, y));
+    }
+
+    /// Words on lifelines, each with its hue. One that would cover its neighbour gets the next row.
+    fn add_notes(&mut self, notes: &[(f32, &str, &str)]) {
+        let m = self.stage.plan.metrics;
+        let mut places: Vec<Area> = Vec::new();
+        let top = self.y + self.row_height() / 2.0;
+        for (x, word, hue) in notes {
+            let width = bold(m.small).width(word) + m.tag * 0.7;
+            let x = x.min(self.edges.1 - width / 2.0);
+            let mut center = point(x, top);
+            let around = |center| Area::around(center, width, m.tag * 0.8);
+            while places.iter().any(|it| it.overlaps(around(center))) {
+                center.y += self.row_height();
+            }
+            self.y = self.y.max(center.y + self.row_height() / 2.0);
+            places.push(around(center));
+            self.rows.rect(around(center), 4.0, &format!("pill {hue}"));
+            let class = format!("text-hue {hue}");
+            self.rows.centered(center, word, bold(m.small), &class);
+        }
+    }
+
+    /// Like messages from one sender, or to one receiver, share a row.
+    fn add_messages(&mut self, shot: &Shot, is_wanted: impl Fn(&Send) -> bool) {
+        let mut rows: Vec<(Tag, Vec<&Send>)> = Vec::new();
+        let m = &self.stage.plan.metrics;
+        let look = |tag: &Tag| tag.draw(Area::default(), false, m);
+        for send in shot.scene().sends.iter().filter(|it| is_wanted(it)) {
+            let tag = Tag::of(send, false, (&self.stage.plan, &shot.outline));
+            let shared = rows.iter_mut().find(|(other, sends)| {
+                let is_star = sends.iter().all(|it| it.from == send.from)
+                    || sends.iter().all(|it| it.to == send.to);
+                is_star && look(other) == look(&tag)
+            });
+            match shared {
+                Some((_, sends)) => sends.push(send),
+                None => rows.push((tag, vec![send])),
+            }
+        }
+        for (tag, sends) in rows {
+            let y = self.next_row();
+            for send in &sends {
+                self.arrow(send, y, tag.hue);
+            }
+            for x in self.tag_places(&sends, tag.width(m)) {
+                let place = Area::around(point(x, y), tag.width(m), m.tag);
+                self.rows
+                    .write(format_args!("{}", tag.draw(place, false, m)));
+            }
+        }
+    }
+
+    fn arrow(&mut self, send: &Send, y: f32, hue: &str) {
+        let (from, to) = (self.x(send.from), self.x(send.to));
+        let before = |distance: f32| to - within(to - from, -1.0, 1.0) * distance;
+        let (c, tip) = (&mut self.rows, point(to, y));
+        let ahead = match send.course {
+            Course::UnderWay => "flow-ahead",
+            _ => "",
+        };
+        c.circle(point(from, y), 4.5, &format!("fill-hue {hue}"));
+        let line = [point(from, y), point(before(HEAD), y)];
+        c.line(&line, &format!("flow {ahead} {hue}"));
+        if send.course == Course::Lost {
+            for rise in [-7.0, 7.0] {
+                let ends = [point(before(19.0), y + rise), point(before(5.0), y - rise)];
+                c.line(&ends, "pen pen-thick hue-loss");
+            }
+        } else {
+            let back = [-0.55, 0.55].map(|it| point(before(HEAD), y + HEAD * it));
+            let class = if ahead.is_empty() { "fill-hue" } else { "pill" };
+            c.line(&[tip, back[0], back[1], tip], &format!("{class} {hue}"));
+        }
+    }
+
+    /// A tag stands between each two ends of its row that have room for it, if possible clear of other lifelines. Where
+    /// none have, it stands beside the row.
+    fn tag_places(&self, sends: &[&Send], width: f32) -> Vec<f32> {
+        let all: Vec<f32> = self.lifelines.iter().map(|(_, x, _)| *x).collect();
+        let is_end = |at: &usize| {
+            let end = self.lifelines[*at].0;
+            sends.iter().any(|it| it.from == end || it.to == end)
+        };
+        let ends: Vec<usize> = (0..all.len()).filter(is_end).collect();
+        let middle = |a: f32, b: f32| (b - a >= width + 3.5 * HEAD).then_some((a + b) / 2.0);
+        let place = |it: &[usize]| {
+            let mut gaps = all[it[0]..=it[1]].windows(2);
+            gaps.find_map(|gap| middle(gap[0], gap[1]))
+                .or(middle(all[it[0]], all[it[1]]))
+        };
+        let places: Vec<f32> = ends.windows(2).filter_map(place).collect();
+        let (first, last) = (all[ends[0]], all[ends[ends.len() - 1]]);
+        match () {
+            () if !places.is_empty() => places,
+            () if first - HEAD - width >= self.edges.0 + GUTTER => vec![first - HEAD - width / 2.0],
+            () => vec![(last + HEAD).min(self.edges.1 - width) + width / 2.0],
+        }
+    }
+
+    /// The rows with their lifelines and, below them, the stage without its network. It gives the height too.
+    fn on_servers(&self) -> (String, f32) {
+        let (plan, whole) = (&self.stage.plan, self.stage.area());
+        let (m, mut lines) = (&plan.metrics, Canvas::default());
+        let cut = plan.memory_top - m.token;
+        for (_, x, name) in &self.lifelines {
+            let name = bold(m.small).shortened(CLIENT - 10.0, name);
+            lines.centered(point(*x, m.tag * 0.4), &name, bold(m.small), "");
+            let ends = [point(*x, m.tag * 0.85), point(*x, self.y + m.token * 0.7)];
+            lines.line(&ends, "connection");
+        }
+        let is_network = |it: &Group| {
+            let is_above = plan.clients_above.is_some() && it.key.starts_with("client");
+            is_above || it.key.starts_with("message") || it.key.contains("/link/")
+        };
+        let groups = self.stage.at(u32::MAX).groups.into_iter();
+        let parts: Vec<Part> = groups
+            .filter(|it| !is_network(it))
+            .map(|it| ("scale(1)".into(), it))
+            .collect();
+        let [y, cut, width, height] = [self.y, cut, whole.width, whole.height - cut];
+        let picture = format!(
+            r#"{}{}{}<svg y="{}" width="{width}" height="{height}" viewBox="0 {} {width} {height}">{}</svg>"#,
+            self.bands.content(),
+            lines.content(),
+            self.rows.content(),
+            Coarse(y),
+            Coarse(cut),
+            markup(&parts),
+            width = Coarse(width),
+            height = Coarse(height),
+        );
+        (picture, y + height)
+    }
+}

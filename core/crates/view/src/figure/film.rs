@@ -1,0 +1,72 @@
+//! Moves one after the other: as single frames for a video, or as one SVG that CSS animates.
+
+use super::keyframes::Tracks;
+use super::layout::{Layout, Placed, markup};
+use super::{Figure, Moment, Svg};
+
+/// The stage is looked at so often. A browser fills in what lies between.
+const SAMPLE_MS: usize = 40;
+/// The last picture stays so much longer than the others, before the first comes again.
+const END_MS: u32 = 1_500;
+
+/// An animation of some moves.
+#[derive(Debug)]
+pub struct Film {
+    figure: Figure,
+    size: (f32, f32),
+    /// Each move with the time at which it begins. There is one at least, and the first begins at 0.
+    moves: Vec<(u32, Placed)>,
+    duration_ms: u32,
+    description: String,
+}
+
+impl Film {
+    pub(super) fn of(figure: &Figure, moments: &[Moment]) -> Option<Self> {
+        let lines: Vec<&str> = moments.iter().map(|it| it.line.get(figure.lang)).collect();
+        let layout = Layout::of(figure, moments.first()?.beside.is_some(), &lines);
+        let (mut moves, mut start) = (Vec::new(), 0);
+        for (moment, line) in moments.iter().zip(&lines) {
+            let placed = layout.place(figure, moment, line);
+            let hold_ms = moment
+                .hold_ms
+                .max(placed.motion_ms() + 2 * SAMPLE_MS as u32);
+            moves.push((start, placed));
+            start += hold_ms;
+        }
+        Some(Self {
+            figure: figure.clone(),
+            size: layout.size,
+            moves,
+            duration_ms: start + END_MS,
+            description: lines.join(" "),
+        })
+    }
+
+    /// How long it plays.
+    pub const fn duration_ms(&self) -> u32 {
+        self.duration_ms
+    }
+
+    /// What it shows at that time.
+    pub fn frame(&self, ms: u32) -> Svg {
+        let begun = self.moves.partition_point(|(start, _)| *start <= ms);
+        let (start, placed) = &self.moves[begun - 1];
+        let body = markup(&placed.at(ms - start));
+        self.figure.file(self.size, "", &body)
+    }
+
+    /// A file that plays again and again without a script. Where it is not animated, it shows the last picture.
+    pub fn to_svg(&self) -> Svg {
+        let mut tracks = Tracks::default();
+        for (start, placed) in &self.moves {
+            let motion_ms = placed.motion_ms() + 1;
+            for ms in (0..motion_ms).step_by(SAMPLE_MS) {
+                tracks.add(start + ms, placed.at(ms), false);
+            }
+            tracks.add(start + motion_ms, placed.at(u32::MAX), true);
+        }
+        let (style, parts) = tracks.finish(self.duration_ms);
+        let body = format!("<style>{style}</style>{}", markup(&parts));
+        self.figure.file(self.size, &self.description, &body)
+    }
+}

@@ -1,0 +1,166 @@
+//! Where the title, one or two stages and the text stand in a figure.
+
+use std::rc::Rc;
+
+use super::{Figure, Moment, wrap};
+use crate::stage::geometry::{Area, Fine, area, point};
+use crate::stage::svg::{Anchor, Canvas, Escaped};
+use crate::stage::width::{bold, regular};
+use crate::stage::{Animation, Group};
+
+pub(super) const MARGIN: f32 = 24.0;
+const TITLE: Type = Type(32.0);
+const TEXT: Type = Type(23.0);
+/// The height of the name above each of two stages.
+const NAME: f32 = 32.0;
+/// The box of a stage, and that of each of two.
+pub(super) const STAGE: (f32, f32) = (1_220.0, 600.0);
+const HALF: (f32, f32) = (700.0, 360.0);
+
+/// A size of the typeface for reading.
+#[derive(Clone, Copy)]
+pub(super) struct Type(pub(super) f32);
+
+/// The places that stay the same in all moves of a figure.
+#[derive(Debug)]
+pub(super) struct Layout {
+    pub(super) size: (f32, f32),
+    stages: Vec<Area>,
+    text_top: f32,
+}
+
+/// One move in a layout.
+#[derive(Debug)]
+pub(super) struct Placed {
+    stages: Vec<(Rc<str>, Animation)>,
+    head: Rc<str>,
+    text: Rc<str>,
+}
+
+/// A group, with the transform that puts its stage in place.
+pub(super) type Part = (Rc<str>, Group);
+
+impl Type {
+    pub(super) fn line(self) -> f32 {
+        self.0 * 1.4
+    }
+
+    /// The table of widths is for the stage's typeface, and some with serifs are a little wider.
+    pub(super) fn lines(self, text: &str, room: f32) -> Vec<&str> {
+        wrap::lines(text, regular(self.0), room / 1.05)
+    }
+
+    /// Writes a text from the upper left corner of a box, and gives its height.
+    pub(super) fn write(self, c: &mut Canvas, text: &str, place: Area) -> f32 {
+        let lines = self.lines(text, place.width);
+        c.write(format_args!(r#"<g font-family="var(--text)">"#));
+        for (nth, line) in lines.iter().enumerate() {
+            let at = point(place.x, place.y + self.line() * (nth as f32 + 0.5));
+            c.text(at, Anchor::Start, line, regular(self.0), "");
+        }
+        c.write(format_args!("</g>"));
+        self.line() * lines.len() as f32
+    }
+}
+
+impl Figure {
+    /// The text, if the figure has a caption.
+    pub(super) fn caption<'a>(&self, text: &'a str) -> &'a str {
+        if self.has_caption { text } else { "" }
+    }
+
+    /// Writes the title into a figure of that width, and gives the height at which the picture begins.
+    pub(super) fn head(&self, c: &mut Canvas, width: f32) -> f32 {
+        let place = area(MARGIN, MARGIN / 2.0, width - 2.0 * MARGIN, 0.0);
+        place.y + TITLE.write(c, self.caption(self.title.get(self.lang)), place)
+    }
+}
+
+impl Layout {
+    /// It has room for the longest of the texts.
+    pub(super) fn of(figure: &Figure, is_pair: bool, texts: &[&str]) -> Self {
+        let ((width, height), count, name) = match is_pair {
+            false => (STAGE, 1, 0.0),
+            true => (HALF, 2, NAME + 12.0),
+        };
+        let whole = MARGIN + (width + MARGIN) * count as f32;
+        let top = figure.head(&mut Canvas::default(), whole) + name;
+        let stage = |nth: usize| area(MARGIN + (width + MARGIN) * nth as f32, top, width, height);
+        let text_top = top + height + MARGIN / 2.0;
+        let lines = |text: &&str| TEXT.lines(figure.caption(text), whole - 2.0 * MARGIN).len();
+        let text = match texts.iter().map(lines).max().unwrap_or(0) {
+            0 => 0.0,
+            lines => TEXT.line() * lines as f32 + MARGIN / 2.0,
+        };
+        Self {
+            size: (whole, text_top + text),
+            stages: (0..count).map(stage).collect(),
+            text_top,
+        }
+    }
+
+    pub(super) fn place(&self, figure: &Figure, moment: &Moment, text: &str) -> Placed {
+        let (mut head, mut below) = (Canvas::default(), Canvas::default());
+        figure.head(&mut head, self.size.0);
+        let names = moment.beside.iter().flat_map(|(names, _)| names);
+        for (name, stage) in names.zip(&self.stages) {
+            let (at, font) = (point(stage.x, stage.y - NAME / 2.0), bold(19.0));
+            let name = font.shortened(stage.width, name.get(figure.lang));
+            head.text(at, Anchor::Start, &name, font, "");
+        }
+        let place = area(MARGIN, self.text_top, self.size.0 - 2.0 * MARGIN, 0.0);
+        TEXT.write(&mut below, figure.caption(text), place);
+        let other = moment.beside.iter().map(|(_, shot)| shot);
+        let shots = [&moment.shot].into_iter().chain(other).zip(&self.stages);
+        let stages = shots.map(|(shot, place)| {
+            let animation = shot.animation(place.width as u32, place.height as u32, figure.lang);
+            let scale = Fine(place.width / animation.area().width);
+            let transform = format!("translate({}) scale({scale})", point(place.x, place.y));
+            (transform.into(), animation)
+        });
+        Placed {
+            stages: stages.collect(),
+            head: head.content(),
+            text: below.content(),
+        }
+    }
+}
+
+impl Placed {
+    pub(super) fn motion_ms(&self) -> u32 {
+        let all = self.stages.iter().map(|(_, it)| it.duration_ms());
+        all.max().unwrap_or(0)
+    }
+
+    /// Everything so long after the move began, in the order of painting.
+    pub(super) fn at(&self, ms: u32) -> Vec<Part> {
+        let words = [("head", &self.head), ("text", &self.text)].map(|(key, content)| Group {
+            key: key.into(),
+            attributes: Vec::new(),
+            content: Rc::clone(content),
+        });
+        let mut parts = words.map(|it| (Rc::from("scale(1)"), it)).to_vec();
+        for (transform, animation) in &self.stages {
+            let groups = animation.at(ms).groups.into_iter();
+            parts.extend(groups.map(|it| (Rc::clone(transform), it)));
+        }
+        parts
+    }
+}
+
+/// The parts as SVG elements.
+pub(super) fn markup(parts: &[Part]) -> String {
+    let mut svg = String::new();
+    for stage in parts.chunk_by(|a, b| a.0 == b.0) {
+        svg.extend([r#"<g transform=""#, &stage[0].0, r#"">"#]);
+        for (_, group) in stage {
+            svg.push_str("<g");
+            for (name, value) in &group.attributes {
+                svg.push_str(&format!(r#" {name}="{}""#, Escaped(value)));
+            }
+            svg.extend([">", &group.content, "</g>"]);
+        }
+        svg.push_str("</g>");
+    }
+    svg
+}

@@ -1,0 +1,136 @@
+//! Makes a file of the stage's markup: classes become attributes, and what only a page needs is left out.
+//!
+//! The markup is the stage's own, in which all text is escaped. So every `<` begins a tag, and every `"` belongs to an attribute.
+
+use super::style::Element;
+use super::value::plain;
+use super::{Figure, Svg};
+use crate::stage::definitions;
+use crate::stage::geometry::Coarse;
+use crate::stage::svg::Escaped;
+
+/// Paper is white, whatever tint it has on a screen.
+const ON_PAPER: (&str, &str) = ("--paper", "var(--panel)");
+/// A system without Arial may take a Chinese typeface for everything, in which the dot of a zxid is as wide as a character.
+const NARROW: &str = "Arial,DejaVu Sans";
+
+type Attributes<'a> = Vec<(&'a str, String)>;
+
+impl Figure {
+    /// The file around a picture. `description` is what a screen reader says after the title.
+    pub(super) fn file(&self, size: (f32, f32), description: &str, body: &str) -> Svg {
+        let (width, height) = (size.0.ceil() as u32, size.1.ceil() as u32);
+        // Only browsers move Chinese punctuation closer together, so the root tells them not to.
+        let markup = format!(
+            r#"<svg xmlns="http://www.w3.org/2000/svg" width="{width}" height="{height}" viewBox="0 0 {width} {height}" xml:lang="{}" style="text-spacing-trim:space-all" role="img" class="stage"><title>{}</title><desc>{}</desc>{}<rect width="{width}" height="{height}" class="fill-paper"/>{body}</svg>"#,
+            self.lang.tag(),
+            Escaped(self.title.get(self.lang)),
+            Escaped(description),
+            definitions(),
+        );
+        Svg {
+            text: self.with_attributes(&markup) + "\n",
+            size: (width, height),
+        }
+    }
+
+    fn with_attributes(&self, markup: &str) -> String {
+        let mut out = String::with_capacity(markup.len() * 2);
+        // The open elements, and how many variables there were before each.
+        let (mut path, mut scopes) = (Vec::<Element>::new(), Vec::new());
+        let mut variables: Vec<(&str, &str)> = Vec::new();
+        for (tag, text) in markup.split('<').filter_map(|it| it.split_once('>')) {
+            let (is_end, is_empty) = (tag.starts_with('/'), tag.ends_with('/'));
+            if is_end {
+                out.extend(["<", tag, ">"]);
+            } else {
+                let (element, mut attributes) = read(tag.trim_end_matches('/'));
+                out.extend(["<", &element.tag]);
+                // The page's style sheet keeps the blanks in a value.
+                if element.tag == "text" && (text.contains("  ") || text.trim() != text) {
+                    attributes.push(("xml:space", "preserve".to_owned()));
+                }
+                path.push(element);
+                scopes.push(variables.len());
+                let declared = self.style.declared(&path);
+                variables.extend(declared.iter().filter(|(name, _)| name.starts_with("--")));
+                variables.extend((path.len() == 1).then_some(ON_PAPER));
+                for (name, value) in self.painted(attributes, &declared, &variables) {
+                    out.extend([" ", name, "=\"", &value, "\""]);
+                }
+                out.push_str(if is_empty { "/>" } else { ">" });
+            }
+            if is_end || is_empty {
+                path.pop();
+                variables.truncate(scopes.pop().unwrap_or(0));
+            }
+            for c in text.chars() {
+                match c {
+                    '·' | '…' if path.last().is_some_and(|it| it.tag == "text") => {
+                        out += &format!(r#"<tspan font-family="{NARROW}">{c}</tspan>"#);
+                    }
+                    _ => out.push(c),
+                }
+            }
+        }
+        out
+    }
+
+    /// The attributes of an element with what the style sheets declare for it.
+    fn painted<'a>(
+        &self,
+        mut attributes: Attributes<'a>,
+        declared: &[(&'a str, &str)],
+        variables: &[(&str, &str)],
+    ) -> Attributes<'a> {
+        for (name, value) in &mut attributes {
+            if value.starts_with("var(") {
+                *value = plain((name, value), variables, self.is_grey).unwrap_or_default();
+            }
+        }
+        for (name, value) in declared.iter().filter(|(name, _)| !name.starts_with("--")) {
+            attributes.retain(|(it, _)| it != name);
+            let value = plain((name, value), variables, self.is_grey);
+            attributes.extend(value.map(|it| (*name, it)));
+        }
+        attributes
+    }
+}
+
+/// A start tag without its angle brackets.
+fn read(tag: &str) -> (Element, Attributes<'_>) {
+    let (name, mut rest) = tag.split_once(' ').unwrap_or((tag, ""));
+    let (mut classes, mut attributes) = (Vec::new(), Vec::new());
+    while let Some((name, after)) = rest.split_once("=\"") {
+        let (value, after) = after.split_once('"').unwrap_or((after, ""));
+        match name.trim() {
+            "class" => classes = value.split_whitespace().map(str::to_owned).collect(),
+            name if name.starts_with("data-") => {}
+            name => attributes.push((name, value.to_owned())),
+        }
+        rest = after;
+    }
+    measure_dashes(&mut attributes);
+    let tag = name.to_owned();
+    (Element { tag, classes }, attributes)
+}
+
+/// Few programs know `pathLength`. That of a wire is its true length, and the dashes of a ring are turned into true lengths.
+fn measure_dashes(attributes: &mut Attributes<'_>) {
+    let value = |name: &str| number(&attributes.iter().find(|(it, _)| *it == name)?.1);
+    let unit = value("r").zip(value("pathLength"));
+    attributes.retain(|(name, _)| *name != "pathLength");
+    let dashes = attributes.iter_mut().find(|it| it.0 == "stroke-dasharray");
+    if let Some(((radius, length), (_, dashes))) = unit.zip(dashes) {
+        let measured = |dash: f32| Coarse(dash / length * radius * std::f32::consts::TAU);
+        let all = dashes.split(' ').filter_map(number).map(measured);
+        *dashes = all.map(|it| it.to_string()).collect::<Vec<_>>().join(" ");
+    }
+}
+
+/// A decimal number as the stage writes it. The standard reader of floats would add its tables to the page.
+pub(super) fn number(text: &str) -> Option<f32> {
+    let (whole, part) = text.split_once('.').unwrap_or((text, ""));
+    let digits: i32 = format!("{whole}{part}").parse().ok()?;
+    Some(digits as f32 / 10_u32.checked_pow(part.len() as u32)? as f32)
+}

@@ -1,0 +1,175 @@
+//! The part of CSS that the stage's style sheets use: selectors of tags, classes and descendants, and the cascade.
+//!
+//! Other rules are for the pointer, the keyboard, dark screens or other parts of the page, and are passed over.
+
+use std::rc::Rc;
+
+use zablab_store::base::Order;
+
+/// Properties that SVG also has as attributes, by the beginnings of their names.
+const PAINTS: [&str; 8] = [
+    "fill",
+    "stroke",
+    "opacity",
+    "paint-order",
+    "font-family",
+    "font-style",
+    "font-weight",
+    "text-decoration",
+];
+
+/// The rules of some style sheets, the weakest first.
+#[derive(Clone, Debug)]
+pub struct Style(Rc<[Rule]>);
+
+#[derive(Clone, Debug)]
+struct Rule {
+    /// What the ancestors must be, and at last the element itself.
+    selector: Vec<Element>,
+    declarations: Vec<(String, String)>,
+}
+
+/// An element as a selector sees it, or what a selector asks of one.
+#[derive(Clone, Debug)]
+pub(super) struct Element {
+    pub(super) tag: String,
+    pub(super) classes: Vec<String>,
+}
+
+impl Style {
+    /// Reads style sheets that follow each other in one text.
+    pub fn of(css: &str) -> Self {
+        let css = without_comments(css);
+        let mut rules = Vec::new();
+        for block in split(&css, '}') {
+            let Some((selectors, body)) = block.split_once('{').filter(|_| !block.starts_with('@'))
+            else {
+                continue;
+            };
+            let declarations: Vec<(String, String)> = split(body, ';')
+                .into_iter()
+                .filter_map(|it| it.split_once(':'))
+                .filter(|(name, _)| {
+                    name.starts_with("--") || PAINTS.iter().any(|it| name.starts_with(it))
+                })
+                .map(|(name, value)| (name.trim().to_owned(), value.trim().to_owned()))
+                .collect();
+            let selectors = split(selectors, ',').into_iter().flat_map(alternatives);
+            for selector in selectors.filter(|_| !declarations.is_empty()) {
+                let selector: Option<_> = selector.split_whitespace().map(Element::read).collect();
+                rules.extend(selector.map(|selector| Rule {
+                    selector,
+                    declarations: declarations.clone(),
+                }));
+            }
+        }
+        let mut order: Vec<usize> = (0..rules.len()).collect();
+        order.order_by_key(|at| (rules[*at].specificity(), *at));
+        Self(order.into_iter().map(|at| rules[at].clone()).collect())
+    }
+
+    /// What is declared for the last element of a path from the root. A later value wins over an earlier one.
+    pub(super) fn declared<'a>(&'a self, path: &[Element]) -> Vec<(&'a str, &'a str)> {
+        let rules = self.0.iter().filter(|it| it.matches(path));
+        let all = rules.flat_map(|it| &it.declarations);
+        all.map(|(name, value)| (&**name, &**value)).collect()
+    }
+}
+
+impl Rule {
+    fn specificity(&self) -> (usize, usize) {
+        let classes = self.selector.iter().map(|it| it.classes.len());
+        let tags = self.selector.iter().filter(|it| !it.tag.is_empty());
+        (classes.sum(), tags.count())
+    }
+
+    fn matches(&self, path: &[Element]) -> bool {
+        let (mut asked, mut path) = (self.selector.iter().rev(), path.iter().rev());
+        let own = asked.next().zip(path.next());
+        own.is_some_and(|(asked, it)| asked.admits(it))
+            && asked.all(|asked| path.any(|it| asked.admits(it)))
+    }
+}
+
+impl Element {
+    /// `text.hue-loss`. The root of a figure is its stage.
+    fn read(compound: &str) -> Option<Self> {
+        let compound = compound.replace(":root", ".stage");
+        let is_plain = |c: char| c.is_ascii_alphanumeric() || "-_.".contains(c);
+        let mut names = compound.split('.').map(str::to_owned);
+        compound.chars().all(is_plain).then(|| Self {
+            tag: names.next().unwrap_or_default(),
+            classes: names.collect(),
+        })
+    }
+
+    fn admits(&self, element: &Self) -> bool {
+        (self.tag.is_empty() || self.tag == element.tag)
+            && self.classes.iter().all(|it| element.classes.contains(it))
+    }
+}
+
+/// The selectors for which one with `:is(a, b)` stands.
+fn alternatives(selector: &str) -> Vec<String> {
+    let parts = selector.split_once(":is(");
+    match parts.and_then(|(before, rest)| Some((before, rest.split_once(')')?))) {
+        Some((before, (list, after))) => list
+            .split(',')
+            .flat_map(|it| alternatives(&format!("{before}{}{after}", it.trim())))
+            .collect(),
+        None => vec![selector.to_owned()],
+    }
+}
+
+fn without_comments(css: &str) -> String {
+    let mut pieces = css.split("/*");
+    let first = pieces.next().unwrap_or_default();
+    let others = pieces.map(|it| it.split_once("*/").map_or("", |(_, after)| after));
+    [first].into_iter().chain(others).collect()
+}
+
+/// The pieces between those separators that stand outside of all brackets and strings, trimmed.
+pub(super) fn split(text: &str, separator: char) -> Vec<&str> {
+    let (mut pieces, mut start, mut depth, mut quote) = (Vec::new(), 0, 0, None);
+    for (at, c) in text.char_indices() {
+        match c {
+            _ if quote.is_some() => quote = quote.filter(|it| *it != c),
+            '"' | '\'' => quote = Some(c),
+            '(' | '{' => depth += 1,
+            ')' | '}' => depth -= 1,
+            _ => {}
+        }
+        if c == separator && depth == 0 && quote.is_none() {
+            pieces.push(text[start..at].trim());
+            start = at + 1;
+        }
+    }
+    pieces.push(text[start..].trim());
+    pieces
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn fills(css: &str, path: &str) -> Vec<String> {
+        let path: Vec<Element> = path.split(' ').filter_map(Element::read).collect();
+        let style = Style::of(css);
+        let declared = style.declared(&path).into_iter();
+        declared.map(|(_, value)| value.to_owned()).collect()
+    }
+
+    #[test]
+    fn the_more_specific_rule_wins_and_then_the_later_one() {
+        let css = ".stage .a { fill: 3 } .stage text { fill: 2 } .a { fill: 1 }
+            .stage :is(.b, .a) { fill: 4; cursor: pointer } .other .a { fill: 5 } .stage rect.a { fill: 6 }";
+        assert_eq!(fills(css, "svg.stage g text.a"), ["1", "2", "3", "4"]);
+    }
+
+    #[test]
+    fn rules_for_other_media_and_for_the_pointer_are_passed_over() {
+        let css = "/* } */ @media screen { .a { fill: 1 } .a { fill: 2 } } .a:hover { fill: 3 }
+            .a::after { content: \"}\" } .a[hidden], .a { fill: 4 }";
+        assert_eq!(fills(css, "svg.stage rect.a"), ["4"]);
+    }
+}

@@ -1,0 +1,126 @@
+//! `zablab figure`: a picture of the stage as an SVG file.
+
+use std::fs;
+use std::path::Path;
+
+use serde::Serialize;
+use zablab_core::base::Text;
+use zablab_core::lab::scenarios::{SCENARIOS, Scenario};
+use zablab_core::lab::{Action, Lab, NoticeKind};
+use zablab_core::scenario::decode_any;
+use zablab_core::scenario::error::nearest;
+use zablab_core::scenario::parser::parse_bytes;
+use zablab_core::view::figure::{Figure, Style};
+
+use super::args::{FigureKind, FigureOptions};
+use super::output::{self, Failure};
+
+const STYLE: &str = concat!(
+    include_str!("../../../../static/tokens.css"),
+    include_str!("../../../../static/stage.css"),
+);
+
+#[derive(Serialize)]
+struct Written {
+    out: String,
+    width: u32,
+    height: u32,
+    moves: usize,
+}
+
+/// True when the expectations of the script held too.
+pub fn run(options: &FigureOptions) -> Result<bool, Failure> {
+    let (mut lab, title, held) = open(&options.source)?;
+    let wrong = |option: &str, why: &str| Failure::Input(format!("zablab figure: {option}: {why}"));
+    // A lab that tells no story and knows no scenario has no question that could hide a later moment.
+    let mut whole = lab.clone();
+    if let Some(scenario) = lab.scenario().as_deref().and_then(Scenario::find) {
+        whole = Lab::new(scenario.script()).map_err(|e| output::bad_script(&options.source, &e))?;
+    }
+    for (option, name) in [("--at", &options.at), ("--from", &options.from)] {
+        if let Some(Err(why)) = name.as_deref().map(|it| whole.place_of(it)) {
+            return Err(wrong(option, &why.en));
+        }
+    }
+    let last = whole.beats().pop().map(|it| format!("beat:{it}"));
+    let end = format!("t={}", whole.transport().total);
+    lab.dispatch(Action::Go(options.at.clone().or(last).unwrap_or(end)));
+
+    let figure = Figure {
+        is_grey: options.is_grey,
+        has_caption: options.has_caption,
+        ..Figure::new(title, options.lang, Style::of(STYLE))
+    };
+    let moves = match options.kind {
+        FigureKind::Moment => Ok(Vec::new()),
+        _ => lab.moves_since(options.from.as_deref()),
+    };
+    let moves = moves.map_err(|why| wrong("--from", &why.en))?;
+    let svg = match options.kind {
+        FigureKind::Moment => Some(figure.still(&lab.present_moment())),
+        FigureKind::Chart => figure.chart(&moves),
+        FigureKind::Animation => figure.film(&moves).map(|it| it.to_svg()),
+    };
+    let still = "Only the second of the two runs moves there. Let the figure begin earlier.";
+    let svg = svg.ok_or_else(|| wrong("--from", still))?;
+    let out = options.out.display().to_string();
+    fs::write(&options.out, &svg.text).map_err(|e| Failure::Input(format!("{out}: {e}")))?;
+    let (width, height) = svg.size;
+    match options.json {
+        true => output::print_json(&Written {
+            out,
+            width,
+            height,
+            moves: moves.len(),
+        })?,
+        false => output::print(&format!("{out}: {width} by {height} pixels\n"))?,
+    }
+    Ok(held)
+}
+
+/// The story, its title, and whether its expectations hold. The script of a built-in scenario brings that scenario's texts.
+fn open(source: &Path) -> Result<(Lab, Text, bool), Failure> {
+    let built_in =
+        |scenario: &Scenario| (Lab::open_story(Some(scenario.id)), scenario.title(), true);
+    let name = source.to_string_lossy();
+    if !source.exists() {
+        let hint = match nearest(&name, SCENARIOS.iter().map(|it| it.id)) {
+            Some(id) => format!("did you mean {id:?}?"),
+            None => format!(
+                "name a FILE.zab, or a scenario like {:?}",
+                Scenario::first().id
+            ),
+        };
+        let missing = format!("{name}: there is no such file or scenario; {hint}");
+        return Scenario::find(&name)
+            .map(built_in)
+            .ok_or(Failure::Input(missing));
+    }
+    let path = match source.is_dir() {
+        true => source.join("scenario.zab"),
+        false => source.to_owned(),
+    };
+    let bytes = output::script_bytes(&path)?;
+    parse_bytes(&bytes).map_err(|e| output::bad_script(&path, &e))?;
+    let script = decode_any(&bytes);
+    let is_same = |it: &&Scenario| it.script().lines().eq(script.lines());
+    if let Some(scenario) = SCENARIOS.iter().find(is_same) {
+        return Ok(built_in(scenario));
+    }
+    let mut lab = Lab::new(&script).map_err(|e| output::bad_script(&path, &e))?;
+    let failed = lab.notice().filter(|it| it.kind == NoticeKind::Script);
+    if let Some(notice) = &failed {
+        let (line, column) = notice.place.unwrap_or((1, 1));
+        eprintln!("{}:{line}:{column}: {}", path.display(), notice.text.en);
+    }
+    let texts = path.with_extension("toml");
+    if texts.is_file() {
+        eprintln!(
+            "{}: not used; only scenarios that are built in have their texts in a figure",
+            texts.display()
+        );
+    }
+    lab.ask_questions(true);
+    let title = source.file_stem().unwrap_or_default().to_string_lossy();
+    Ok((lab, Text::same(&*title), failed.is_none()))
+}

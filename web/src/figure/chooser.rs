@@ -1,0 +1,255 @@
+//! "Picture": what it shows is chosen above, the result stands below, and each format has a button.
+
+use std::cell::Cell;
+use std::rc::Rc;
+
+use wasm_bindgen::JsValue;
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+use zablab_lab::{Lab, RecentMoves};
+use zablab_view::figure::{Figure, Film, Moment, Style, Svg};
+use zablab_view::{Lang, Text};
+
+use super::{Source, pixels};
+use crate::desk::use_desk;
+use crate::focus::focus_on;
+use crate::picker::Picker;
+use crate::share_sheet::{choices, file_name};
+use crate::{download, own_files};
+
+crate::words::words! {
+    Shows: "Shows", "内容";
+    Moment: "this moment", "此刻";
+    Chart: "sequence chart", "时序图";
+    Animation: "animation", "动画";
+    Colours: "Colours", "颜色";
+    Colour: "colour", "彩色";
+    Grey: "greyscale", "灰度";
+    Caption: "Title and text", "标题和说明";
+    With: "with", "带";
+    Without: "without", "不带";
+    From: "From", "从";
+    To: "To", "到";
+    Save: "Save as", "保存为";
+    Saved: "Saved", "已保存";
+    NoMoves: "Nothing has moved yet. Continue the run first.", "还没有可画的步骤，请先继续运行。";
+    Asks: "A question is open, so the picture does not give the answer.", "问题还没有回答，所以图中不含答案。";
+}
+
+crate::words::phrases! {
+    /// Counts down while a video is made.
+    recording(seconds: u32): "Recording, {seconds} s left. Keep this tab in front.", "正在录制，还剩 {seconds} 秒。请不要切换标签页。";
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Kind {
+    Moment,
+    Chart,
+    Animation,
+}
+
+/// What the reader has chosen.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct Chosen {
+    kind: Kind,
+    is_grey: bool,
+    has_caption: bool,
+    /// The first and the last move, once they are not those of the chapter.
+    range: Option<(usize, usize)>,
+}
+
+/// The story as it was when the chooser opened.
+struct Material {
+    title: Text,
+    style: Style,
+    moment: Moment,
+    recent: RecentMoves,
+}
+
+/// The picture for what is chosen.
+struct Made {
+    svg: Svg,
+    address: AttrValue,
+    film: Option<Film>,
+}
+
+/// What the line at the bottom says, and whether that is a failure.
+type Status = UseStateSetter<Option<(String, bool)>>;
+
+impl Material {
+    fn of(lab: &Lab) -> Self {
+        Self {
+            title: lab.title(),
+            style: Style::of(&own_files::rules()),
+            moment: lab.present_moment(),
+            recent: lab.recent_moves(),
+        }
+    }
+
+    fn range(&self, chosen: Chosen) -> (usize, usize) {
+        let last = self.recent.moves.len().saturating_sub(1);
+        chosen.range.unwrap_or((self.recent.chapter_start, last))
+    }
+
+    fn make(&self, chosen: Chosen, lang: Lang) -> Option<Made> {
+        let figure = Figure {
+            is_grey: chosen.is_grey,
+            has_caption: chosen.has_caption,
+            ..Figure::new(self.title.clone(), lang, self.style.clone())
+        };
+        let (first, last) = self.range(chosen);
+        let moves = self.recent.moves.get(first..=last).unwrap_or_default();
+        let (svg, film) = match chosen.kind {
+            Kind::Moment => (figure.still(&self.moment), None),
+            Kind::Chart => (figure.chart(moves)?, None),
+            Kind::Animation => figure.film(moves).map(|it| (it.to_svg(), Some(it)))?,
+        };
+        let address = pixels::address(&svg).into();
+        Some(Made { svg, address, film })
+    }
+}
+
+/// Properties of [`Chooser`].
+#[derive(PartialEq, Properties)]
+pub(crate) struct Props {
+    /// The language of the picture.
+    pub(crate) lang: Lang,
+}
+
+/// The choices, the picture, and the buttons that save it.
+#[component]
+pub(crate) fn Chooser(props: &Props) -> Html {
+    let desk = use_desk();
+    let lang = desk.lang;
+    let lab = use_context::<Source>().expect("App provides the lab for figures");
+    let material = use_memo((), |()| lab.ask(Material::of));
+    let state = use_state(|| Chosen {
+        kind: Kind::Moment,
+        is_grey: false,
+        has_caption: true,
+        range: None,
+    });
+    let (chosen, status) = (*state, use_state(|| None));
+    let made = use_memo((chosen, props.lang), |(chosen, lang)| {
+        material.make(*chosen, *lang)
+    });
+    // A recording goes on only while this number stays what it was.
+    let presses = use_memo((), |()| Cell::new(0_u32));
+    use_effect_with(Rc::clone(&presses), |presses| {
+        focus_on("[data-kind=figure-choice]");
+        let presses = Rc::clone(presses);
+        move || presses.set(presses.get() + 1)
+    });
+    let choose = callback!([state, status, presses], move |to: Chosen| {
+        presses.set(presses.get() + 1);
+        status.set(None);
+        state.set(to);
+    });
+    let group = |head: Word, all: &[(&'static str, Word, Chosen)]| {
+        let one = |&(id, word, to): &(&'static str, Word, Chosen)| {
+            (id, word.get(lang), to == chosen, choose.reform(move |_| to))
+        };
+        choices(
+            head.get(lang),
+            "figure-choice",
+            all.iter().map(one).collect(),
+        )
+    };
+    let kind = |kind| Chosen { kind, ..chosen };
+    let grey = |is_grey| Chosen { is_grey, ..chosen };
+    let caption = |has_caption| Chosen {
+        has_caption,
+        ..chosen
+    };
+    let (first, last) = material.range(chosen);
+    let end = |word: Word, id: &'static str, is_first: bool| {
+        let moves = material.recent.moves.iter().enumerate();
+        let options: Vec<_> = moves
+            .map(|(nth, it)| (nth.to_string(), it.line.get(lang).to_owned()))
+            .collect();
+        let on_pick = choose.reform(move |value: String| {
+            let at = value.parse().unwrap_or(first);
+            let range = Some(match is_first {
+                true => (at, last.max(at)),
+                false => (first.min(at), at),
+            });
+            Chosen { range, ..chosen }
+        });
+        let value = if is_first { first } else { last }.to_string();
+        // A list that the reader has used ignores `selected`, so it is made anew when the other end moves it.
+        let key = if is_first { last } else { first };
+        html! {<>
+            <span>{ word.get(lang) }</span>
+            <div><Picker {key} label={word.get(lang)} class="btn" kind={id} {options} {value} {on_pick} /></div>
+        </>}
+    };
+    let save = |format: &'static str| {
+        let id = format.to_lowercase();
+        let name = format!("{}.{id}", file_name(material.title.get(props.lang)));
+        let onclick = callback!([made, status, presses], move |_: MouseEvent| {
+            presses.set(presses.get() + 1);
+            let job = (Rc::clone(&made), Rc::clone(&presses), status.setter());
+            spawn_local(save(name.clone(), lang, job));
+        });
+        html! { <button type="button" class="btn" {onclick} data-kind="figure-save" data-id={id}>{ Word::Save.get(lang) }{ " " }{ format }</button> }
+    };
+    let (said, has_failed) = match (&*status, &*made) {
+        (Some((text, has_failed)), _) => (&**text, *has_failed),
+        (None, None) => (Word::NoMoves.get(lang), false),
+        (None, _) if desk.asks => (Word::Asks.get(lang), false),
+        (None, _) => ("", false),
+    };
+    html! {<>
+        <div class="shopts">
+            { group(Word::Shows, &[("moment", Word::Moment, kind(Kind::Moment)), ("chart", Word::Chart, kind(Kind::Chart)), ("animation", Word::Animation, kind(Kind::Animation))]) }
+            { group(Word::Colours, &[("colour", Word::Colour, grey(false)), ("grey", Word::Grey, grey(true))]) }
+            { group(Word::Caption, &[("caption", Word::With, caption(true)), ("bare", Word::Without, caption(false))]) }
+            if chosen.kind != Kind::Moment && !material.recent.moves.is_empty() {
+                <div class="shrange">{ end(Word::From, "figure-from", true) }{ end(Word::To, "figure-to", false) }</div>
+            }
+        </div>
+        if let Some(made) = &*made {
+            <img class="preview" src={made.address.clone()} alt={material.title.get(props.lang).to_owned()} data-kind="figure" />
+        }
+        <div class="saves">
+            if let Some(made) = &*made {
+                { save("SVG") }
+                if made.film.is_none() { { save("PNG") } } else if pixels::can_record() { { save("WebM") } }
+            }
+            <p class={classes!("soft", has_failed.then_some("failed"))} role="status">{ said }</p>
+        </div>
+    </>}
+}
+
+/// Saves the picture in the format that its name ends with.
+async fn save(
+    name: String,
+    lang: Lang,
+    (made, presses, status): (Rc<Option<Made>>, Rc<Cell<u32>>, Status),
+) {
+    let Some(made) = &*made else {
+        return;
+    };
+    let (press, mut said_s) = (presses.get(), 0);
+    let goes_on = |left_ms: u32| {
+        // A screen reader says each change, so it comes seldom.
+        let left_s = left_ms.div_ceil(5_000).max(1) * 5;
+        let is_wanted = presses.get() == press;
+        if is_wanted && std::mem::replace(&mut said_s, left_s) != left_s {
+            status.set(Some((recording(lang, left_s), false)));
+        }
+        is_wanted
+    };
+    let saved: Result<(), JsValue> = match &made.film {
+        _ if name.ends_with(".svg") => download::save_bytes(&name, made.svg.text.as_bytes()),
+        None => (pixels::png(&made.svg).await).and_then(|it| download::save(&it, &name)),
+        Some(film) => match pixels::webm(film, goes_on).await.transpose() {
+            Some(video) => video.and_then(|it| download::save(&it, &name)),
+            None => return,
+        },
+    };
+    status.set(Some(match saved {
+        Ok(()) => (Word::Saved.get(lang).to_owned(), false),
+        Err(_) => (download::not_saved(lang, &name), true),
+    }));
+}

@@ -1,0 +1,71 @@
+//! A story on paper: each chapter with its picture, its text and its question.
+//!
+//! A browser lays the pages out as soon as it has announced them, before Yew could render. So this writes HTML itself.
+
+use zablab_lab::{HandoutPart, Lab, glossary};
+use zablab_view::stage::Shot;
+use zablab_view::{Lang, Text};
+
+use crate::share::{self, Wanted};
+use crate::single::escaped;
+
+/// The box of a stage. Across a page of A4 its smallest type has 9 points.
+const STAGE: (u32, u32) = (696, 316);
+
+pub(super) fn show(lab: &Lab, lang: Lang) {
+    remove();
+    let parts = lab.handout();
+    let chapters = parts.iter().enumerate();
+    let chapters: String = chapters.map(|(nth, it)| part(nth + 1, it, lang)).collect();
+    let wanted = Wanted {
+        begin: parts.len() > 1,
+        lang: Some(lang),
+        embed: false,
+    };
+    // The address of a run of the reader's own holds its whole script, which nobody types.
+    let address = Some(share::address(lab, wanted)).filter(|it| it.len() < 200);
+    let html = format!(
+        r#"<article id="handout" class="handout"><h1>{}</h1><p class="source">ZabLab {}</p>{chapters}</article>"#,
+        escaped(lab.title().get(lang)),
+        escaped(&address.unwrap_or_default()),
+    );
+    // The position is a valid one. Without the handout the page is printed as it is.
+    let _ = gloo_utils::body().insert_adjacent_html("beforeend", &html);
+}
+
+pub(super) fn remove() {
+    if let Some(handout) = gloo_utils::document().get_element_by_id("handout") {
+        handout.remove();
+    }
+}
+
+fn part(number: usize, part: &HandoutPart, lang: Lang) -> String {
+    let plain = |text: &Text| escaped(glossary::plain(text).get(lang));
+    let stage = |shot: &Shot| {
+        let picture = shot.animation(STAGE.0, STAGE.1, lang).at(u32::MAX);
+        picture.to_svg(shot.line.get(lang))
+    };
+    let (moment, mut html) = (&part.moment, String::from("<section>"));
+    if !part.name.is_empty() {
+        html += &format!("<h2>{number}. {}</h2>", plain(&part.name));
+    }
+    html += &format!("<p>{}</p>", plain(&moment.text));
+    html += &match &moment.beside {
+        Some(([here, there], other)) => format!(
+            "<h3>{}</h3>{}<h3>{}</h3>{}",
+            plain(here),
+            stage(&moment.shot),
+            plain(there),
+            stage(other)
+        ),
+        None => stage(&moment.shot),
+    };
+    if let Some(question) = &part.question {
+        html += &format!(r#"<p class="asked">{}</p><ol>"#, plain(&question.stem));
+        for answer in &question.answers {
+            html += &format!("<li>{}</li>", plain(&answer.text));
+        }
+        html += "</ol>";
+    }
+    html + "</section>"
+}

@@ -1,0 +1,134 @@
+//! Has the browser paint figures on a canvas, and encode that as PNG or record it as WebM.
+
+use std::time::Duration;
+
+use js_sys::{Function, JSON, Promise, Reflect};
+use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::JsFuture;
+use web_sys::{Blob, Element};
+use zablab_view::figure::{Film, Svg};
+
+use crate::progress::now_ms;
+
+/// A PNG has twice the pixels of its figure each way, which is 300 per inch across a page.
+const PNG_SCALE: u32 = 2;
+const FRAME_MS: u32 = 33;
+/// A picture at rest is repeated so seldom that a slow encoder catches up. What it has not encoded at the end is lost.
+const REST_MS: u32 = 500;
+const WEBM: &str = "video/webm";
+/// Sharp letters need more bits than a recorder gives by itself.
+const RECORDING: &str = r#"{"mimeType":"video/webm","videoBitsPerSecond":4000000}"#;
+
+// `web_sys` has these with hundreds of other methods, which every build of the page would compile.
+#[wasm_bindgen]
+extern "C" {
+    type Image;
+    #[wasm_bindgen(method)]
+    fn decode(this: &Image) -> Promise;
+
+    #[wasm_bindgen(extends = Element)]
+    type Canvas;
+    #[wasm_bindgen(method, js_name = getContext)]
+    fn context(this: &Canvas, kind: &str) -> Option<Context>;
+    #[wasm_bindgen(method, js_name = toBlob, catch)]
+    fn to_blob(this: &Canvas, done: &Function) -> Result<(), JsValue>;
+    #[wasm_bindgen(method, js_name = captureStream, catch)]
+    fn stream(this: &Canvas) -> Result<JsValue, JsValue>;
+
+    type Context;
+    #[wasm_bindgen(method, js_name = drawImage, catch)]
+    fn draw(this: &Context, image: &Image, x: u32, y: u32, w: u32, h: u32) -> Result<(), JsValue>;
+
+    type MediaRecorder;
+    #[wasm_bindgen(constructor, catch)]
+    fn new(stream: &JsValue, options: &JsValue) -> Result<MediaRecorder, JsValue>;
+    #[wasm_bindgen(static_method_of = MediaRecorder, js_name = isTypeSupported, catch)]
+    fn supports(media_type: &str) -> Result<bool, JsValue>;
+    #[wasm_bindgen(method, catch)]
+    fn start(this: &MediaRecorder) -> Result<(), JsValue>;
+    #[wasm_bindgen(method)]
+    fn stop(this: &MediaRecorder);
+    #[wasm_bindgen(method, setter)]
+    fn set_ondataavailable(this: &MediaRecorder, done: &Function);
+}
+
+/// An address that holds the figure.
+pub(super) fn address(svg: &Svg) -> String {
+    let encoded = js_sys::encode_uri_component(&svg.text);
+    format!("data:image/svg+xml,{}", String::from(encoded))
+}
+
+pub(super) fn can_record() -> bool {
+    MediaRecorder::supports(WEBM).unwrap_or(false)
+}
+
+pub(super) async fn png(svg: &Svg) -> Result<Blob, JsValue> {
+    let size = (svg.size.0 * PNG_SCALE, svg.size.1 * PNG_SCALE);
+    let canvas = canvas(size)?;
+    paint(&canvas, svg, size).await?;
+    let encoded = Promise::new(&mut |done, failed| {
+        if let Err(error) = canvas.to_blob(&done) {
+            let _ = failed.call1(&JsValue::NULL, &error);
+        }
+    });
+    // A canvas that is too large for the browser gives null.
+    JsFuture::from(encoded).await?.dyn_into()
+}
+
+/// Records while the film plays, which takes as long as it lasts. `goes_on` hears the milliseconds that are left, and can
+/// end it without a result.
+pub(super) async fn webm(
+    film: &Film,
+    mut goes_on: impl FnMut(u32) -> bool,
+) -> Result<Option<Blob>, JsValue> {
+    let first = film.frame(0);
+    // Video encoders work on squares of two by two pixels.
+    let size = (first.size.0 & !1, first.size.1 & !1);
+    let canvas = canvas(size)?;
+    paint(&canvas, &first, size).await?;
+    let recorder = MediaRecorder::new(&canvas.stream()?, &JSON::parse(RECORDING)?)?;
+    let recorded = Promise::new(&mut |done, _| recorder.set_ondataavailable(&done));
+    recorder.start()?;
+    let start_ms = now_ms();
+    let passed_ms = || (now_ms() - start_ms) as u32;
+    let mut painted = (first, 0);
+    let played = async {
+        while let Some(left_ms) = film.duration_ms().checked_sub(passed_ms()) {
+            if !goes_on(left_ms) {
+                return Ok(false);
+            }
+            let now = (film.frame(passed_ms()), passed_ms() / REST_MS);
+            if now != painted {
+                paint(&canvas, &now.0, size).await?;
+                painted = now;
+            }
+            let wait_ms = FRAME_MS - passed_ms() % FRAME_MS;
+            yew::platform::time::sleep(Duration::from_millis(wait_ms.into())).await;
+        }
+        Ok::<bool, JsValue>(true)
+    };
+    let is_whole = played.await;
+    recorder.stop();
+    if !is_whole? {
+        return Ok(None);
+    }
+    let event = JsFuture::from(recorded).await?;
+    Reflect::get(&event, &"data".into())?.dyn_into().map(Some)
+}
+
+fn canvas((width, height): (u32, u32)) -> Result<Canvas, JsValue> {
+    let canvas = gloo_utils::document().create_element("canvas")?;
+    canvas.set_attribute("width", &width.to_string())?;
+    canvas.set_attribute("height", &height.to_string())?;
+    Ok(canvas.unchecked_into())
+}
+
+async fn paint(canvas: &Canvas, svg: &Svg, (width, height): (u32, u32)) -> Result<(), JsValue> {
+    let image = gloo_utils::document().create_element("img")?;
+    image.set_attribute("src", &address(svg))?;
+    let image: Image = image.unchecked_into();
+    JsFuture::from(image.decode()).await?;
+    let context = canvas.context("2d").ok_or(JsValue::NULL)?;
+    context.draw(&image, 0, 0, width, height)
+}

@@ -1,0 +1,22 @@
+//! `cargo xtask animation`: the animations with which the two READMEs open.
+
+use crate::{places, shell};
+
+/// The first lesson, up to its question.
+const MOVES: &str = "leader-dies --animate --from your-write --at power-loss";
+
+pub(crate) fn run(args: &[String]) -> Result<(), String> {
+    if let Some(extra) = args.first() {
+        return Err(format!("`animation` takes no options, but got `{extra}`"));
+    }
+    for (lang, out) in [("en", "docs/stage.svg"), ("zh-CN", "docs/stage.zh-CN.svg")] {
+        let mut cargo = shell::command(shell::cargo_program());
+        cargo
+            .args(["run", "--quiet", "-p", "zablab-core", "--", "figure"])
+            .args(MOVES.split(' '))
+            .args(["--lang", lang, "--out", out])
+            .current_dir(places::root());
+        shell::run(&mut cargo)?;
+    }
+    Ok(())
+}
