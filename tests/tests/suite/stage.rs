@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use zablab_core::base::{Lang, ServerId, StepId};
 use zablab_core::history::Timeline;
 use zablab_core::lab::{Action, Direction, Given, Lab};
+use zablab_core::model::Zxid;
 use zablab_core::protocol::zab::state::{self, Phase};
 use zablab_core::scenario::generate::{self, Class};
 use zablab_core::storage::scan::{self, LastLog};
@@ -282,7 +283,9 @@ fn is_as(shown: &Server, host: &Host) -> Result<(), &'static str> {
         .iter()
         .find(|it| it.zxid == last.record.zxid());
     // A release with a defect can log a write twice, and one forced copy is enough.
-    let mut copies = logged(last.record.zxid()).filter(|it| it.record == last.record);
+    // The scan of all files ends at the first damage, so the newest are read on their own too.
+    let all = logged(Zxid::ZERO).chain(logged(last.record.zxid()));
+    let mut copies = all.filter(|it| it.record == last.record);
     let is_forced = copies.any(|copy| {
         let file = host.disk.file(&copy.file);
         host.disk.name_is_durable(&copy.file) && file.is_some_and(|it| it.durable_end() >= copy.end)

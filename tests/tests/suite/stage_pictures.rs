@@ -149,6 +149,10 @@ fn a_broken_guarantee_has_one_marker_and_none_before_a_question() {
         assert!(markers[..=last_question].iter().all(|it| *it == 0), "{id}");
         assert_eq!(markers.last(), Some(&1), "{id}");
     }
+    let end_of = |id| scenario(id).pop().expect("it has moves").states("cause");
+    assert_eq!(end_of("old-backup-shipped"), ["cause broken"]);
+    assert_eq!(end_of("old-backup-corrected"), ["cause over"]);
+    assert!(end_of("flipped-bit").is_empty());
     assert!(
         scenario("safe-restore")
             .iter()

@@ -20,6 +20,7 @@ use super::open_question::Given;
 use player::Player;
 use turns::Turns;
 use zablab_store::base::{ServerId, Text};
+use zablab_view::guarantee;
 use zablab_view::moves::Position;
 use zablab_view::stage::{Overlay, Shot};
 
@@ -161,7 +162,20 @@ impl Lab {
 
     /// A shot stays the same value as long as it shows the same, so that a page lays it out only once.
     fn refresh_shots(&mut self) {
-        let overlay = self.overlay();
+        let is_broken = self
+            .run
+            .branch()
+            .whole()
+            .timeline
+            .monitor()
+            .verdicts()
+            .violations()
+            .next()
+            .is_some();
+        let overlay = Overlay {
+            is_safe_again: is_broken && guarantee::is_safe_again(&self.lamps(), || self.ledger()),
+            ..self.overlay()
+        };
         let Some(staging) = &mut self.staging else {
             return;
         };
@@ -205,6 +219,7 @@ impl Lab {
         });
         Overlay {
             asks: open.is_some(),
+            is_safe_again: false,
             asks_later: self.run.shown() == 0 && ahead.any(|it| self.has_open_question(&it.name)),
             is_quiet: open.is_some_and(|it| it.quiet),
             bracket,

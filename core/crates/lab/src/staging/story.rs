@@ -1,10 +1,12 @@
 //! What a lesson or scenario says about its picture, in the terms of the stage.
 
+use std::sync::Arc;
+
 use crate::Lab;
 use crate::gallery::Group;
 use crate::lesson::Lesson;
 use crate::story::writes as pointed_writes;
-use zablab_sim::history::Timeline;
+use zablab_sim::history::{Beat as Chapter, Timeline};
 use zablab_store::base::Text;
 use zablab_view::stage::{NamedWrite, Story, Which};
 
@@ -31,6 +33,11 @@ impl Lab {
             story.backups = lesson.backups.clone();
             (story.values, story.read) = (lesson.values.clone(), lesson.read.clone());
         }
+        let mentioned = |chapter: &Chapter| {
+            let caption = self.beats.get(&chapter.name).map(|it| &*it.caption.en);
+            (chapter.at_step, paths_in(caption.unwrap_or_default()))
+        };
+        story.mentions = timeline.recording().beats.iter().map(mentioned).collect();
         let texts = entries
             .keys()
             .filter(|key| key.ends_with(".en"))
@@ -98,6 +105,14 @@ impl Lab {
         }
         writes
     }
+}
+
+fn paths_in(text: &str) -> Vec<Arc<str>> {
+    let words = text.split([' ', ',', '(', ')', ':']);
+    let paths = words.filter(|it| it.starts_with('/'));
+    paths
+        .map(|it| it.trim_end_matches(['.', '?']).into())
+        .collect()
 }
 
 /// A lesson is about its first write until it turns to another after some chapter.

@@ -1,8 +1,8 @@
 //! The one place to which the stage points when a guarantee is broken.
 //!
-//! One fault usually breaks several guarantees, one after the other. The picture marks only where the first of them broke,
-//! or the disk that the checker blames for it. The protocol's inner invariants do not count here: to empty a damaged disk
-//! lowers its epoch, and is the right repair all the same.
+//! One fault usually breaks several properties, one after the other. The picture marks the disk that the checker blames, or
+//! else the server that broke the first property. It does so only once one of the six guarantees is broken: to empty a damaged
+//! disk lowers its epoch, which breaks an inner invariant, and is the right repair all the same.
 
 use crate::{Text, guarantee};
 use zablab_sim::check::assumption::{BrokenAssumption, Damage, DamageKind};
@@ -15,7 +15,7 @@ use zablab_store::base::ServerId;
 pub(super) struct Cause {
     /// It is shown once the run has made so many steps.
     pub(super) steps: u64,
-    /// The server whose disk is blamed, or else the one that acted.
+    /// The server whose disk is blamed, or else the one that broke the first property.
     pub(super) server: Option<ServerId>,
     pub(super) is_disk: bool,
     /// The longest form comes first.
@@ -24,24 +24,30 @@ pub(super) struct Cause {
 
 impl Cause {
     pub(super) fn of(timeline: &Timeline) -> Option<Self> {
-        let violations = timeline.monitor().verdicts().violations();
+        let violations = || timeline.monitor().verdicts().violations();
         let is_promised = |it: &&Violation| LAMPS.iter().any(|(_, own)| *own == it.property);
-        let first = violations.filter(is_promised).min_by_key(|it| it.at)?;
-        let name = guarantee::name(first.property);
-        let broken = text!("Guarantee broken: {name}", "保证被破坏：{name}"; name);
-        let mut texts = vec![broken, text!("Guarantee broken", "保证被破坏")];
-        let damage = first.assumption.as_ref().and_then(damage);
-        if let Some(what) = damage.map(|it| happened(it.kind)) {
-            let long =
-                text!("A guarantee is broken because {what}", "保证被破坏，因为{what}"; what);
-            texts = vec![long, text!("Cause: {what}", "原因：{what}"; what)];
-        }
+        let broken = violations().filter(is_promised).min_by_key(|it| it.at)?;
+        let damage = broken.assumption.as_ref().and_then(damage);
+        let texts = match damage.map(|it| happened(it.kind)) {
+            Some(what) => vec![
+                text!("A guarantee broke because {what}", "保证被破坏，因为{what}"; what),
+                text!("Cause: {what}", "原因：{what}"; what),
+            ],
+            None => {
+                let name = guarantee::name(broken.property);
+                vec![
+                    text!("No longer guaranteed: “{name}”", "不再成立的保证：“{name}”"; name),
+                    text!("A guarantee broke", "保证被破坏"),
+                ]
+            }
+        };
+        let first = violations().min_by_key(|it| it.at)?;
         let actor = match timeline.index(first.at.0).map(|it| it.actor) {
             Some(Actor::Server(id)) => Some(id),
             _ => None,
         };
         Some(Self {
-            steps: first.at.0 + 1,
+            steps: broken.at.0 + 1,
             server: damage.map(|it| it.server).or(actor),
             is_disk: damage.is_some(),
             texts,

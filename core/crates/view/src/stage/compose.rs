@@ -236,7 +236,8 @@ fn opening(state: &State) -> Scene {
     }
 }
 
-/// The znodes of the story's writes, then those used last. A parent is left out where one of its children is shown.
+/// The znodes of the story's writes, then those that the next chapter speaks of, then those used last. A parent is left out
+/// where one of its children is shown.
 fn recent_paths(
     (earlier, used): (&[Arc<str>], &[Arc<str>]),
     story: &Story,
@@ -252,8 +253,11 @@ fn recent_paths(
             Which::Request(follow) => Some(Arc::from(&*follow.path)),
             Which::Zxid(_) => None,
         });
+    let chapter = story.mentions.iter().find(|(at, _)| steps <= *at);
+    let mentioned = chapter.map_or(&[][..], |(_, paths)| paths);
+    let others = mentioned.iter().chain(used.iter().rev()).chain(earlier);
     let mut paths: Vec<Arc<str>> = Vec::new();
-    for path in named.chain(used.iter().rev().chain(earlier).cloned()) {
+    for path in named.chain(others.cloned()) {
         if paths.len() < 2 * ZNODES && &*path != "/" && !paths.contains(&path) {
             paths.push(path);
         }
@@ -263,10 +267,14 @@ fn recent_paths(
             .strip_prefix(parent)
             .is_some_and(|it| it.starts_with('/'))
     };
-    let leaves = paths
-        .iter()
-        .filter(|path| !paths.iter().any(|it| is_below(it, path)));
-    let mut leaves: Vec<Arc<str>> = leaves.take(ZNODES).cloned().collect();
+    let is_leaf = |path: &&Arc<str>| !paths.iter().any(|it| is_below(it, path));
+    let mut leaves: Vec<Arc<str>> = paths.iter().filter(is_leaf).cloned().collect();
+    // A child stands for its parent, so it takes the parent's place in the order.
+    leaves.order_by_key(|leaf| {
+        let is_it = |it: &Arc<str>| it == leaf || mentioned.contains(it) && is_below(leaf, it);
+        paths.iter().position(is_it)
+    });
+    leaves.truncate(ZNODES);
     // Of sequential znodes the lowest matters most, because it holds the lock or is next in the queue.
     if leaves.iter().all(|it| words::znode_name(it).1) {
         leaves.order_by_key(|it| it[it.len() - 10..].to_owned());

@@ -88,6 +88,7 @@ impl Reader<'_> {
                 () if role.is_down() && host.disk.names().is_empty() => Some(DiskFault::Empty),
                 () => (host.slow > 1).then_some(DiskFault::Slow),
             },
+            clock_offset_ms: host.clock_offset_ms,
             files: Files::of(host, config, log.snapshot, self.snapshots),
             refusal: match &host.down {
                 Some(DownReason::Halted(why)) if role == Role::Refuses => Some(why.clone()),

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use super::files::SnapshotCache;
 use super::reader::{self, Reader};
 use super::sends::Traffic;
-use super::state::{Client, Held, Server, State};
+use super::state::{Client, Held, Look, Server, State};
 use super::story::Story;
 use super::znodes;
 use crate::log_index::LogIndex;
@@ -180,7 +180,7 @@ impl<'a> Replay<'a> {
                 .records
                 .iter()
                 .any(|it| it.id == had.id || it.zxid == had.zxid);
-            if !is_kept && reader.has_lost(server.id, had) {
+            if !is_kept && (had.look == Look::Torn || reader.has_lost(server.id, had)) {
                 found.gone.push((server.id, had.clone()));
             }
         }

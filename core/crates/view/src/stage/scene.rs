@@ -212,7 +212,7 @@ impl Activity {
         for record in &mut gone {
             record.look = match () {
                 () if Restore::done_in(told.steps).is_some() => Look::Undone,
-                () if is_cut => Look::Dropped,
+                () if is_cut || record.look == Look::Torn => Look::Dropped,
                 () => Look::Lost,
             };
         }

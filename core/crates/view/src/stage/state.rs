@@ -65,6 +65,8 @@ pub struct Server {
     pub(super) ballot: Option<Ballot>,
     pub(super) quorums: Option<Quorums>,
     pub(super) disk_fault: Option<DiskFault>,
+    /// How far its wall clock is ahead of the true time.
+    pub(super) clock_offset_ms: i64,
     pub(super) files: Files,
     /// Why it does not start.
     pub(super) refusal: Option<HaltReason>,

@@ -17,6 +17,8 @@ pub struct Story {
     pub focus: Focus,
     /// The writes that it is about.
     pub writes: Vec<NamedWrite>,
+    /// The znodes that each chapter's text speaks of, with the number of steps at which it stands.
+    pub mentions: Vec<(u64, Vec<Arc<str>>)>,
     /// Clients by their names in the script, with their names in the picture.
     pub people: Vec<(String, Text)>,
     /// What data that clients read is called.
@@ -48,6 +50,7 @@ impl Default for Story {
                 ..Focus::EVERYTHING
             },
             writes: Vec::new(),
+            mentions: Vec::new(),
             people: Vec::new(),
             values: Vec::new(),
             backups: Vec::new(),
@@ -125,6 +128,8 @@ pub struct Overlay {
     pub asks: bool,
     /// Some later question has no answer yet, so the picture does not say that a guarantee is broken.
     pub asks_later: bool,
+    /// The writes that a broken guarantee had put in danger are all safe again.
+    pub is_safe_again: bool,
     /// The question is about what the servers hold, so that is not put in words, and memory shows no tree.
     pub is_quiet: bool,
     /// The servers that an explanation points at, with its words.

@@ -13,6 +13,7 @@ use zablab_store::base::Lang;
 use zablab_store::model::txn::TxnBody;
 use zablab_store::model::{ErrorCode, Record, Zxid};
 use zablab_store::storage::Refusal;
+use zablab_store::storage::epochs::EpochRefusal;
 
 /// `e1·6`, `e1·2–5` or `e1·5–e2·2`.
 pub(super) fn range((first, last): (Zxid, Zxid)) -> String {
@@ -322,7 +323,12 @@ pub(super) fn refusal(why: &HaltReason, lang: Lang) -> ([&'static str; 2], Optio
         lang.pick("damage", "损坏"),
     ];
     let HaltReason::Refused(why) = why else {
-        let long = lang.pick("the epoch files are wrong", "纪元文件不对");
+        let long = match why {
+            HaltReason::Epochs(EpochRefusal::CurrentBehindLog { .. }) => {
+                lang.pick("log newer than epoch", "日志比纪元新")
+            }
+            _ => lang.pick("the epoch files are wrong", "纪元文件不对"),
+        };
         return ([long, lang.pick("bad epoch", "纪元不对")], None);
     };
     match why {

@@ -26,6 +26,8 @@ pub(super) struct Znode {
     pub(super) watchers: Vec<ClientId>,
     /// Its value comes from a record that the server has replayed and does not know to be committed.
     pub(super) is_undecided: bool,
+    /// Its parent does not list it, which only a defect brings about.
+    pub(super) is_orphan: bool,
     /// The snapshot that is being written has it already, with whatever value it had then.
     pub(super) is_saved: bool,
     /// The move has created or changed it.
@@ -53,6 +55,8 @@ impl Znode {
             },
             watchers: Vec::new(),
             is_undecided: false,
+            is_orphan: (tree.node(split(path).0))
+                .is_some_and(|it| !it.children.contains(split(path).1)),
             is_saved: false,
             is_fresh: false,
             is_gone: false,

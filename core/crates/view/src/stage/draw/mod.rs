@@ -85,6 +85,7 @@ pub(super) struct Node {
     pub(super) root: Point,
     pub(super) is_ephemeral: bool,
     pub(super) is_undecided: bool,
+    pub(super) is_orphan: bool,
     pub(super) is_saved: bool,
     pub(super) is_fresh: bool,
     pub(super) is_gone: bool,
@@ -272,7 +273,7 @@ impl Shape {
 impl Node {
     fn draw(&self, c: &mut Canvas, place: Area, m: &Metrics) {
         let center = place.center();
-        if self.root.y < 0.0 {
+        if self.root.y < 0.0 && !self.is_orphan {
             let (root, bend) = (
                 point(center.x + self.root.x, place.y + self.root.y),
                 place.y + self.root.y / 2.0,
@@ -289,6 +290,7 @@ impl Node {
         }
         let (class, text) = match () {
             () if self.is_gone => ("znode-gone", "hue-loss text-hue"),
+            () if self.is_orphan => ("znode-orphan", "hue-loss text-hue"),
             () if self.is_undecided => ("record-durable", "text-on-durable"),
             () if self.is_fresh => ("znode-fresh", ""),
             () if self.is_saved => ("znode-saved", ""),

@@ -58,9 +58,24 @@ impl Sheet<'_> {
     fn cause(&mut self, cause: &Cause) {
         let (plan, m) = (self.plan, self.plan.metrics);
         let (first, last) = self.columns.extent();
+        if self.overlay.is_safe_again {
+            let texts = [
+                plan.lang.pick(
+                    "Committed writes were in danger, and are safe again",
+                    "已提交的写入曾有危险，现在又安全了",
+                ),
+                plan.lang.pick("Safe again", "又安全了"),
+            ];
+            return self.flag(
+                ("cause", "over"),
+                (first + last) / 2.0,
+                &texts.map(str::to_owned),
+                "hue-slate",
+            );
+        }
         let column = cause.server.and_then(|it| self.columns.server(it));
         if let Some(column) = column {
-            let reach = (m.gap / 2.0).min(6.0);
+            let reach = (m.gap / 2.0).min(6.0).min(plan.width - last - 2.0);
             let top = match cause.is_disk {
                 true => plan.disk_top - m.rim - reach,
                 false => plan.memory_top - reach,
@@ -92,7 +107,7 @@ impl Sheet<'_> {
             .map(|it| it.get(plan.lang).to_owned())
             .collect();
         let x = column.map_or((first + last) / 2.0, |it| it.middle());
-        self.flag(("cause", ""), x, &texts, "hue-loss");
+        self.flag(("cause", "broken"), x, &texts, "hue-loss");
     }
 
     /// Like transfers share their lane and one name, which the one with the longest way carries.

@@ -4,7 +4,7 @@
 use super::{Entrance, Layer, Sheet, fitting};
 use crate::stage::draw::{Shape, Words};
 use crate::stage::geometry::{Area, area, point, within};
-use crate::stage::story::NamedWrite;
+use crate::stage::story::{NamedWrite, Which};
 use crate::stage::svg::Anchor;
 use crate::stage::width::{bold, regular};
 use crate::stage::words;
@@ -65,7 +65,10 @@ impl Sheet<'_> {
             .filter_map(|it| it.record.as_deref());
         match write.head.get(lang) {
             "" => own.next().map_or_else(
-                || vec![lang.pick("to come", "待写入").to_owned()],
+                || match write.which {
+                    Which::Zxid(zxid) => vec![self.outline.numbered(&zxid.on_page().to_string())],
+                    Which::Request(_) => vec![lang.pick("to come", "待写入").to_owned()],
+                },
                 |it| words::operation(it, lang),
             ),
             head => vec![head.to_owned(), write.label.get(lang).to_owned()],

@@ -176,6 +176,15 @@ impl Sheet<'_> {
                 "hue-loss text-hue"
             }
             _ if self.scene.state.is_overtaken(server) => "hue-loss text-hue",
+            _ if server.clock_offset_ms != 0 => {
+                let offset = format!("{:+} ms", server.clock_offset_ms);
+                let clock = say!(lang, "clock {offset}", "时钟 {offset}"; offset);
+                texts[0] = say!(lang, "{role}, {clock}", "{role}，{clock}"; role = texts[1], clock);
+                if server.role == Role::Peer {
+                    texts[1] = clock;
+                }
+                ""
+            }
             Role::Leader | Role::Elected | Role::Looking => "hue-lead text-hue",
             Role::Follower | Role::Observer | Role::Peer => "text-quiet",
             _ => "",

@@ -247,6 +247,7 @@ impl Sheet<'_> {
             },
             root,
             is_ephemeral: znode.owner.is_some(),
+            is_orphan: znode.is_orphan,
             is_saved: znode.is_saved,
             is_undecided: znode.is_undecided,
             is_fresh: znode.is_fresh,
@@ -335,6 +336,15 @@ impl Sheet<'_> {
         };
         let owner = (self.scene.people.iter()).find(|it| Some(it.session) == znode.owner);
         match () {
+            () if znode.is_orphan => {
+                let word = self.plan.lang.pick("not listed", "不在列表里");
+                [
+                    format!("{path}: {word}"),
+                    format!("{name}: {word}"),
+                    word.to_owned(),
+                    name,
+                ]
+            }
             () if let Some(owner) = owner.filter(|_| is_sequential || value.is_empty()) => {
                 let owner = owner.name.get(self.plan.lang);
                 let short = name.find('…').map_or(&*name, |at| &name[at..]);
