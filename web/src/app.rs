@@ -24,6 +24,7 @@ use web_sys::{Element, KeyboardEvent};
 use yew::html::Scope;
 use yew::prelude::*;
 use zablab_lab::{Action, Lab, ServerId, glossary};
+use zablab_view::inspect::Operation;
 use zablab_view::{Frame, Lang, Target};
 
 use self::looks::Looks;
@@ -39,7 +40,7 @@ use crate::lab_handle::LabHandle;
 use crate::listen::listeners;
 use crate::motion::is_still;
 use crate::panels::{Panel, sentences};
-use crate::place::{self, Complaint, Place, Ui};
+use crate::place::{self, Complaint, Picture, Place, Ui};
 use crate::progress;
 use crate::saved_run;
 use crate::share::{self, Wanted};
@@ -66,6 +67,8 @@ pub enum Msg {
     Lang,
     /// The other theme.
     Theme,
+    /// The stage or the table, in the full view.
+    Picture(Picture),
     /// The window has another size.
     Resized,
     /// A link to this moment is wanted.
@@ -177,6 +180,7 @@ struct Callbacks {
     show: Callback<Panel>,
     lang: Callback<MouseEvent>,
     theme: Callback<MouseEvent>,
+    picture: Callback<Picture>,
     link: Callback<MouseEvent>,
     understood: Callback<MouseEvent>,
     files: Callback<MouseEvent>,
@@ -196,6 +200,7 @@ impl Callbacks {
             show: link.callback(Msg::Show),
             lang: link.callback(|_| Msg::Lang),
             theme: link.callback(|_| Msg::Theme),
+            picture: link.callback(Msg::Picture),
             link: link.callback(|_| Msg::Link),
             understood: link.callback(|_| Msg::Understood),
             files: link.callback(|_| Msg::Show(Panel::Files)),
@@ -252,6 +257,7 @@ impl Component for App {
             root: NodeRef::default(),
             place,
         };
+        app.lab.borrow_mut().show_stage(app.shows_stage());
         if let Some(carried) = carried {
             app.follow(carried);
         } else if let Some(kept) = kept.filter(|_| with_disks.is_some()) {
@@ -293,7 +299,13 @@ impl Component for App {
                 place::remember("theme", self.place.theme.word());
                 self.place.show();
             }
-            Msg::Resized => self.room = Room::measure(self.place.ui),
+            Msg::Picture(picture) => {
+                self.place.choose_picture(picture);
+                // The run is kept under its address, which may have changed.
+                saved_run::write(self.lab.borrow().saved().as_deref());
+                self.fit_room();
+            }
+            Msg::Resized => self.fit_room(),
             Msg::Link if self.lab.borrow().has_disks() => self.notes.poor_link = true,
             Msg::Link => self.copy_link(ctx),
             Msg::Copied(copied) => self.notes.copied = Some(copied),
@@ -394,7 +406,31 @@ impl Component for App {
 }
 
 impl App {
+    /// Does the full view show the stage? A small window has room only for the table beside a panel.
+    fn shows_stage(&self) -> bool {
+        (self.place.ui, self.place.picture, self.room.layout)
+            == (Ui::Full, Picture::Stage, Layout::Cockpit)
+    }
+
+    /// Follows the window's size and the view.
+    fn fit_room(&mut self) {
+        self.room = Room::measure(self.place.ui);
+        self.time.clock.catch_up();
+        self.lab.borrow_mut().show_stage(self.shows_stage());
+    }
+
     fn act(&mut self, action: Action) {
+        // Beside the stage, what a panel offers plays at once too.
+        let at_once = |operation| Action::Act {
+            operation,
+            watch: !is_still(),
+        };
+        let action = match action {
+            Action::Perform(command) if self.shows_stage() => at_once(Operation::Do(command)),
+            Action::Isolate(server) if self.shows_stage() => at_once(Operation::Isolate(server)),
+            Action::Write(server) if self.shows_stage() => at_once(Operation::Write(server)),
+            action => action,
+        };
         let opens = matches!(action, Action::Open(_) | Action::Load(_));
         self.notes.forget();
         self.time.clock.catch_up();

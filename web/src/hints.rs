@@ -21,8 +21,8 @@ crate::words::words! {
         "用方向键逐步查看，或拖动时间线。后退不会改变任何东西。";
     Scenarios: "More than eighty scenarios are ready to step through. Click the title to open the list.",
         "有八十多个现成的场景可以逐步查看，点击标题打开列表。";
-    Break: "Select a server and break it here. Your action becomes a line of the script and starts a branch. The old run is kept.",
-        "先选中一台服务器，再在这里弄坏它。你的操作会成为脚本里的一行和一个新分支，原来的运行保留。";
+    Break: "Press a server and break it. Your action becomes a line of the script and starts a branch. The old run is kept.",
+        "点一台服务器，然后弄坏它。你的操作会成为脚本里的一行和一个新分支，原来的运行保留。";
     Lamps: "Six guarantees are checked at every step. If one is broken, this mark turns red, the run stops, and you see why.",
         "每一步都会核对六项保证。有一项不成立，这里就会变红，播放随即暂停，并说明原因。";
 }

@@ -1,6 +1,7 @@
 //! What the address says and what the browser remembers: language, theme, scenario, moment.
 //!
 //! `?s=` scenario · `?lang=` · `?theme=` · `?ui=` story, present, full, embed or min · `?keys=off` · `?density=projector` ·
+//! `?picture=` stage or table, in the full view ·
 //! `?beside=on` the corrected run beside one with a defect · `#at=` a moment by its name:
 //! `beat:quorum`, `commit:1.3`, `crash:S1#1`, `14`, `3.2s` · `#run=` a whole run, see [`zablab_lab::Shared`].
 //! Unknown keys are ignored; a bad value falls back and is a [`Complaint`]. Memory is optional: in a
@@ -90,10 +91,39 @@ impl Ui {
 
     /// The view of a scenario when nobody asks for one.
     fn usual_for(scenario: &str) -> Self {
-        if Lab::lessons().iter().any(|lesson| lesson == scenario) {
+        if is_sandbox(scenario) || Lab::lessons().iter().any(|lesson| lesson == scenario) {
             Self::Story
         } else {
             Self::Full
+        }
+    }
+}
+
+fn is_sandbox(scenario: &str) -> bool {
+    scenario.starts_with("sandbox-")
+}
+
+/// How the full view shows the servers.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Picture {
+    /// As the story view does.
+    Stage,
+    /// A row for each server.
+    Table,
+}
+
+impl Picture {
+    fn from_word(word: &str) -> Option<Self> {
+        [Self::Stage, Self::Table]
+            .into_iter()
+            .find(|it| it.word() == word)
+    }
+
+    /// Its word in the address and in the memory.
+    pub(crate) const fn word(self) -> &'static str {
+        match self {
+            Self::Stage => "stage",
+            Self::Table => "table",
         }
     }
 }
@@ -109,6 +139,8 @@ pub(crate) enum Complaint {
     Theme(String),
     /// There is no such form of the page.
     Ui(String),
+    /// There is no such picture in the full view.
+    Picture(String),
     /// The run that the address carries cannot be read.
     Carried,
     /// A link that carries this run would have so many characters.
@@ -122,6 +154,7 @@ pub(crate) struct Place {
     pub(crate) lang: Lang,
     pub(crate) theme: Theme,
     pub(crate) ui: Ui,
+    pub(crate) picture: Picture,
     /// Keys do something; a host may want them all for itself.
     pub(crate) keys: bool,
     /// The name of a moment, see [`zablab_lab::Anchor`].
@@ -141,7 +174,23 @@ impl Place {
         let at = read_at();
         let hash = hash();
         let bare = scenario.is_none() && at.is_none() && hash.len() < 2;
+        // An address that names the full view or a moment in it may have been written when there was only the table.
+        let is_of_table = ui == Some(Ui::Full) || at.is_some() || hash.len() > 1;
+        let picture = asked(
+            "picture",
+            Picture::from_word,
+            Complaint::Picture,
+            &mut wrong,
+        )
+        .or_else(|| Picture::from_word(&remembered("picture")?))
+        .unwrap_or(if is_of_table {
+            Picture::Table
+        } else {
+            Picture::Stage
+        });
         let ui = ui.unwrap_or_else(|| match &scenario {
+            // A link to a moment of a sandbox was made in the full view.
+            Some(id) if is_sandbox(id) && (at.is_some() || hash.len() > 1) => Ui::Full,
             Some(id) => Ui::usual_for(id),
             None if bare && remembered("view").as_deref() != Some("full") => Ui::Story,
             None => Ui::Full,
@@ -158,6 +207,7 @@ impl Place {
                 .or_else(|| Theme::from_word(&remembered("theme")?))
                 .unwrap_or(Theme::Auto),
             ui,
+            picture,
             keys: value("keys").as_deref() != Some("off"),
             at,
         };
@@ -175,6 +225,27 @@ impl Place {
         self.lang = lang.and_then(Lang::from_tag).unwrap_or(self.lang);
         self.theme = theme.and_then(Theme::from_word).unwrap_or(self.theme);
         self.show();
+    }
+
+    /// Another picture in the full view. An address that names one would bring the old one back at a reload.
+    pub(crate) fn choose_picture(&mut self, picture: Picture) {
+        self.picture = picture;
+        remember("picture", picture.word());
+        let window = gloo_utils::window();
+        let search = window.location().search().unwrap_or_default();
+        if let (Some(query), Ok(history)) = (
+            params(&search).filter(|it| it.has("picture")),
+            window.history(),
+        ) {
+            query.set("picture", picture.word());
+            let address = format!(
+                "?{}{}",
+                query.to_string(),
+                window.location().hash().unwrap_or_default()
+            );
+            let _ =
+                history.replace_state_with_url(&wasm_bindgen::JsValue::NULL, "", Some(&address));
+        }
     }
 
     /// Tells the document which language and theme are shown.

@@ -422,6 +422,12 @@ pub(crate) fn complaint(lang: Lang, complaint: &Complaint) -> String {
             "“ui={word}”无法识别，可用 story、present、full、embed 和 min。";
             word
         ),
+        Complaint::Picture(word) => say!(
+            lang,
+            "“picture={word}” is unknown. It can be stage or table.",
+            "“picture={word}”无法识别，可用 stage 和 table。";
+            word
+        ),
         Complaint::Carried => lang
             .pick(
                 "The run in this link cannot be read. Perhaps the link was cut off. This is the original scenario.",

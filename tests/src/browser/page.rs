@@ -47,7 +47,7 @@ impl Page {
         self.emulate(view).await;
         if !view.newcomer {
             // A blank page has no storage.
-            let seen = "try { localStorage.setItem('zablab.hints', 'seen'); } catch {}";
+            let seen = "try { localStorage.setItem('zablab.hints', 'seen'); localStorage['zablab.picture'] ??= 'table'; } catch {}";
             self.devtools(
                 "Page.addScriptToEvaluateOnNewDocument",
                 &json!({ "source": seen }),

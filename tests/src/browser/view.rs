@@ -17,7 +17,8 @@ pub struct View {
     pub reduced_motion: bool,
     /// The system shows its own few colours only.
     pub forced_colors: bool,
-    /// This person has never been here: the pointers of a first visit are shown.
+    /// This person has never been here: the pointers of a first visit are shown. Anybody else has chosen the table for
+    /// the full view.
     pub newcomer: bool,
 }
 

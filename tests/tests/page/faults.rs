@@ -53,7 +53,7 @@ fn a_write_from_the_page_is_committed_and_its_client_told() {
         page.press("action", "write").await;
         // A client of that server writes; a new one is made when the server has none.
         let told = "[...document.querySelectorAll('[data-kind=client]')]\
-                    .some(c => /create .w.*OK: e1·/.test(c.textContent))";
+                    .some(c => /create .key1.*OK: e1·/.test(c.textContent))";
         play_until(&page, told).await;
         let flags = "document.querySelectorAll('[data-kind=entry][data-id^=\"S1/\"] .flag').length";
         assert!(page.value(flags).await.as_u64() >= Some(1));

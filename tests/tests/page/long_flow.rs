@@ -30,7 +30,7 @@ async fn go(page: &Page, anchor: &str) {
 #[test]
 fn from_a_write_over_a_crash_to_another_future_and_its_script() {
     in_browser(async |site, browser| {
-        let page = open_at(&browser, &site, "s=sandbox-3", "").await;
+        let page = open_at(&browser, &site, "s=sandbox-3&ui=full", "").await;
         page.value(
             "(() => { navigator.clipboard.writeText = text => { window.copied = text; \
                     return Promise.resolve(); }; return true; })()",

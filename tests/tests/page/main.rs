@@ -15,6 +15,7 @@ mod first;
 mod fit;
 mod framed;
 mod gallery;
+mod hands;
 mod inspect;
 mod lessons;
 mod loading;

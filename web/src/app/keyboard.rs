@@ -8,9 +8,11 @@ use zablab_lab::{
     Action, Command, CrashKind, Direction, MarkKind, ServerId, Tool, Transport, Unit,
 };
 use zablab_view::frame::Power;
+use zablab_view::inspect::Operation;
 
 use super::{App, Msg, Tell};
 use crate::focus::focus_on;
+use crate::motion::is_still;
 use crate::place::Ui;
 use crate::shortcuts::{self, Shortcut};
 use crate::story::{asks, is_on_the_way};
@@ -60,10 +62,21 @@ impl App {
             Shortcut::Theme => Msg::Theme,
             Shortcut::Tell(tell) => Msg::Tell(tell),
             Shortcut::Chapter(number) if in_story => Msg::Tell(Tell::Chapter(number)),
+            Shortcut::Crash | Shortcut::Restart | Shortcut::Freeze
+                if self.lab.borrow().has_hands() =>
+            {
+                Msg::Act(Action::Act {
+                    operation: Operation::Do(self.fault(shortcut, event)?),
+                    watch: !is_still(),
+                })
+            }
             Shortcut::Crash if in_story => Msg::Tell(Tell::Do(server_at(event)?, Tool::Power)),
             shortcut => {
                 let transport = self.lab.borrow().transport();
-                Msg::Act(action(shortcut, &transport).or_else(|| self.fault(shortcut, event))?)
+                Msg::Act(
+                    action(shortcut, &transport)
+                        .or_else(|| self.fault(shortcut, event).map(Action::Perform))?,
+                )
             }
         })
     }
@@ -81,11 +94,11 @@ impl App {
     }
 
     /// What a key does to the server on whose row it is pressed.
-    fn fault(&self, shortcut: Shortcut, event: &KeyboardEvent) -> Option<Action> {
+    fn fault(&self, shortcut: Shortcut, event: &KeyboardEvent) -> Option<Command> {
         let server = server_at(event)?;
         let frame = self.lab.borrow().frame();
         let row = frame.servers.iter().find(|row| row.id == server)?;
-        let command = match shortcut {
+        Some(match shortcut {
             Shortcut::Crash if row.power.has_memory() => Command::Crash {
                 server,
                 kind: CrashKind::Power,
@@ -94,8 +107,7 @@ impl App {
             Shortcut::Freeze if row.power == Power::Paused => Command::Resume(server),
             Shortcut::Freeze if row.power == Power::Up => Command::Pause(server),
             _ => return None,
-        };
-        Some(Action::Perform(command))
+        })
     }
 
     /// Is the focus in the page's own part of the document, or nowhere?
@@ -143,7 +155,7 @@ fn give_keys_back() {
 fn server_at(event: &KeyboardEvent) -> Option<ServerId> {
     let target: Element = event.target_dyn_into()?;
     let row = target
-        .closest("[data-kind='server'], .server-tools")
+        .closest("[data-kind='server'], [data-kind='target'], .server-tools")
         .ok()??;
     let id = row.get_attribute("data-id")?;
     id.strip_prefix('S')?.parse().ok().map(ServerId)

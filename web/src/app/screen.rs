@@ -22,10 +22,10 @@ use crate::panels::{
     Actions, BreachCard, ConsolePanel, DiskPanel, Events, FilesPanel, Panel, ScriptBox, Tabs,
     TreePanel, VaultPanel, WritesPanel, caption, sentences,
 };
-use crate::place::{self, Ui};
+use crate::place::{self, Picture, Ui};
 use crate::progress::progress;
 use crate::space_time::{Run, SpaceTimeView};
-use crate::story::LessonCard;
+use crate::story::{self, LessonCard};
 use crate::toast::{toast, veil};
 use crate::top::Top;
 use crate::transport::{ComparePanel, TransportBar};
@@ -111,19 +111,29 @@ impl App {
         let ensemble = &frame.ensemble;
         let shown = self.side_panel(lab);
         let beside = lab.beside();
+        let room = match self.shows_stage() {
+            true => classes!("staged"),
+            false => classes!(
+                beside.is_some().then_some("paired"),
+                (frame.servers.len() > 5).then_some("crowded")
+            ),
+        };
         // Of two runs, lamps and panels are about the first.
         let whose = beside.as_ref().map(|it| it.here.get(lang).to_owned());
         html! {
             <main class="main">
-                <div class={classes!("leftcol", beside.is_some().then_some("paired"), (frame.servers.len() > 5).then_some("crowded"))}>
+                <div class={classes!("leftcol", room)}>
                     <div class="lab">
                         <h2>{ Word::Ensemble.get(lang) }</h2>
+                        { self.picture_switch() }
                         { about(lang, ensemble) }
-                        { self.time.deferred.pane("actions", || html! {
-                            <Actions lab={self.moment()} rows={frame.servers.clone()} cut={!frame.cuts.is_empty()} />
-                        }) }
+                        if !self.shows_stage() {
+                            { self.time.deferred.pane("actions", || html! {
+                                <Actions lab={self.moment()} rows={frame.servers.clone()} cut={!frame.cuts.is_empty()} />
+                            }) }
+                        }
                     </div>
-                    { runs(lab, frame, lang, beside) }
+                    if self.shows_stage() { { self.stage(lab, beside.as_ref()) } } else { { runs(lab, frame, lang, beside) } }
                     { self.panel(Panel::Time, lab, frame) }
                     { self.panel(Panel::Events, lab, frame) }
                 </div>
@@ -138,6 +148,33 @@ impl App {
                 </aside>
             </main>
         }
+    }
+
+    fn picture_switch(&self) -> Html {
+        let lang = self.place.lang;
+        let button = |picture: Picture, name: &'static str| {
+            html! {
+                <button type="button" aria-pressed={(self.place.picture == picture).to_string()} onclick={self.callbacks.picture.reform(move |_| picture)}
+                    data-kind="picture" data-id={picture.word()}>{ name }</button>
+            }
+        };
+        html! {
+            <div class="conf" role="group" aria-label={lang.pick("Picture", "画面")}>
+                { button(Picture::Stage, lang.pick("Stage", "舞台")) }{ button(Picture::Table, lang.pick("Table", "表格")) }
+            </div>
+        }
+    }
+
+    /// The stage in place of the table, with the line of its move.
+    fn stage(&self, lab: &Lab, beside: Option<&Beside>) -> Html {
+        let (lang, stages) = (self.place.lang, (&self.time.stages, self.hands(lab)));
+        let mut told = lab.telling();
+        told.tool_buttons.clear();
+        let line = lab.shot().map(|it| it.line.get(lang).to_owned());
+        html! {<>
+            { story::pictures(lab, &told, beside, lang, stages, &self.callbacks.tell) }
+            <p class="move-line" data-kind="caption" data-id="move">{ line }</p>
+        </>}
     }
 
     /// The bench, and one panel at a time.

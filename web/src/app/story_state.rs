@@ -9,6 +9,7 @@ use zablab_view::Frame;
 
 use super::App;
 use crate::focus::focus_on;
+use crate::lab_handle::LabHandle;
 use crate::live_region::LiveRegion;
 use crate::motion::{grow, is_still};
 use crate::panels::Panel;
@@ -25,6 +26,8 @@ const LATE_PRESS_MS: f64 = 400.0;
 pub enum Tell {
     /// Goes on.
     Next,
+    /// Is at the end of what plays at once.
+    Finish,
     /// One chapter back.
     Back,
     /// One move forward or back.
@@ -147,7 +150,7 @@ impl App {
         let asks = self.lab.borrow().is_asking();
         match tell {
             // These are what the main button does at a chapter.
-            Tell::Next | Tell::NextLesson | Tell::Challenge | Tell::FreePlay
+            Tell::Next | Tell::NextLesson | Tell::Challenge | Tell::FreePlay | Tell::Send
                 if self.story.has_just_arrived() =>
             {
                 return false;
@@ -175,7 +178,11 @@ impl App {
                 self.lab.borrow_mut().ask_questions(ui.view() == "story");
                 place::remember("view", ui.view());
                 place::write_address(self.lab.borrow().scenario().as_deref(), ui);
-                self.room = super::Room::measure(ui);
+                self.fit_room();
+                if self.shows_stage() {
+                    // The address names the full view now, which without this would mean the table.
+                    place::remember("picture", self.place.picture.word());
+                }
             }
             Tell::Home => {
                 self.go_home();
@@ -195,7 +202,12 @@ impl App {
         };
         if matches!(
             tell,
-            Tell::Answer | Tell::Skip | Tell::FreePlay | Tell::Send | Tell::StepByStep
+            Tell::Answer
+                | Tell::Skip
+                | Tell::FreePlay
+                | Tell::Send
+                | Tell::StepByStep
+                | Tell::Finish
         ) {
             self.story.refocus.set(true);
         }
@@ -210,6 +222,12 @@ impl App {
         true
     }
 
+    /// The lab for the things on the stage, if those can be pressed.
+    pub(super) fn hands(&self, lab: &Lab) -> Option<LabHandle<u64>> {
+        lab.has_hands()
+            .then(|| LabHandle::new(&self.lab, Lab::version))
+    }
+
     /// The story view.
     pub(super) fn tale(&self, lab: &Lab, frame: &Arc<Frame>) -> Html {
         let (told, lang) = (lab.telling(), self.place.lang);
@@ -222,7 +240,14 @@ impl App {
         };
         // The smallest frame has room for one run only.
         let beside = lab.beside().filter(|_| size != Size::Card);
-        let pictures = story::pictures(lab, &told, beside.as_ref(), lang, &self.time.stages, &tell);
+        let pictures = story::pictures(
+            lab,
+            &told,
+            beside.as_ref(),
+            lang,
+            (&self.time.stages, self.hands(lab)),
+            &tell,
+        );
         let (chosen, playing) = (self.story.chosen(), lab.is_playing());
         // A line stays for as long as it takes to read, so each one is said.
         let spoken = html! { <LiveRegion text={told.plain().get(lang).to_owned()} {lang} playing=false turning=false /> };
@@ -270,6 +295,7 @@ fn action(
     let step = |chapter: usize| told.chapters.get(chapter)?.step;
     Some(match tell {
         Tell::Next => Action::Next { watch },
+        Tell::Finish => Action::NextChapter,
         Tell::Move(direction) => Action::Move { direction, watch },
         Tell::StepByStep => Action::Move {
             direction: Direction::Forward,

@@ -178,5 +178,6 @@ fn kind(target: &Target) -> &'static str {
         Target::Link(..) => "link",
         Target::Backup(_) => "backup",
         Target::Vault => "vault",
+        Target::Znode(..) => "znode",
     }
 }

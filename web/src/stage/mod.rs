@@ -6,6 +6,8 @@
 //! ```
 
 mod drawing;
+mod hands;
+mod menu;
 mod tools;
 
 use std::cell::RefCell;
@@ -19,9 +21,11 @@ use zablab_view::Lang;
 use zablab_view::stage::{Area, Shot};
 
 use crate::app::Tell;
+use crate::lab_handle::LabHandle;
 use crate::motion::Size;
 use drawing::Drawing;
 pub(crate) use drawing::Stages;
+use hands::{Hands, Layout};
 
 /// Properties of [`Stage`].
 #[derive(Properties)]
@@ -34,6 +38,9 @@ pub(crate) struct Props {
     /// What the reader can do to the servers.
     #[prop_or_default]
     pub(crate) tools: Vec<ToolButton>,
+    /// The lab, if the things in the picture can be pressed.
+    #[prop_or_default]
+    pub(crate) hands: Option<LabHandle<u64>>,
     pub(crate) tell: Callback<Tell>,
 }
 
@@ -41,6 +48,7 @@ impl PartialEq for Props {
     fn eq(&self, other: &Self) -> bool {
         Arc::ptr_eq(&self.shot, &other.shot)
             && (&self.label, self.lang, &self.tools) == (&other.label, other.lang, &other.tools)
+            && self.hands == other.hands
     }
 }
 
@@ -48,8 +56,17 @@ impl PartialEq for Props {
 pub(crate) enum Change {
     /// Its box may have another size.
     Resized,
-    /// The buttons of the servers have other places.
+    /// What can be pressed has other places.
     ButtonsMoved,
+}
+
+/// What a drawing was made of, so that it is laid out once for each move.
+#[derive(PartialEq)]
+struct LaidOut {
+    shot: Arc<Shot>,
+    size: (u32, u32),
+    lang: Lang,
+    has_hands: bool,
 }
 
 /// One run as a picture, with its buttons and its table for screen readers.
@@ -57,10 +74,10 @@ pub(crate) struct Stage {
     frame: NodeRef,
     svg: NodeRef,
     drawing: Option<Rc<RefCell<Drawing>>>,
-    /// What the drawing was made of, so that it is laid out once for each move.
-    laid_out: Option<(Arc<Shot>, (u32, u32), Lang)>,
+    laid_out: Option<LaidOut>,
     view_box: String,
     areas: Vec<(ServerId, Area)>,
+    pressables: Option<Rc<Layout>>,
     watcher: Option<Size>,
 }
 
@@ -76,6 +93,7 @@ impl Component for Stage {
             laid_out: None,
             view_box: String::new(),
             areas: Vec::new(),
+            pressables: None,
             watcher: None,
         }
     }
@@ -93,6 +111,7 @@ impl Component for Stage {
             <div class="stage-box" ref={self.frame.clone()}>
                 <svg class="stage" ref={self.svg.clone()} role="img" aria-label={props.label.clone()} data-kind="stage"></svg>
                 { tools::buttons(props, &self.view_box, &self.areas) }
+                if let Some((lab, layout)) = props.hands.clone().zip(self.pressables.clone()) { <Hands {lab} {layout} /> }
                 <div class="sr">{ table(&props.shot, props.lang) }</div>
             </div>
         }
@@ -119,21 +138,27 @@ impl Stage {
         };
         let (width, height) = (frame.client_width(), frame.client_height());
         let size = (width.unsigned_abs(), height.unsigned_abs());
-        let is_done = self.laid_out.as_ref().is_some_and(|(shot, was, lang)| {
-            Arc::ptr_eq(shot, &props.shot) && (*was, *lang) == (size, props.lang)
-        });
+        let has_hands = props.hands.is_some();
+        let wanted = LaidOut {
+            shot: Arc::clone(&props.shot),
+            size,
+            lang: props.lang,
+            has_hands,
+        };
+        let is_done = self.laid_out.as_ref() == Some(&wanted);
         // A box that is hidden has no size.
         if is_done || width == 0 || height == 0 {
             return false;
         }
-        self.laid_out = Some((Arc::clone(&props.shot), size, props.lang));
+        self.laid_out = Some(wanted);
         let animation = props.shot.animation(size.0, size.1, props.lang);
         let had_buttons = !self.areas.is_empty();
         self.areas = animation.button_areas();
+        self.pressables = has_hands.then(|| Rc::new(Layout::of(&animation, size)));
         let mut drawing = drawing.borrow_mut();
         drawing.begin(animation, props.stages.moment_ms());
         drawing.view_box().clone_into(&mut self.view_box);
-        had_buttons || !self.areas.is_empty()
+        has_hands || had_buttons || !self.areas.is_empty()
     }
 }
 

@@ -75,6 +75,8 @@ impl Controls<'_> {
             plain(Word::NextStep, "story", Tell::Next)
         } else if told.sends && !self.playing {
             plain(Word::SendWrite, "story", Tell::Send)
+        } else if told.writes && self.by_moves {
+            plain(Word::SendAny, "write", Tell::Send)
         } else if let Some(card) = &told.then {
             let above = say::next_lesson(lang, card.minutes);
             (
@@ -93,6 +95,8 @@ impl Controls<'_> {
             )
         } else if told.challenge.is_some() {
             plain(Word::BreakIt, "story", Tell::FreePlay)
+        } else if told.has_hands && told.own && self.by_moves {
+            plain(Word::LetTimePass, "story", Tell::Next)
         } else if told.next.get(lang).is_empty() {
             plain(Word::Continue, "story", Tell::Next)
         } else {
@@ -119,7 +123,7 @@ impl Controls<'_> {
             return self.question_links(question);
         }
         if self.by_moves && (self.playing || is_on_the_way(told)) {
-            return match self.playing {
+            let pause = match self.playing {
                 true => self.link(
                     "story",
                     "pause",
@@ -133,13 +137,19 @@ impl Controls<'_> {
                     Tell::PlayOrPause,
                 ),
             };
+            return html! {<>
+                { pause }
+                if told.has_hands { { self.link("story", "finish", signed(Icon::NextNotable, Word::Finish), Tell::Finish) } }
+            </>};
         }
         if told.sends && !self.playing {
             return Html::default();
         }
         if told.plays {
             return html! {<>
-                if !told.lesson { { self.link("story", "write", signed(Icon::Write, Word::SendAny), Tell::Send) } }
+                if told.writes && self.by_moves {
+                    { self.link("next", "story", html! { { Word::LetTimePass.get(lang) } }, Tell::Next) }
+                } else if !told.lesson { { self.link("story", "write", signed(Icon::Write, Word::SendAny), Tell::Send) } }
                 if told.own { { self.link("story", "undo", signed(Icon::Undo, Word::UndoLast), Tell::Undo) } }
             </>};
         }

@@ -13,6 +13,7 @@ use zablab_view::stage::Shot;
 use super::story_words as say;
 use crate::app::Tell;
 use crate::bench::StoreLine;
+use crate::lab_handle::LabHandle;
 use crate::stage::{Stage, Stages};
 use crate::words::seconds;
 
@@ -22,10 +23,10 @@ pub(crate) fn pictures(
     told: &Telling,
     beside: Option<&Beside>,
     lang: Lang,
-    stages: &Stages,
+    (stages, hands): (&Stages, Option<LabHandle<u64>>),
     tell: &Callback<Tell>,
 ) -> Html {
-    let stage = |shot: Option<Arc<Shot>>, tools| {
+    let stage = |shot: Option<Arc<Shot>>, tools, hands: Option<LabHandle<u64>>| {
         let Some(shot) = shot else {
             return Html::default();
         };
@@ -34,9 +35,9 @@ pub(crate) fn pictures(
             "" => told.plain().get(lang).to_owned(),
             line => line.to_owned(),
         };
-        html! { <Stage {shot} {label} {lang} stages={stages.clone()} {tools} {tell} /> }
+        html! { <Stage {shot} {label} {lang} stages={stages.clone()} {tools} {hands} {tell} /> }
     };
-    let here = stage(lab.shot(), told.tool_buttons.clone());
+    let here = stage(lab.shot(), told.tool_buttons.clone(), hands);
     let Some(beside) = beside else {
         return html! {
             <div class="pictures">
@@ -60,7 +61,7 @@ pub(crate) fn pictures(
                         <b class="parting" data-kind="parting">{ say::first_difference(lang, &seconds(parting.after_us)) }</b>
                     }
                 </div>
-                { stage(beside.shot.clone(), Vec::new()) }
+                { stage(beside.shot.clone(), Vec::new(), None) }
             </div>
         </div>
     }

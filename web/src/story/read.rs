@@ -6,6 +6,7 @@ use zablab_view::{Lang, Text};
 
 use super::story_words::Word;
 use super::{Marked, asks};
+use crate::icon::Icon;
 
 /// The words. If they have no room and `scrolls` is set, the keyboard can scroll them; a question stays in sight.
 pub(super) fn read(lang: Lang, told: &Telling, scrolls: bool) -> Html {
@@ -18,6 +19,9 @@ pub(super) fn read(lang: Lang, told: &Telling, scrolls: bool) -> Html {
 
 fn prose(lang: Lang, told: &Telling) -> Html {
     let text = |text: &Text| html! { <p><Marked text={text.get(lang).to_owned()} /></p> };
+    if let Some(it) = told.consequence.as_ref().filter(|it| it.is_success) {
+        return html! { <div class="success" data-kind="success">{ Icon::Tick.at(22) }<div><h2>{ it.head.get(lang) }</h2>{ text(&it.text) }</div></div> };
+    }
     if let Some(it) = &told.consequence {
         return html! {<><h2>{ it.head.get(lang) }</h2>{ text(&it.text) }</>};
     }

@@ -48,6 +48,8 @@ crate::words::words! {
     YourTurn: "Your turn.", "轮到你了。";
     SendWrite: "Send the write", "发送写入";
     SendAny: "Write something", "写入一条数据";
+    LetTimePass: "Let time pass", "让时间继续";
+    Finish: "To the result", "直接看结果";
     UndoLast: "Undo", "撤销";
     OwnRun: "Your own run. The lesson is kept.", "这是你自己的运行，不影响课程。";
     OwnRunAlone: "Your own run.", "这是你自己的运行。";

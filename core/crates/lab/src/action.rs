@@ -8,7 +8,7 @@ use super::unit::Unit;
 use zablab_sim::protocol::Profile;
 use zablab_sim::world::command::Command;
 use zablab_store::base::{ClientId, ServerId};
-use zablab_view::inspect::Change;
+use zablab_view::inspect::{Change, Operation};
 
 /// One thing that the user asks for.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -17,6 +17,8 @@ pub enum Action {
     Play,
     /// Stops playback.
     Pause,
+    /// The same, and the move that the stage shows is at rest at once.
+    Hold,
     /// Goes so many steps forward, or back.
     Step(i64),
     /// Goes one step in the unit that is set.
@@ -72,6 +74,13 @@ pub enum Action {
     TryOut {
         /// What.
         command: Command,
+        /// Somebody wants to see the way.
+        watch: bool,
+    },
+    /// Does what a menu offers, now, and goes on until things are quiet.
+    Act {
+        /// What.
+        operation: Operation,
         /// Somebody wants to see the way.
         watch: bool,
     },

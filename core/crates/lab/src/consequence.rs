@@ -7,8 +7,9 @@ use super::Lab;
 use super::lesson::Free;
 use zablab_script::scenario::book::Book;
 use zablab_script::scenario::claim::Scene;
+use zablab_sim::world::Command;
 use zablab_view::Text;
-use zablab_view::frame::{Answer, FollowedView, Frame, OutcomeView, Power};
+use zablab_view::frame::{Answer, FollowedView, Frame, OutcomeView, Phase, Power};
 use zablab_view::writes::{Fate, Gone, WriteState};
 
 /// The values of `fate` in the texts of a lesson.
@@ -23,6 +24,8 @@ pub struct Consequence {
     pub head: Text,
     /// The reason, in a sentence or two.
     pub text: Text,
+    /// What the reader ordered has been done.
+    pub is_success: bool,
 }
 
 /// The one of [`FATES`] that describes a write, if any does.
@@ -68,7 +71,49 @@ impl Lab {
         };
         let own = told.find(fits).map(|line| line.said.clone());
         own.or_else(|| self.lost_an_answered_write())
-            .or_else(|| Some(said(&frame, write?)))
+            .or_else(|| self.vault_outcome())
+            .or_else(|| Some(said(&frame, write.filter(|it| self.is_news(it))?)))
+            .or_else(|| self.after_fault(&frame))
+    }
+
+    /// Whether the ensemble serves, above the line of the last move.
+    fn after_fault(&self, frame: &Frame) -> Option<Consequence> {
+        let (_, command) = self
+            .last_command()
+            .filter(|_| self.asks && self.has_hands())?;
+        if matches!(
+            command,
+            Command::Invoke { .. } | Command::Vault(_) | Command::Backup { .. }
+        ) {
+            return None;
+        }
+        let serving = frame
+            .servers
+            .iter()
+            .filter(|it| it.power == Power::Up && it.phase == Some(Phase::Broadcast));
+        let mut leaders = serving.clone().filter(|it| it.leader == Some(it.id));
+        let (count, all) = (serving.count(), frame.servers.len());
+        let head = match (leaders.next(), leaders.next()) {
+            (Some(leader), None) => text!(
+                "{leader} leads, and {count} of {all} servers serve.",
+                "{leader} 是领导者，{all} 台中有 {count} 台在服务。"; leader = leader.id, count, all
+            ),
+            (None, _) if count == 0 => {
+                text!("No server serves clients now.", "现在没有服务器提供服务。")
+            }
+            _ => return None,
+        };
+        Some(Consequence {
+            head,
+            text: self.move_line()?,
+            is_success: false,
+        })
+    }
+
+    /// With hands a reader does many things, and a write that is safe says nothing about any but itself.
+    fn is_news(&self, write: &FollowedView) -> bool {
+        let has_written = matches!(self.last_command(), Some((_, Command::Invoke { request, .. })) if request.is_write());
+        !self.has_hands() || has_written || write.fate != Fate::Kept
     }
 
     /// The challenge is won: a write is lost although its client got an OK. The assumption that broke says how.
@@ -89,6 +134,7 @@ impl Lab {
                 "你做到了：一个已返回成功的写入丢了。"
             ),
             text: text!("No leader will bring {zxid} back. {why}", "{zxid} 再也找不回来。{why}"; zxid, why),
+            is_success: false,
         })
     }
 
@@ -186,7 +232,11 @@ fn said(frame: &Frame, write: &FollowedView) -> Consequence {
             text!("No server has it on disk yet.", "还没有服务器落盘。"),
         ),
     };
-    Consequence { head, text }
+    Consequence {
+        head,
+        text,
+        is_success: false,
+    }
 }
 
 /// How many servers could elect a leader now.

@@ -369,7 +369,8 @@ impl Lab {
         while self.hear_once() {}
         if self.consoles.plays && !self.awaits() {
             self.consoles.plays = false;
-            self.playing = false;
+            // The stage plays on until things are quiet.
+            self.playing &= self.staging.is_some();
             self.version += 1;
             self.note_script();
         }

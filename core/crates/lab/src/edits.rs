@@ -1,10 +1,13 @@
 //! What a user does to the world: at the head it goes on, in the past it starts a branch.
 
-use super::Lab;
+use std::sync::Arc;
+
 use super::run::BranchState;
 use super::transport::NoticeKind;
+use super::{Lab, console, write_button};
 use zablab_sim::world::{Command, Endpoint, Step, World};
 use zablab_store::base::ServerId;
+use zablab_view::inspect::{Operation, next_write};
 use zablab_view::{Text, caption};
 
 /// Branches that are kept.
@@ -107,8 +110,26 @@ impl Lab {
     }
 }
 
+/// The commands of an operation in that world. A change of the past has none there.
+pub(super) fn commands(world: &World, operation: &Operation) -> Vec<Command> {
+    match operation {
+        Operation::Do(command) => vec![command.clone()],
+        Operation::Isolate(server) => vec![isolation(world, *server)],
+        Operation::Connect(server) => {
+            vec![write_button::new_client(world, *server, console::TIMEOUT)]
+        }
+        Operation::Write(server) => {
+            write_button::asking(world, *server, Arc::new(next_write(world)))
+        }
+        Operation::Ask(server, request) => {
+            write_button::asking(world, *server, Arc::clone(request))
+        }
+        Operation::WhatIf(_) => Vec::new(),
+    }
+}
+
 /// A server on one side, everybody else on the other.
-pub(super) fn isolation(world: &World, server: ServerId) -> Command {
+fn isolation(world: &World, server: ServerId) -> Command {
     let me = Endpoint::Server(server);
     let servers = world.hosts().iter().map(|h| Endpoint::Server(h.id));
     let clients = world

@@ -11,7 +11,7 @@
 use std::sync::Arc;
 
 use super::events::event;
-use super::{Action, Lab, Shown, console, edits, write_button};
+use super::{Action, Lab, Shown, edits};
 use zablab_script::scenario::print;
 use zablab_sim::history::{MessageTrace, Timeline};
 use zablab_sim::protocol::{Decision, Effect};
@@ -19,7 +19,7 @@ use zablab_sim::world::{Actor, Command, Outcome, Step, World};
 use zablab_store::base::{Order, ServerId};
 use zablab_view::inspect::concern::{concerns, explains};
 use zablab_view::inspect::offers;
-use zablab_view::inspect::{Change, Inspection, Look, Offers, Operation, PastStep, Seen};
+use zablab_view::inspect::{Change, Inspection, Look, Menu, Offers, Operation, PastStep, Seen};
 use zablab_view::writes::WriteState;
 use zablab_view::{Target, Text};
 
@@ -61,6 +61,10 @@ impl From<Operation> for Action {
             Operation::Write(server) => Self::Write(server),
             Operation::Connect(server) => Self::Connect(server),
             Operation::WhatIf(change) => Self::WhatIf(change),
+            operation @ Operation::Ask(..) => Self::Act {
+                operation,
+                watch: false,
+            },
         }
     }
 }
@@ -90,6 +94,17 @@ impl Lab {
         self.judge_offers(&mut found, &mut cache);
         self.cache = cache;
         found
+    }
+
+    /// The menu of something on the stage; `None` when there is no such thing at the moment shown.
+    pub fn menu(&mut self, target: &Target) -> Option<Menu> {
+        let (cache, mut trials) = (self.cache(target), InspectCache::default());
+        let menu = self.look_at(target, &cache, |look| {
+            let mut judge = |it: &Operation| self.try_deed(look.world, it, &mut trials).err();
+            Menu::of(target, look, &mut judge)
+        });
+        self.cache = cache;
+        menu
     }
 
     fn look_at<R>(
@@ -289,16 +304,10 @@ impl Lab {
         operation: &Operation,
         cache: &mut InspectCache,
     ) -> Result<String, Text> {
-        let commands = match operation {
-            Operation::Do(command) => vec![command.clone()],
-            Operation::Isolate(server) => vec![edits::isolation(world, *server)],
-            Operation::Connect(server) => {
-                vec![write_button::new_client(world, *server, console::TIMEOUT)]
-            }
-            Operation::Write(server) => write_button::writing(world, *server),
-            Operation::WhatIf(change) => return self.try_change(change, cache),
-        };
-        tried(world, &commands)
+        match operation {
+            Operation::WhatIf(change) => self.try_change(change, cache),
+            operation => tried(world, &edits::commands(world, operation)),
+        }
     }
 
     fn try_change(&self, change: &Change, cache: &mut InspectCache) -> Result<String, Text> {

@@ -54,11 +54,13 @@ pub struct Lab {
     pub(super) lesson: Option<Lesson>,
     /// Questions of scenarios that are no lessons are asked as well.
     pub(super) asks: bool,
+    /// A view that tells no story shows the stage all the same.
+    pub(super) shows_stage: bool,
     /// What the reader made of its questions, by their beats.
     pub(super) given: BTreeMap<String, Given>,
     /// The run plays up to there and no further.
     pub(super) tour: Option<u64>,
-    /// The moves, while a view tells a story.
+    /// The moves, while a view shows the stage.
     pub(super) staging: Option<Staging>,
     /// The same run by other rules, when the scenario compares them.
     pub(super) beside: Option<OtherRun>,
@@ -230,6 +232,7 @@ impl Lab {
         match action {
             Action::Play => self.play(),
             Action::Pause => self.playing = false,
+            Action::Hold => self.hold_move(),
             Action::Step(by) => self.step(by),
             Action::StepUnit(direction) => self.step_by(self.unit(), direction),
             Action::StepBy(unit, direction) => self.step_by(unit, direction),
@@ -244,6 +247,7 @@ impl Lab {
             Action::BackToLesson => self.back_to_lesson(),
             Action::SendWrite { watch } => self.send_write(watch),
             Action::TryOut { command, watch } => self.try_out(vec![command], watch),
+            Action::Act { operation, watch } => self.play_out(operation, watch),
             Action::Go(anchor) => {
                 self.skip_to(&anchor);
                 self.go(&anchor);

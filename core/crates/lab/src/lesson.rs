@@ -216,6 +216,7 @@ fn free(entries: &Entries, key: &str) -> Option<Free> {
             .to_owned(),
         when: claims(when, SERVERS).ok()?,
         said: Consequence {
+            is_success: false,
             head: entries.text(&format!("{key}.head"))?,
             text: entries.text(key)?,
         },

@@ -4,6 +4,7 @@
 //!   dispatch(Action) ──► branches of timelines, a place in one of them ──► frame(), transport(), events()
 //!   advance(time)    ──► playback: which step is shown now, how far each message is, when to come back
 //!   explain, offers  ──► what is looked at closely, and what can be done about it
+//!   menu             ──► the same for something that is pressed on the stage
 //!   risks, drill      ──► what a restore endangers, and a restore tried on copies of the run
 //!   telling()         ──► a story: chapters, one text, one question, one thing to do
 //!   shot, motion_ms  ──► the move that the stage of a story shows, and how far its motion is
@@ -44,6 +45,7 @@ mod figure;
 pub mod flights;
 mod gallery;
 pub mod glossary;
+mod hands;
 mod import;
 mod lab;
 mod lamps;
@@ -79,6 +81,7 @@ mod trace;
 pub mod transport;
 mod undo;
 pub mod unit;
+mod vault_outcome;
 mod what_if;
 mod work;
 mod write_button;

@@ -22,6 +22,7 @@ use zablab_sim::history::classify::Milestone;
 use zablab_sim::world::Command;
 use zablab_store::base::Text;
 use zablab_view::frame::Phase;
+use zablab_view::inspect::Operation;
 
 /// Events that are looked at for one worth a stop.
 const AHEAD: u64 = 4_000;
@@ -136,20 +137,22 @@ impl Lab {
     pub(super) fn send_write(&mut self, watch: bool) {
         let Some(lesson) = self.lesson.as_ref().filter(|lesson| lesson.has_write()) else {
             let frame = self.frame();
-            let mut serving = frame
+            let serving = frame
                 .servers
                 .iter()
                 .filter(|row| row.phase == Some(Phase::Broadcast));
-            if let Some(row) = serving.next() {
-                let before = self.position();
-                self.write(row.id);
-                match self.look_ahead(BranchState::next_news) {
-                    Some(news) if watch && self.staging.is_some() => self.play_moves(before, news),
-                    Some(news) => self.tour_to(news, watch),
-                    None => self.say_quiet(),
-                }
-            }
-            return;
+            // A client that is there already writes again.
+            let has_client = |id| frame.clients.iter().any(|it| it.server == Some(id));
+            return match serving.min_by_key(|row| !has_client(row.id)) {
+                Some(row) => self.play_out(Operation::Write(row.id), watch),
+                None => self.say(
+                    NoticeKind::Refused,
+                    text!(
+                        "No server takes a write now. A majority must run and reach each other.",
+                        "现在没有服务器能接受写入：需要过半的服务器在运行，并且彼此连通。"
+                    ),
+                ),
+            };
         };
         let main = self.run.branches()[0].whole();
         let commands = &main.timeline.recording().commands;
@@ -171,6 +174,9 @@ impl Lab {
     }
 
     fn go_to_next_news(&mut self, watch: bool) {
+        if self.has_hands() && self.let_time_pass(watch) {
+            return;
+        }
         match self.look_ahead(BranchState::next_news) {
             Some(news) => self.tour_to(news, watch),
             None => self.say_quiet(),

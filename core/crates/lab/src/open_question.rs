@@ -114,6 +114,7 @@ impl Lab {
         }
         // The two kinds of views play in different ways, so neither takes over the other's playback.
         (self.playing, self.playback, self.tour) = (false, None, None);
+        self.staging = None;
         let lesson = self.run.scenario().and_then(Lesson::of);
         if let Some(lesson) = lesson.filter(|lesson| !lesson.has_write()) {
             self.lesson = asks.then_some(lesson);

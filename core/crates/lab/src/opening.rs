@@ -74,6 +74,7 @@ impl Lab {
             group: None,
             lesson: None,
             asks: false,
+            shows_stage: false,
             given: BTreeMap::new(),
             tour: None,
             staging: None,

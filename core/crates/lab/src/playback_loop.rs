@@ -35,14 +35,9 @@ impl Lab {
                     self.playback.iter_mut().for_each(Playback::shown);
                     shown += 1;
                     time_us = left_us;
-                    let hit = self.hit_at(shown);
-                    if hit.is_some() || self.breaks_at(shown) || self.rests_at(shown) {
+                    if self.say_hit(shown) || self.breaks_at(shown) || self.rests_at(shown) {
                         self.playing = false;
                         self.version += 1;
-                        if let Some(hit) = hit {
-                            let text = text!("Breakpoint: {hit}.", "断点：{hit}。"; hit);
-                            self.say(NoticeKind::Done, text);
-                        }
                         break;
                     }
                 }
@@ -62,6 +57,18 @@ impl Lab {
             self.stand_still();
         }
         self.playing
+    }
+
+    /// Names the breakpoint that is met after so many steps. False if none is.
+    pub(super) fn say_hit(&mut self, steps: u64) -> bool {
+        let Some(hit) = self.hit_at(steps) else {
+            return false;
+        };
+        self.say(
+            NoticeKind::Done,
+            text!("Breakpoint: {hit}.", "断点：{hit}。"; hit),
+        );
+        true
     }
 
     pub(super) fn play(&mut self) {

@@ -15,6 +15,7 @@ use super::tools::ToolButton;
 use super::unit::Unit;
 use zablab_sim::history::Beat;
 use zablab_store::base::Text;
+use zablab_view::frame::Phase;
 
 /// A chapter: a named moment of the script.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -46,6 +47,10 @@ pub struct Telling {
     pub next: Text,
     /// What the reader can do to servers, while he plays freely.
     pub tool_buttons: Vec<ToolButton>,
+    /// He writes with the main button, in a sandbox where a server serves.
+    pub writes: bool,
+    /// He presses the things on the stage, and needs no such buttons.
+    pub has_hands: bool,
     /// It is a lesson: its client is "you".
     pub lesson: bool,
     /// The reader plays freely: in a run of his own, or where no lesson and no author leads on.
@@ -132,6 +137,19 @@ impl Lab {
         let lesson = asks.filter(|lesson| lesson.has_write());
         let plays = self.plays_freely();
         let last = number == chapters.len() && here && !own;
+        let has_hands = self.has_hands();
+        let is_sandbox = has_hands && self.is_sandbox();
+        let serves = self
+            .frame
+            .servers
+            .iter()
+            .any(|it| it.phase == Some(Phase::Broadcast));
+        let invitation = (is_sandbox && here && self.last_command().is_none()).then(|| {
+            text!(
+                "Write something, or press a server, a link or the vault. What you do happens at once, and you can undo it.",
+                "写入一条数据，或者点一下服务器、链路、备份库。操作立即生效，也可以撤销。"
+            )
+        });
         Telling {
             title: self.title(),
             number,
@@ -139,7 +157,9 @@ impl Lab {
             moves: self.move_progress(),
             own,
             plays,
-            tool_buttons: if plays {
+            writes: is_sandbox && serves,
+            has_hands,
+            tool_buttons: if plays && !has_hands {
                 self.tool_buttons()
             } else {
                 Vec::new()
@@ -153,7 +173,8 @@ impl Lab {
             answer,
             turn: asks
                 .and_then(|lesson| lesson.challenge.clone())
-                .filter(|_| own && self.is_fresh()),
+                .filter(|_| own && self.is_fresh())
+                .or(invitation),
             challenge: asks
                 .and_then(|lesson| lesson.challenge.clone())
                 .filter(|_| last),

@@ -108,6 +108,12 @@ impl Traces {
         Some(at + found as u64 + 1)
     }
 
+    /// The coarsest unit that stops behind a step.
+    pub(super) fn size(&self, step: u64) -> Unit {
+        let trace = self.steps.get(step as usize);
+        trace.map_or(Unit::Micro, |trace| trace.size)
+    }
+
     /// Is a step more than small talk?
     pub(super) fn is_message(&self, step: u64) -> bool {
         let trace = self.steps.get(step as usize);

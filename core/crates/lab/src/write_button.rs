@@ -5,21 +5,21 @@ use std::sync::Arc;
 use super::Lab;
 use zablab_sim::world::{Client, ClientState, Command, World};
 use zablab_store::base::{Duration, ServerId};
-use zablab_store::model::request::CreateMode;
-use zablab_store::model::{Acl, Request};
+use zablab_store::model::Request;
+use zablab_view::inspect::next_write;
 
 impl Lab {
     /// A client connected to `server` creates a node; a client is made when there is none.
     pub(super) fn write(&mut self, server: ServerId) {
         let at = self.run.at();
         let world = &self.run.branch_mut().timeline.seek(at).world;
-        let commands = writing(world, server);
+        let commands = asking(world, server, Arc::new(next_write(world)));
         self.perform(commands);
     }
 }
 
-/// What makes a client of `server` create a node; a client is made when there is none.
-pub(super) fn writing(world: &World, server: ServerId) -> Vec<Command> {
+/// What makes a client of `server` send a request; a client is made when there is none.
+pub(super) fn asking(world: &World, server: ServerId, request: Arc<Request>) -> Vec<Command> {
     let ready = |c: &&Client| {
         c.server == Some(server)
             && c.state == ClientState::Connected
@@ -36,12 +36,7 @@ pub(super) fn writing(world: &World, server: ServerId) -> Vec<Command> {
     };
     commands.push(Command::Invoke {
         client: name,
-        request: Arc::new(Request::create(
-            "/w".to_owned(),
-            None,
-            Acl::open(),
-            CreateMode::PersistentSequential,
-        )),
+        request,
     });
     commands
 }

@@ -33,6 +33,8 @@ pub enum Target {
     Backup(String),
     /// The vault with all backups.
     Vault,
+    /// A znode in the tree of one server, by its path.
+    Znode(ServerId, String),
 }
 
 impl Target {
@@ -70,7 +72,10 @@ impl Target {
     /// The server it belongs to, if it belongs to one.
     pub const fn server(&self) -> Option<ServerId> {
         match self {
-            Self::Server(server) | Self::Entry(server, _) | Self::File(server, _) => Some(*server),
+            Self::Server(server)
+            | Self::Entry(server, _)
+            | Self::File(server, _)
+            | Self::Znode(server, _) => Some(*server),
             Self::Client(_)
             | Self::Message(_)
             | Self::Transaction(_)

@@ -5,7 +5,8 @@
 //!   run, story       ──► turns    the stage of the run, that of a run beside it, and their moves on one clock
 //!   actions, time    ──► player   one move forward or back, or all moves to the next chapter at reading pace
 //! ```
-//! All this exists only while a view tells a story, see [`Lab::ask_questions`]. The run itself stands at the step of the
+//! All this exists only while a view shows the stage, see [`Lab::ask_questions`] and [`Lab::show_stage`].
+//! The run itself stands at the step of the
 //! move's [`Position`], so frames, links and faults work as they do everywhere.
 
 pub(crate) mod player;
@@ -67,9 +68,18 @@ impl Staging {
 }
 
 impl Lab {
-    /// The move that the stage shows; none in a view that tells no story.
+    /// The move that the stage shows; none in a view without one.
     pub fn shot(&self) -> Option<Arc<Shot>> {
         self.staging.as_ref()?.shot.clone()
+    }
+
+    /// Does a view that tells no story show the stage? Then the run plays by moves there too.
+    pub fn show_stage(&mut self, shown: bool) {
+        if std::mem::replace(&mut self.shows_stage, shown) != shown && !self.asks {
+            (self.playing, self.playback, self.tour) = (false, None, None);
+            self.version += 1;
+            self.stand_still();
+        }
     }
 
     pub(super) fn other_shot(&self) -> Option<Arc<Shot>> {
@@ -128,7 +138,7 @@ impl Lab {
 
     /// Brings the stage to the moment that the run shows, after anything that may have changed either.
     pub(super) fn follow_with_stage(&mut self) {
-        if !self.asks {
+        if !self.asks && !self.shows_stage {
             self.staging = None;
             return;
         }
@@ -145,7 +155,7 @@ impl Lab {
 
     /// Shows a position at rest. Where no move ends there, one is made to.
     pub(super) fn stage_at(&mut self, position: Position) {
-        if !self.asks {
+        if !self.asks && !self.shows_stage {
             return;
         }
         let kept = self.staging.take().map(|it| it.turns);
@@ -223,7 +233,7 @@ impl Lab {
             asks_later: self.run.shown() == 0 && ahead.any(|it| self.has_open_question(&it.name)),
             is_quiet: open.is_some_and(|it| it.quiet),
             bracket,
-            buttons: if self.plays_freely() {
+            buttons: if self.asks && self.plays_freely() && !self.has_hands() {
                 self.lesson.as_ref().map_or(1, |it| it.tools.len().max(1))
             } else {
                 0

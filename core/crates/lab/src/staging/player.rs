@@ -14,6 +14,9 @@ const CHARACTER_MS: u32 = 170;
 /// A picture stays so long at least after its motion.
 pub(crate) const AFTER_MOTION_MS: u32 = 400;
 
+/// A line among so many before it has been read.
+const REMEMBERED: usize = 200;
+
 /// The time within one move.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Player {
@@ -84,6 +87,7 @@ impl Lab {
         {
             self.version += 1;
             self.end_move();
+            self.print_replies();
             self.stand_still();
         }
     }
@@ -106,12 +110,18 @@ impl Lab {
         true
     }
 
+    /// Pauses with the present move at rest.
+    pub(crate) fn hold_move(&mut self) {
+        self.playing = false;
+        if let Some(player) = self.staging.as_mut().map(|it| &mut it.player) {
+            player.passed_us = player.passed_us.max(u64::from(player.motion_ms) * 1_000);
+        }
+    }
+
     /// Plays on: from where it was paused, or else to the next chapter.
     pub(crate) fn resume_moves(&mut self) {
-        if self
-            .player()
-            .is_some_and(|it| it.end.is_some() || it.is_moving())
-        {
+        let staging = self.staging.as_ref().filter(|it| !it.is_left);
+        if staging.is_some_and(|it| it.player.end.is_some() || it.player.is_moving()) {
             self.playing = true;
         } else if self.is_asking() {
             self.say_answer_first();
@@ -122,6 +132,7 @@ impl Lab {
 
     /// Plays the moves from one position to a step.
     pub(crate) fn play_moves(&mut self, from: Position, end: u64) {
+        let end = self.first_halt(from.steps, end).unwrap_or(end);
         self.stage_at(from);
         let Some(mut staging) = self.staging.take() else {
             return;
@@ -141,6 +152,19 @@ impl Lab {
         if next <= last {
             self.begin_move(next, true, Some(last));
         }
+    }
+
+    /// Outside of a story, playback also ends at a breakpoint and where a guarantee breaks.
+    fn first_halt(&mut self, from: u64, end: u64) -> Option<u64> {
+        if self.asks {
+            return None;
+        }
+        let mut halts: Vec<u64> = self.hits().iter().map(|(at, _)| *at).collect();
+        halts.extend(self.run.branch().broken());
+        halts
+            .into_iter()
+            .filter(|at| (from + 1..end).contains(at))
+            .min()
     }
 
     /// One move forward, or one back.
@@ -185,6 +209,7 @@ impl Lab {
     }
 
     fn begin_move(&mut self, at: usize, watch: bool, end: Option<usize>) {
+        let has_hands = self.has_hands();
         let Some(staging) = &mut self.staging else {
             return;
         };
@@ -197,9 +222,12 @@ impl Lab {
             0
         };
         let turn = &staging.turns.all[at];
+        // Whoever sends write after write does not want to wait for the same lines each time.
+        let mut earlier = staging.turns.all[at.saturating_sub(REMEMBERED)..at].iter();
+        let is_known = has_hands && earlier.any(|it| is_alike(&it.line, &turn.line));
         let (steps, hold_ms) = (
             turn.position.steps,
-            reading_ms(&turn.line).max(motion_ms + AFTER_MOTION_MS),
+            if is_known { 0 } else { reading_ms(&turn.line) }.max(motion_ms + AFTER_MOTION_MS),
         );
         (staging.at, staging.player) = (
             at,
@@ -224,8 +252,20 @@ impl Lab {
             self.begin_move(next, true, end);
         } else {
             (staging.player, self.playing) = (Player::default(), false);
+            if end.is_some() && !self.asks {
+                self.say_hit(self.run.at());
+            }
         }
     }
+}
+
+/// Do two lines differ only in their numbers?
+fn is_alike(one: &Text, other: &Text) -> bool {
+    let is_kept = |c: &char| !c.is_ascii_digit();
+    one.en
+        .chars()
+        .filter(is_kept)
+        .eq(other.en.chars().filter(is_kept))
 }
 
 /// The time for the slower of the two readers, so that it does not depend on the page's language.

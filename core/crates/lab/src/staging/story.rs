@@ -13,7 +13,10 @@ use zablab_view::stage::{NamedWrite, Story, Which};
 impl Lab {
     /// The story for this run, or for the one beside it.
     pub(super) fn stage_story(&self, timeline: &Timeline) -> Story {
-        let mut story = Story::default();
+        let mut story = Story {
+            shows_vault: self.is_sandbox(),
+            ..Story::default()
+        };
         let Some(scenario) = self.run.scenario() else {
             return story;
         };

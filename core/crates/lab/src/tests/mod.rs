@@ -13,6 +13,7 @@ mod explain;
 mod faults;
 mod free_play;
 mod gallery;
+mod hands;
 mod lesson;
 mod lesson_check;
 mod motion;

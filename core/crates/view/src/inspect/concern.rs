@@ -39,6 +39,8 @@ pub fn concerns(step: &Step, target: &Target, world: &World) -> bool {
             _ => false,
         }),
         Target::Vault => step.outcomes.iter().any(|o| matches!(o, Outcome::Vault(_))),
+        Target::Znode(_, path) => matches!(&step.cause, Cause::Command(command)
+            if matches!(&**command, Command::Invoke { request, .. } if request.path() == Some(path))),
         // Their steps are known by number.
         Target::Message(_) | Target::Lamp(_) | Target::Step(_) => false,
     }

@@ -17,6 +17,7 @@ mod file;
 mod lamp;
 mod link;
 mod meaning;
+mod menu;
 mod message;
 pub mod offers;
 pub mod operation;
@@ -25,9 +26,13 @@ pub mod source;
 mod step;
 mod vault;
 mod words;
+mod znode;
 
+pub use menu::{Judge, Menu, MenuRow, Press};
 pub use operation::{Change, Offer, Offers, Operation};
 pub use source::Source;
+pub use vault::undone;
+pub use znode::next_write;
 
 use super::caption::Caption;
 use super::frame::Frame;
@@ -146,6 +151,7 @@ impl Inspection {
             Target::File(server, name) => file::inspect(*server, name, look)?,
             Target::Backup(name) => file::backup(name, look)?,
             Target::Vault => vault::vault(look),
+            Target::Znode(server, path) => znode::inspect(*server, path, look)?,
             Target::Lamp(id) => lamp::inspect(id, look)?,
             Target::Step(_) => step::inspect(look)?,
             Target::Link(a, b) => link::inspect(*a, *b, look)?,

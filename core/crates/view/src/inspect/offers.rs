@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::operation::{Change, Offer, Offers, Operation};
-use super::{Look, vault};
+use super::{Look, vault, znode};
 use crate::caption;
 use crate::frame::Zx;
 use crate::target::Target;
@@ -13,8 +13,6 @@ use zablab_sim::world::{
 };
 use zablab_store::base::{ClientId, Duration, ServerId, Text};
 use zablab_store::model::Request;
-use zablab_store::model::acl::Acl;
-use zablab_store::model::request::CreateMode;
 
 /// Snapshots that a purge keeps.
 const RETAIN: u32 = 3;
@@ -35,6 +33,7 @@ pub fn for_target(target: &Target, look: &Look<'_>) -> Vec<Offers> {
         Target::Step(_) => step(look),
         Target::Link(a, b) => vec![link(*a, *b, look)],
         Target::Backup(name) => vault::backup(name, look),
+        Target::Znode(server, path) => vec![znode::offers(*server, path, look)],
         Target::Vault => vault::all(look),
     };
     groups.retain(|group| !group.all.is_empty());
@@ -52,41 +51,57 @@ fn server(id: ServerId, look: &Look<'_>) -> Vec<Offers> {
     let operations = vec![
         c(
             "crash-power",
-            text!("lose power", "断电"),
+            text!("cut the power", "断电"),
             crash(CrashKind::Power),
         )
+        .with_effect(text!(
+            "Only what is on disk remains",
+            "只有已落盘的数据还在"
+        ))
         .destructive(),
         c(
             "crash-process",
             text!("kill the process", "杀死进程"),
             crash(CrashKind::Process),
         )
+        .with_effect(text!(
+            "What it wrote still reaches the disk",
+            "已写入的数据仍会落盘"
+        ))
         .destructive(),
         c(
             "restart",
             text!("start again", "重新启动"),
             Command::Restart(id),
-        ),
+        )
+        .with_effect(text!("Rebuilds its tree from its disk", "从磁盘恢复数据树")),
         c(
             "pause",
             text!("freeze (SIGSTOP)", "冻结（SIGSTOP）"),
             Command::Pause(id),
-        ),
+        )
+        .with_effect(text!(
+            "Keeps its memory, but is silent",
+            "内存还在，但不再响应"
+        )),
         c(
             "resume",
             text!("continue (SIGCONT)", "继续（SIGCONT）"),
             Command::Resume(id),
-        ),
+        )
+        .with_effect(text!("Goes on where it stopped", "从停下的地方继续")),
         Offer::new(
             "isolate",
             text!("cut all its links", "断开它的所有链路"),
             Operation::Isolate(id),
-        ),
+        )
+        .with_effect(text!("It keeps running, alone", "它仍在运行，只是孤立")),
         c(
             "heal",
             text!("heal all links", "恢复所有链路"),
             Command::Heal(None),
-        ),
+        )
+        .with_effect(text!("Messages pass again", "消息重新通行")),
         Offer::new(
             "write",
             text!("a client writes here", "客户端在此写入"),
@@ -199,6 +214,7 @@ fn disk(server: ServerId, look: &Look<'_>) -> Offers {
             text!("wipe the disk", "清空磁盘"),
             Command::Wipe(server),
         )
+        .with_effect(text!("Deletes all its files", "删除它的全部文件"))
         .destructive(),
     );
     let label = text!("allow a start from an empty disk", "允许从空盘启动");
@@ -266,12 +282,17 @@ fn link(a: ServerId, b: ServerId, look: &Look<'_>) -> Offers {
             "cut",
             text!("cut", "断开"),
             Command::Cut(end_a.clone(), end_b.clone()),
-        ),
+        )
+        .with_effect(text!("Nothing passes, either way", "两个方向都不通")),
         one_way(a, b),
         one_way(b, a),
-        c("heal", text!("heal", "恢复"), Command::Heal(both)),
+        c("heal", text!("heal", "恢复"), Command::Heal(both))
+            .with_effect(text!("Messages pass again", "消息重新通行")),
         c("slow-50", text!("50 ms slower", "慢 50 ms"), slow(50)),
-        c("slow-500", text!("500 ms slower", "慢 500 ms"), slow(500)),
+        c("slow-500", text!("500 ms slower", "慢 500 ms"), slow(500)).with_effect(text!(
+            "Every message takes that much longer",
+            "每条消息都要多走这么久"
+        )),
         c("slow-0", text!("usual speed", "恢复原速"), slow(0)),
     ];
     for (from, to) in [(a, b), (b, a)] {
@@ -320,12 +341,7 @@ fn client(id: ClientId, look: &Look<'_>) -> Vec<Offers> {
         client: name.clone(),
         request: Arc::new(request),
     };
-    let write = Request::create(
-        "/w".to_owned(),
-        None,
-        Acl::open(),
-        CreateMode::PersistentSequential,
-    );
+    let (write, path) = (znode::next_write(look.world), znode::free_path(look.world));
     let read = Request::GetChildren {
         path: "/".to_owned(),
         watch: false,
@@ -338,21 +354,27 @@ fn client(id: ClientId, look: &Look<'_>) -> Vec<Offers> {
     let mut all = vec![
         c(
             "write",
-            text!("write: create /w", "写：create /w"),
+            text!("write: create {path}", "写：create {path}"; path),
             ask(write),
-        ),
-        c("read", text!("read: ls /", "读：ls /"), ask(read)),
+        )
+        .with_effect(text!("Goes through the leader", "要经过领导者")),
+        c("read", text!("read: ls /", "读：ls /"), ask(read)).with_effect(text!(
+            "Its server answers alone",
+            "由它连接的服务器独自回答"
+        )),
         c("drop", label, Command::Drop { client: of() }),
         c(
             "pause",
             text!("freeze (SIGSTOP)", "冻结（SIGSTOP）"),
             Command::PauseClient { client: of() },
-        ),
+        )
+        .with_effect(text!("Its session may expire", "它的会话可能因此过期")),
         c(
             "resume",
             text!("continue (SIGCONT)", "继续（SIGCONT）"),
             Command::ResumeClient { client: of() },
-        ),
+        )
+        .with_effect(text!("Goes on where it stopped", "从停下的地方继续")),
         c(
             "stop",
             text!("end its recipe", "结束它的典型用法"),
@@ -392,16 +414,18 @@ fn message(id: u64, look: &Look<'_>) -> Vec<Offers> {
 
 fn what_if(message: u64) -> Offers {
     let lost = Operation::WhatIf(Change::Lost(message));
-    let mut all = vec![Offer::new(
-        "what-if-lost",
-        text!("it got lost?", "它丢失了？"),
-        lost,
-    )];
+    let mut all = vec![
+        Offer::new("what-if-lost", text!("it got lost?", "它丢失了？"), lost)
+            .with_effect(text!("Its connection breaks with it", "连接随之断开")),
+    ];
     for ms in LATE_MS {
         let by = Duration::from_ms(ms);
         let label = text!("it came {by} late?", "它晚到 {by}？"; by);
         let late = Operation::WhatIf(Change::Late(message, by));
-        all.push(Offer::new(&format!("what-if-late-{ms}"), label, late));
+        all.push(
+            Offer::new(&format!("what-if-late-{ms}"), label, late)
+                .with_effect(text!("Those behind it wait too", "后面的消息也要等")),
+        );
     }
     Offers::new(text!("What if …", "如果……"), all)
 }

@@ -3,8 +3,11 @@
 //! An operation is not done here. The lab does it, says why it cannot be done, and writes its line of
 //! script.
 
+use std::sync::Arc;
+
 use zablab_sim::world::Command;
 use zablab_store::base::{Duration, ServerId, Text};
+use zablab_store::model::Request;
 
 /// Something to do.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -16,6 +19,8 @@ pub enum Operation {
     Isolate(ServerId),
     /// A client of that server writes.
     Write(ServerId),
+    /// A client of that server sends this request.
+    Ask(ServerId, Arc<Request>),
     /// A client appears and connects to that server.
     Connect(ServerId),
     /// One thing of the past is changed: a branch that keeps what came later.
@@ -47,6 +52,8 @@ pub struct Offer {
     pub id: String,
     /// What it does, in a few words.
     pub label: Text,
+    /// What comes of it, where the label does not say so.
+    pub effect: Text,
     /// What it does.
     pub operation: Operation,
     /// It takes something away that does not come back by itself.
@@ -72,6 +79,7 @@ impl Offer {
         Self {
             id: id.to_owned(),
             label,
+            effect: Text::default(),
             operation,
             destructive: false,
             line: String::new(),
@@ -90,6 +98,10 @@ impl Offer {
             refusal: Some(why),
             ..self
         }
+    }
+
+    pub(super) fn with_effect(self, effect: Text) -> Self {
+        Self { effect, ..self }
     }
 
     /// It breaks something.

@@ -4,13 +4,15 @@ use std::sync::Arc;
 
 use super::operation::{Offer, Offers};
 use super::{Inspection, Look, words};
+use crate::caption;
 use crate::target::Target;
 use zablab_sim::world::vault::{
-    BackupKind, CopyOrder, PolicyOrder, RATE, RestoreOrder, ShipOrder, TakeOrder, VaultFault,
-    VaultOrder, Work,
+    BackupKind, CopyOrder, Declared, Point, PolicyOrder, RATE, RestoreOrder, ShipOrder, TakeOrder,
+    VaultFault, VaultOrder, Work,
 };
-use zablab_sim::world::{Command, Host};
-use zablab_store::base::{Duration, ServerId, Text};
+use zablab_sim::world::{Command, Host, RequestOutcome, World};
+use zablab_store::base::{Duration, Order, ServerId, Text};
+use zablab_store::model::{ErrorCode, Request, Zxid};
 
 /// What a vault has room for when it is made small.
 const SMALL: u64 = 2 << 10;
@@ -20,6 +22,8 @@ const FULL: Duration = Duration::from_s(8);
 const INCREMENT: Duration = Duration::from_s(2);
 /// Full backups that a rule keeps.
 const KEEP: u32 = 2;
+/// Writes that a sentence names.
+const NAMED: usize = 2;
 
 /// The vault as it is looked at closely.
 pub(super) fn vault(look: &Look<'_>) -> Inspection {
@@ -75,7 +79,11 @@ fn ways_to_take(host: &Host, look: &Look<'_>) -> Offers {
                 "在线全量：先快照，后日志"
             ),
             take(None, CopyOrder::SnapshotFirst),
-        ),
+        )
+        .with_effect(text!(
+            "A snapshot and the log above it",
+            "快照加上其后的事务日志"
+        )),
         offer(
             "full-log-first",
             text!(
@@ -138,7 +146,8 @@ fn following(look: &Look<'_>, from: ServerId, take: impl Fn(Arc<str>) -> Command
             &format!("incremental-{from}"),
             text!("incremental{after}", "增量{after}"; after),
             take(base),
-        ),
+        )
+        .with_effect(text!("Only the log after {base}", "只复制 {base} 之后的事务日志"; base = parent.as_deref().unwrap_or_default())),
         Offer::command(
             &format!("ship-{from}"),
             text!("copy its log every {SHIP}{after}", "每 {SHIP} 传送日志{after}"; SHIP, after),
@@ -215,7 +224,6 @@ fn faults(look: &Look<'_>) -> Offers {
 pub(super) fn backup(name: &str, look: &Look<'_>) -> Vec<Offers> {
     let servers: Vec<ServerId> = look.world.hosts().iter().map(|host| host.id).collect();
     let order = |order| Command::Vault(order);
-    let joint = RestoreOrder::whole(name, servers.clone());
     let mut whole = vec![
         Offer::command(
             "verify",
@@ -224,13 +232,11 @@ pub(super) fn backup(name: &str, look: &Look<'_>) -> Vec<Offers> {
                 "试恢复：能否还原，到哪一点"
             ),
             order(VaultOrder::Verify(name.into())),
-        ),
-        Offer::command(
-            "restore-jointly",
-            text!("restore all servers to it", "把所有服务器还原到它"),
-            order(VaultOrder::Restore(joint)),
         )
-        .destructive(),
+        .with_effect(text!(
+            "Reads it back; no server is touched",
+            "完整读一遍，不影响服务器"
+        )),
         Offer::command(
             "delete",
             text!(
@@ -241,6 +247,7 @@ pub(super) fn backup(name: &str, look: &Look<'_>) -> Vec<Offers> {
         )
         .destructive(),
     ];
+    whole.splice(1..1, restores(name, &servers, look));
     let backup = look.world.vault().get(name);
     whole.extend(backup.and_then(|backup| match &backup.work {
         Work::Running(_) => Some(Offer::command(
@@ -274,4 +281,75 @@ pub(super) fn backup(name: &str, look: &Look<'_>) -> Vec<Offers> {
         Offers::new(text!("Backup {name}", "备份 {name}"; name), whole),
         Offers::new(text!("Only one server", "只还原一台"), one.collect()),
     ]
+}
+
+/// The whole backups with their servers.
+pub(super) fn newest_first(look: &Look<'_>) -> Vec<(String, ServerId)> {
+    let all = look.world.vault().iter();
+    let mut whole: Vec<_> = all.filter(|(_, it)| it.manifest.is_whole()).collect();
+    whole.order_by_key(|(_, it)| it.taken_at);
+    let named = whole.iter().rev();
+    named
+        .map(|(name, it)| (name.to_string(), it.source))
+        .collect()
+}
+
+/// The writes that clients know to be done.
+fn confirmed(world: &World) -> impl Iterator<Item = (Zxid, &Request)> {
+    let asked = world.clients().iter().flat_map(|it| it.history.iter());
+    asked.filter_map(|it| match &it.outcome {
+        RequestOutcome::Told { reply, txn, .. } if reply.error == ErrorCode::Ok => {
+            Some(((*txn)?, &*it.request))
+        }
+        _ => None,
+    })
+}
+
+/// A sentence about the confirmed writes that a restore takes back.
+pub fn undone(declared: &Declared, world: &World) -> Text {
+    let lost = confirmed(world).filter(|(zxid, _)| declared.lost.contains(zxid));
+    match declared.lost.len() {
+        0 => text!("No write with an OK is lost.", "已返回成功的写入都还在。"),
+        1..=NAMED => {
+            let writes = Text::list(lost.map(|(_, it)| caption::request(it)));
+            text!("Undone: {writes}.", "被撤销的写入：{writes}。"; writes)
+        }
+        all => text!("Undone: {all} writes that had an OK.", "被撤销的写入共 {all} 条。"; all),
+    }
+}
+
+/// A restore of all servers to the end of a backup, and to just before the newest deletion that it holds.
+fn restores(name: &str, servers: &[ServerId], look: &Look<'_>) -> Vec<Offer> {
+    let world = look.world;
+    let offer = |id, label, until| {
+        let order = RestoreOrder {
+            until,
+            ..RestoreOrder::whole(name, servers.to_vec())
+        };
+        let effect = world.forecast(&order).map(|it| undone(&it, world));
+        Offer::command(id, label, Command::Vault(VaultOrder::Restore(order)))
+            .with_effect(effect.unwrap_or_default())
+            .destructive()
+    };
+    let label = text!("restore all servers to {name}", "把所有服务器还原到 {name}"; name);
+    let mut all = vec![offer("restore-jointly", label, None)];
+    let Some(backup) = world.vault().get(name) else {
+        return all;
+    };
+    let parent = backup.manifest.parent.as_ref();
+    let before = parent.and_then(|it| world.vault().get(it));
+    let is_own = |zxid: Zxid| zxid <= backup.zxid && before.is_none_or(|it| it.zxid < zxid);
+    let deletions =
+        confirmed(world).filter(|(zxid, it)| is_own(*zxid) && matches!(it, Request::Delete { .. }));
+    if let Some((zxid, request)) = deletions.max_by_key(|(zxid, _)| *zxid) {
+        let label = text!(
+            "restore {name} to just before {it}", "用 {name} 还原到 {it} 之前"; name, it = caption::request(request)
+        );
+        all.push(offer(
+            "restore-before",
+            label,
+            Some(Point::Zxid(Zxid(zxid.0 - 1))),
+        ));
+    }
+    all
 }

@@ -27,8 +27,8 @@ pub struct Animation {
     pub(crate) columns: Columns,
     /// While the columns change their widths, the scene before the move goes from the old ones to the new.
     pan: Vec<Change>,
-    changes: Vec<Change>,
-    wires: Vec<Wire>,
+    pub(super) changes: Vec<Change>,
+    pub(super) wires: Vec<Wire>,
 }
 
 impl Animation {

@@ -1,0 +1,268 @@
+//! What a reader can press on the stage, and what comes of it.
+
+use super::*;
+use zablab_view::inspect::{Menu, Press};
+use zablab_view::stage::Pressable;
+use zablab_view::{Lang, Target};
+
+fn sandbox() -> Lab {
+    Lab::open_story(Some("sandbox-3"))
+}
+
+fn pressables(lab: &Lab) -> Vec<Pressable> {
+    let shot = lab.shot().expect("a stage");
+    shot.animation(1_220, 600, Lang::En).pressables()
+}
+
+fn target(lab: &Lab, id: &str) -> Target {
+    let all = pressables(lab);
+    let found = all.iter().find(|it| it.id == id);
+    let found = found.unwrap_or_else(|| panic!("no {id} in {all:#?}"));
+    found.target.clone()
+}
+
+fn ids(menu: &Menu) -> Vec<&str> {
+    menu.rows.iter().map(|it| &*it.id).collect()
+}
+
+/// Presses lines of a target's menu, the last of which does something.
+fn choose(lab: &mut Lab, target: &Target, lines: &[&str]) {
+    let mut menu = lab.menu(target).expect("a menu");
+    for id in lines {
+        let row = menu.rows.iter().find(|it| it.id == *id);
+        let row = row.unwrap_or_else(|| panic!("no {id} in {:?}", ids(&menu)));
+        match row.press.clone() {
+            Press::Opens(page) => menu = page,
+            Press::Does(operation) => {
+                return lab.dispatch(Action::Act {
+                    operation,
+                    watch: true,
+                });
+            }
+            Press::Refused => panic!("{id}: {}", row.effect.en),
+        }
+    }
+    panic!("{lines:?} does nothing");
+}
+
+/// Lets it play, and gives the lines on the way and the seconds that they took.
+fn watch(lab: &mut Lab) -> (Vec<String>, u32) {
+    assert!(lab.is_playing(), "{:?}", lab.notice());
+    let (mut lines, mut tenths) = (Vec::new(), 0);
+    while lab.is_playing() {
+        lines.push(lab.telling().text.en);
+        lab.advance(100_000);
+        tenths += 1;
+    }
+    lines.dedup();
+    (lines, tenths / 10)
+}
+
+fn press(lab: &mut Lab, id: &str, lines: &[&str]) {
+    choose(lab, &target(lab, id), lines);
+    watch(lab);
+}
+
+fn write(lab: &mut Lab) -> u32 {
+    lab.dispatch(Action::SendWrite { watch: true });
+    watch(lab).1
+}
+
+fn back_up(lab: &mut Lab, how: &str) {
+    choose(lab, &Target::Vault, &[how]);
+    watch(lab);
+}
+
+fn serving(lab: &Lab) -> usize {
+    let frame = lab.frame();
+    let serves = Some(zablab_view::frame::Phase::Broadcast);
+    frame.servers.iter().filter(|it| it.phase == serves).count()
+}
+
+fn success(lab: &Lab) -> String {
+    let told = lab.telling();
+    assert!(
+        told.consequence.as_ref().is_some_and(|it| it.is_success),
+        "{:?}",
+        told.plain()
+    );
+    told.plain().en
+}
+
+#[test]
+fn a_deleted_znode_comes_back_from_a_full_and_an_incremental_backup() {
+    let mut lab = sandbox();
+    let first = write(&mut lab);
+    back_up(&mut lab, "full");
+    assert!(success(&lab).starts_with("Backup b1 is complete."));
+    assert!(write(&mut lab) * 2 < first, "known lines pass faster");
+    back_up(&mut lab, "incremental");
+    assert!(success(&lab).ends_with("A restore needs b1 too."));
+    press(&mut lab, "S1/key2", &["delete"]);
+    assert!(lab.znode(ServerId(3), "/key2").is_none());
+    choose(&mut lab, &Target::Vault, &["restore", "restore-jointly-b2"]);
+    watch(&mut lab);
+    assert_eq!(
+        success(&lab),
+        "The restore is finished. /key2 is back. The servers serve the data of b2, up to e1·3. Undone: delete /key2."
+    );
+    assert!((1..=3).all(|id| lab.znode(ServerId(id), "/key2").is_some()));
+    assert!(lab.breaches().is_empty());
+    assert_eq!(lab.transport().branches.len(), 1);
+    write(&mut lab);
+    assert!(lab.znode(ServerId(3), "/key3").is_some());
+}
+
+#[test]
+fn a_backup_that_holds_the_deletion_can_be_restored_to_just_before_it() {
+    let mut lab = sandbox();
+    write(&mut lab);
+    back_up(&mut lab, "full");
+    press(&mut lab, "S2/key1", &["set"]);
+    press(&mut lab, "S1/key1", &["delete"]);
+    back_up(&mut lab, "incremental");
+    choose(&mut lab, &Target::Vault, &["restore", "restore-before-b2"]);
+    watch(&mut lab);
+    assert!(success(&lab).contains("/key1 is back"));
+    let tree = &lab.now().expect("a moment").host(ServerId(2)).process;
+    let node = tree.as_ref().and_then(|it| it.db().tree.node("/key1"));
+    assert_eq!(node.and_then(|it| it.data.as_deref()), Some(&b"v2"[..]));
+}
+
+#[test]
+fn a_fault_plays_until_the_others_have_dealt_with_it() {
+    for lines in [&["crash-power"][..], &["pause"], &["links", "isolate"]] {
+        let mut lab = sandbox();
+        write(&mut lab);
+        press(&mut lab, "S3", lines);
+        let frame = lab.frame();
+        assert_eq!(frame.servers[0].leader, Some(ServerId(2)), "{lines:?}");
+        assert_eq!(consequence(&lab), "S2 leads, and 2 of 3 servers serve.");
+        let cure = lab.menu(&Target::Server(ServerId(3))).expect("a menu");
+        press(&mut lab, "S3", &[ids(&cure)[0]]);
+        assert_eq!(serving(&lab), 3, "{lines:?}");
+        assert_eq!(lab.frame().servers[2].leader, Some(ServerId(2)));
+    }
+}
+
+#[test]
+fn without_a_majority_it_comes_to_rest_and_says_why_nothing_can_be_written() {
+    let mut lab = sandbox();
+    write(&mut lab);
+    press(&mut lab, "S2-S3", &["cut"]);
+    choose(&mut lab, &Target::Server(ServerId(1)), &["crash-process"]);
+    assert!(watch(&mut lab).0.len() < 20);
+    assert_eq!(consequence(&lab), "No server serves clients now.");
+    assert!(!lab.telling().writes);
+    lab.dispatch(Action::SendWrite { watch: true });
+    assert!(
+        lab.notice()
+            .is_some_and(|it| it.text.en.contains("majority"))
+    );
+}
+
+#[test]
+fn a_message_that_is_pressed_on_its_way_can_be_lost_and_that_can_be_undone() {
+    let mut lab = sandbox();
+    write(&mut lab);
+    lab.dispatch(Action::SendWrite { watch: true });
+    let proposal = |lab: &Lab| {
+        pressables(lab)
+            .into_iter()
+            .find(|it| it.name.contains("PROPOSAL"))
+    };
+    while proposal(&lab).is_none() {
+        assert!(lab.advance(500_000));
+    }
+    lab.dispatch(Action::Hold);
+    assert_eq!((lab.is_playing(), lab.motion_ms()), (false, None));
+    let message = proposal(&lab).expect("it is there").target;
+    choose(&mut lab, &message, &["what-if-lost"]);
+    assert_eq!(lab.notice(), None);
+    watch(&mut lab);
+    assert!(lab.script().contains("\nlose 3 "), "{}", lab.script());
+    assert_eq!(serving(&lab), 3);
+    lab.dispatch(Action::Undo);
+    assert!(!lab.script().contains("\nlose "));
+}
+
+#[test]
+fn a_menu_has_what_makes_sense_now_and_says_why_the_rest_does_not() {
+    let mut lab = sandbox();
+    let s1 = Target::Server(ServerId(1));
+    let menu = lab.menu(&s1).expect("a menu");
+    assert_eq!(
+        ids(&menu),
+        [
+            "crash-power",
+            "crash-process",
+            "pause",
+            "links",
+            "disk",
+            "more"
+        ]
+    );
+    press(&mut lab, "S1", &["crash-power"]);
+    let menu = lab.menu(&s1).expect("a menu");
+    assert_eq!(ids(&menu), ["restart", "links", "wipe", "disk", "more"]);
+    let menu = lab.menu(&Target::Vault).expect("a menu");
+    assert_eq!(ids(&menu), ["full", "incremental", "more"]);
+    assert_eq!(menu.rows[0].label.en, "Full backup of S2");
+    assert_eq!(menu.rows[1].press, Press::Refused);
+    assert!(menu.rows[1].effect.en.contains("Take a full one first"));
+}
+
+#[test]
+fn at_the_end_of_a_scenario_everything_that_can_be_pressed_has_a_menu() {
+    for id in ["happy-path", "five-servers", "recipe-lock", "point-in-time"] {
+        let mut lab = Lab::open_story(Some(id));
+        lab.dispatch(Action::Go(format!(
+            "beat:{}",
+            lab.run
+                .branch()
+                .whole()
+                .timeline
+                .recording()
+                .beats
+                .last()
+                .expect("a chapter")
+                .name
+        )));
+        for it in pressables(&lab) {
+            let menu = lab.menu(&it.target);
+            assert!(
+                menu.is_some_and(|menu| !menu.rows.is_empty()),
+                "{id}: {it:?}"
+            );
+        }
+    }
+}
+
+#[test]
+fn the_stage_of_the_full_view_plays_by_moves_and_stops_at_a_breakpoint() {
+    let mut lab = Lab::open(Some("sandbox-3"));
+    assert!(lab.shot().is_none() && !lab.has_hands());
+    lab.show_stage(true);
+    lab.dispatch(Action::Break("leader".to_owned(), true));
+    press(&mut lab, "S3", &["crash-power"]);
+    let notice = lab.notice().expect("the breakpoint is named").text.en;
+    assert!(notice.starts_with("Breakpoint"), "{notice}");
+    assert!(serving(&lab) < 2);
+    lab.dispatch(Action::Play);
+    watch(&mut lab);
+    assert_eq!(serving(&lab), 2);
+    lab.show_stage(false);
+    assert!(lab.shot().is_none());
+}
+
+#[test]
+fn the_console_gets_its_answer_while_the_stage_is_shown() {
+    let mut lab = Lab::open(Some("sandbox-3"));
+    lab.show_stage(true);
+    write(&mut lab);
+    let client = lab.frame().clients[0].id;
+    lab.dispatch(Action::Enter(client, "create /typed x".to_owned()));
+    watch(&mut lab);
+    let shown = format!("{:?}", lab.console());
+    assert!(shown.contains("Created /typed"), "{shown}");
+}

@@ -1,0 +1,107 @@
+//! What came of the backup or restore that the reader ordered last.
+
+use super::Lab;
+use super::consequence::Consequence;
+use zablab_sim::world::vault::{RestoreOrder, VaultOrder};
+use zablab_sim::world::{Command, World};
+use zablab_store::base::Text;
+use zablab_store::tree::DataTree;
+use zablab_view::inspect;
+
+/// Znodes that a sentence names.
+const NAMED: usize = 3;
+
+impl Lab {
+    /// The newest command before the moment shown, with the steps before it.
+    pub(super) fn last_command(&self) -> Option<(u64, &Command)> {
+        let recording = self.run.branch().timeline.recording();
+        let last = recording.commands[..recording.commands_before(self.run.at())].last()?;
+        Some((last.at_step, &last.command))
+    }
+
+    /// Nothing unless the newest command is a backup or a restore, and that has succeeded.
+    pub(super) fn vault_outcome(&self) -> Option<Consequence> {
+        let (step, Command::Vault(order)) = self.last_command()? else {
+            return None;
+        };
+        let now = self.now()?;
+        let (head, text) = match order {
+            VaultOrder::Take(order) => taken(&order.name, now)?,
+            VaultOrder::Restore(order) => {
+                let before = self.run.branch().timeline.world_at(step);
+                restored(order, &before, now)?
+            }
+            _ => return None,
+        };
+        Some(Consequence {
+            head,
+            text,
+            is_success: true,
+        })
+    }
+}
+
+fn taken(name: &str, now: &World) -> Option<(Text, Text)> {
+    let backup = now.vault().get(name).filter(|it| it.manifest.is_whole())?;
+    let (source, zxid) = (backup.source, backup.zxid.on_page());
+    let text = match &backup.manifest.parent {
+        Some(parent) => text!(
+            "It holds only the log of {source} after {parent}, up to {zxid}. A restore needs {parent} too.",
+            "它只含 {source} 在 {parent} 之后的事务日志，截至 {zxid}。还原时还需要 {parent}。"; source, parent, zxid
+        ),
+        None => text!(
+            "It holds a snapshot of {source} and the log up to {zxid}.",
+            "它含有 {source} 的快照，以及截至 {zxid} 的事务日志。"; source, zxid
+        ),
+    };
+    Some((
+        text!("Backup {name} is complete.", "备份 {name} 已完成。"; name),
+        text,
+    ))
+}
+
+fn restored(order: &RestoreOrder, before: &World, now: &World) -> Option<(Text, Text)> {
+    let serves = |id| now.host(id).process.as_ref().is_some_and(|it| it.serves());
+    let is_done = now.restoring().is_none() && order.to.iter().copied().all(serves);
+    let declared = before.forecast(order).ok().filter(|_| is_done)?;
+    let (name, zxid) = (&order.name, declared.zxid.on_page());
+    let mut parts = Vec::new();
+    let (old, new) = (newest_tree(before), newest_tree(now)?);
+    let mut back = Vec::new();
+    missing(new, old, "/", &mut back);
+    if !back.is_empty() {
+        let paths = Text::list(back.iter().take(NAMED));
+        parts.push(match back.len() {
+            1 => text!("{paths} is back.", "{paths} 回来了。"; paths),
+            2..=NAMED => text!("{paths} are back.", "{paths} 都回来了。"; paths),
+            all => text!("{all} znodes are back.", "{all} 个节点回来了。"; all),
+        });
+    }
+    parts.push(text!(
+        "The servers serve the data of {name}, up to {zxid}.",
+        "各服务器已用 {name} 中截至 {zxid} 的数据恢复服务。"; name, zxid
+    ));
+    parts.push(inspect::undone(&declared, before));
+    Some((
+        text!("The restore is finished.", "还原完成。"),
+        Text::joined(parts, " ", ""),
+    ))
+}
+
+/// The tree of the running server that has applied most.
+fn newest_tree(world: &World) -> Option<&DataTree> {
+    let peers = world.hosts().iter().filter_map(|it| it.process.as_ref());
+    Some(&peers.max_by_key(|it| it.status().applied)?.db().tree)
+}
+
+/// Collects the znodes below `path` that `other` lacks. What lies below one of them is not named.
+fn missing(tree: &DataTree, other: Option<&DataTree>, path: &str, found: &mut Vec<String>) {
+    for name in tree.iter_children(path) {
+        let child = format!("{}/{name}", path.trim_end_matches('/'));
+        match other.and_then(|it| it.node(&child)) {
+            Some(_) => missing(tree, other, &child, found),
+            None if child == "/zookeeper" => {}
+            None => found.push(child),
+        }
+    }
+}

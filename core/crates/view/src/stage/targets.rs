@@ -1,0 +1,163 @@
+//! What can be pressed in a picture, and where. It is read off the marks at rest and the wires.
+
+use super::animation::Animation;
+use super::geometry::{Area, Point, area, point, within};
+use super::marks::Mark;
+use crate::{Lang, Target};
+use zablab_sim::world::End;
+use zablab_store::base::{Order, ServerId};
+
+/// Something in the picture that has a menu.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Pressable {
+    /// What it stands for.
+    pub target: Target,
+    /// Its name in the page's attributes: `S2`, `S1-S3`, `S2/orders`, `client-a`, `message-7`, `vault`, `backup-b1`.
+    pub id: String,
+    /// Its name for a screen reader.
+    pub name: String,
+    /// All of this takes the press.
+    pub area: Area,
+    /// The middle of its knob. The znodes of a tree share one, and backups have that of the vault.
+    pub knob: Option<(f32, f32)>,
+}
+
+impl Animation {
+    /// What can be pressed once the move is at rest. What lies within something else comes after it.
+    pub fn pressables(&self) -> Vec<Pressable> {
+        let drawn = self.changes.iter().filter_map(|it| it.to.as_ref());
+        let mut all: Vec<Pressable> = Vec::new();
+        for it in drawn.filter_map(|it| self.pressable(&it.mark)) {
+            // A backup may be drawn as several marks.
+            match all.iter_mut().find(|known| known.target == it.target) {
+                Some(known) => known.area = around_both(known.area, it.area),
+                None => all.push(it),
+            }
+        }
+        all.extend(self.messages());
+        let tags: Vec<Area> = self.messages().map(|it| it.area.inset(-8.0, 0.0)).collect();
+        all.retain(|it| {
+            !matches!(it.target, Target::Link(..)) || !tags.iter().any(|tag| tag.overlaps(it.area))
+        });
+        let mut trees: Vec<ServerId> = Vec::new();
+        for it in all.iter_mut().rev() {
+            match it.target {
+                Target::Znode(server, _) if trees.contains(&server) => it.knob = None,
+                Target::Znode(server, _) => trees.push(server),
+                _ => {}
+            }
+        }
+        all.order_by_key(|it| {
+            let is_inside = matches!(it.target, Target::Znode(..) | Target::Backup(_));
+            (is_inside, (it.area.x.max(0.0)) as u32)
+        });
+        all
+    }
+
+    fn pressable(&self, mark: &Mark) -> Option<Pressable> {
+        let (own, lang) = (mark.area, self.plan.lang);
+        let Some((kind, id, state)) = &mark.data else {
+            return self.link(mark);
+        };
+        let corner = Some(point(own.right() - 4.0, own.bottom() + 4.0));
+        let (target, id, name, place, knob) = match (*kind, mark.owner) {
+            ("server", Some(End::Server(server))) => {
+                let column = self.columns.server(server)?;
+                let height = self.plan.disk_bottom + self.plan.metrics.rim - own.y;
+                let whole = area(column.x, own.y, column.width, height);
+                let knob = match column.width >= own.width * 1.7 {
+                    true => point(
+                        own.right() + own.width * 0.12,
+                        own.bottom() - own.height * 0.2,
+                    ),
+                    // A narrow server has no words below its token, and no room beside it.
+                    false => point(column.middle(), own.bottom() + self.plan.metrics.tag * 0.4),
+                };
+                let name = say!(lang, "server {id}", "服务器 {id}"; id);
+                (Target::Server(server), id.clone(), name, whole, Some(knob))
+            }
+            ("client", Some(End::Client(client))) => {
+                let name = say!(lang, "client {id}", "客户端 {id}"; id);
+                let id = format!("client-{id}");
+                (Target::Client(client), id, name, own, corner)
+            }
+            ("znode", Some(End::Server(server))) if *state != "deleted" => {
+                let path = &id[id.find('/')?..];
+                let name = say!(lang, "{path} on {server}", "{server} 上的 {path}"; path, server);
+                let target = Target::Znode(server, path.to_owned());
+                let knob = point(own.right() - 2.0, own.bottom() + 5.0);
+                (target, format!("{server}{path}"), name, own, Some(knob))
+            }
+            ("vault", _) => {
+                let name = lang.pick("vault", "备份库").to_owned();
+                let knob = point(own.right() - 6.0, own.y + 2.0);
+                (Target::Vault, "vault".to_owned(), name, own, Some(knob))
+            }
+            ("backup", _) => {
+                let name = say!(lang, "backup {id}", "备份 {id}"; id);
+                let target = Target::Backup(id.clone());
+                (target, format!("backup-{id}"), name, own, None)
+            }
+            _ => return None,
+        };
+        Some(Pressable {
+            target,
+            id,
+            name,
+            area: place,
+            knob: knob.map(|it| self.inside(it)),
+        })
+    }
+
+    /// The links of all followers share a lane, so each is pressed where it leaves its follower.
+    fn link(&self, mark: &Mark) -> Option<Pressable> {
+        let Some(End::Server(from)) = mark.owner else {
+            return None;
+        };
+        let to = ServerId(mark.key.split_once("/link/S")?.1.parse().ok()?);
+        let (a, b, size) = (from.min(to), from.max(to), self.plan.metrics.tag * 0.76);
+        let aside = within(mark.area.width, -1.0, 1.0) * size * 0.2;
+        let y = (self.plan.lane_y(0) + size * 0.6).min(mark.area.y - size * 0.6);
+        let knob = point(mark.area.x + aside, y);
+        Some(Pressable {
+            target: Target::Link(a, b),
+            id: format!("{a}-{b}"),
+            name: say!(self.plan.lang, "link {a}–{b}", "链路 {a}–{b}"; a, b),
+            area: Area::around(knob, size, size),
+            knob: Some(self.inside(knob)),
+        })
+    }
+
+    fn messages(&self) -> impl Iterator<Item = Pressable> {
+        let lang: Lang = self.plan.lang;
+        self.wires.iter().filter_map(move |wire| {
+            let (label, id) = (wire.label()?, wire.send.id);
+            let knob = point(label.area.right() + 4.0, label.area.center().y);
+            Some(Pressable {
+                target: Target::Message(id),
+                id: format!("message-{id}"),
+                name: say!(lang, "message {it}", "消息 {it}"; it = label.text),
+                area: label.area,
+                knob: Some(self.inside(knob)),
+            })
+        })
+    }
+
+    /// A knob stays whole within the picture.
+    fn inside(&self, knob: Point) -> (f32, f32) {
+        let edge = self.plan.metrics.tag * 0.45;
+        (
+            within(knob.x, edge, self.plan.width - edge),
+            within(knob.y, edge, self.plan.height - edge),
+        )
+    }
+}
+
+fn around_both(one: Area, other: Area) -> Area {
+    let (x, y) = (one.x.min(other.x), one.y.min(other.y));
+    let (right, bottom) = (
+        one.right().max(other.right()),
+        one.bottom().max(other.bottom()),
+    );
+    area(x, y, right - x, bottom - y)
+}

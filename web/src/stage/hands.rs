@@ -1,0 +1,248 @@
+//! The things on the stage as buttons. A press stops time and opens a menu; a menu that closes unused lets it go on.
+//!
+//! They lie in a second `<svg>` over the picture, measured in pixels, so that a knob has the same size in every box. All of
+//! them are one Tab stop.
+
+use std::rc::Rc;
+
+use wasm_bindgen::JsCast;
+use web_sys::{Element, Node};
+use yew::prelude::*;
+use zablab_lab::{Action, Lab};
+use zablab_view::stage::{Animation, Area, Pressable};
+use zablab_view::{Lang, Target};
+
+use super::menu::{Choice, StageMenu};
+use crate::desk::use_desk;
+use crate::focus::focus;
+use crate::icon::Icon;
+use crate::lab_handle::LabHandle;
+use crate::listen::listen;
+use crate::popover::holds;
+
+/// The least width and height of a button, and of what takes a press around its knob.
+const LEAST: f32 = 24.0;
+const REACH: i32 = 44;
+
+crate::words::words! {
+    Things: "Things on the stage", "舞台上的对象";
+}
+
+/// What can be pressed, in pixels of the stage's box.
+#[derive(PartialEq)]
+pub(super) struct Layout {
+    things: Vec<Pressable>,
+    is_small: bool,
+}
+
+impl Layout {
+    pub(super) fn of(animation: &Animation, (width, height): (u32, u32)) -> Self {
+        let zoom = width as f32 / animation.area().width;
+        let mut things = animation.pressables();
+        for it in &mut things {
+            let own = it.area;
+            let (width, height) = (
+                (own.width * zoom).max(LEAST),
+                (own.height * zoom).max(LEAST),
+            );
+            it.area = Area {
+                x: (own.x + own.width / 2.0) * zoom - width / 2.0,
+                y: (own.y + own.height / 2.0) * zoom - height / 2.0,
+                width,
+                height,
+            };
+            it.knob = it.knob.map(|(x, y)| (x * zoom, y * zoom));
+        }
+        Self {
+            things,
+            is_small: width < 900 || height < 440,
+        }
+    }
+}
+
+/// Properties of [`Hands`].
+#[derive(PartialEq, Properties)]
+pub(super) struct Props {
+    pub(super) lab: LabHandle<u64>,
+    pub(super) layout: Rc<Layout>,
+}
+
+/// A menu that is open.
+#[derive(Clone, PartialEq)]
+struct Open {
+    target: Target,
+    /// The run played when it was opened.
+    resumes: bool,
+}
+
+/// The buttons, and the menu of one.
+#[component]
+pub(super) fn Hands(props: &Props) -> Html {
+    let (desk, root, things) = (use_desk(), use_node_ref(), &props.layout.things);
+    let open = use_state_eq(|| None::<Open>);
+    let current = use_state_eq(|| None::<Target>);
+    let has_keyboard = use_mut_ref(|| false);
+    let (shown, playing) = props.lab.ask(|lab| (lab.shown(), lab.is_playing()));
+    let stop = things
+        .iter()
+        .position(|it| current.as_ref() == Some(&it.target));
+    let stop = stop.unwrap_or(0);
+
+    let set_open = open.setter();
+    use_effect_with(shown, move |_| set_open.set(None));
+    let close = callback!([open, desk.act], move |()| {
+        if open.as_ref().is_some_and(|it| it.resumes) {
+            act.emit(Action::Play);
+        }
+        open.set(None);
+    });
+    {
+        let (root, close) = (root.clone(), close.clone());
+        use_effect_with((*open).clone(), move |open| {
+            let outside = open.is_some().then(|| {
+                listen(&gloo_utils::document(), "click", move |event: &Event| {
+                    // A line that has turned the page is no longer in the document.
+                    let at = event.target_dyn_into::<Node>().filter(Node::is_connected);
+                    if at.is_some_and(|at| !holds(&root, &at)) {
+                        close.emit(());
+                    }
+                })
+            });
+            move || drop(outside)
+        });
+    }
+    {
+        // A znode or a message that had the focus may have left the picture.
+        let (root, has_keyboard) = (root.clone(), Rc::clone(&has_keyboard));
+        use_effect(move || {
+            let active = gloo_utils::document().active_element();
+            if *has_keyboard.borrow() && active.is_none_or(|it| it.tag_name() == "BODY") {
+                focus_thing(&root, stop);
+            }
+        });
+    }
+
+    let press = callback!([open, current, close, desk.act], move |target: Target| {
+        current.set(Some(target.clone()));
+        if open.as_ref().is_some_and(|it| it.target == target) {
+            return close.emit(());
+        }
+        let resumes = playing || open.as_ref().is_some_and(|it| it.resumes);
+        act.emit(Action::Hold);
+        open.set(Some(Open { target, resumes }));
+    });
+    let watch = !desk.still;
+    let on_choice = callback!([open, close, root, desk.act, desk.inspect], move |choice| {
+        focus_thing(&root, stop);
+        match choice {
+            Choice::Nothing => return close.emit(()),
+            Choice::Details => inspect.emit(open.as_ref().map(|it| it.target.clone())),
+            Choice::Does(operation) => act.emit(Action::Act { operation, watch }),
+        }
+        open.set(None);
+    });
+    let onkeydown = callback!(
+        [props.layout, root, press, current, has_keyboard, desk.act],
+        move |event: KeyboardEvent| {
+            let (key, count) = (event.key(), layout.things.len().max(1));
+            *has_keyboard.borrow_mut() = !matches!(&*key, "Tab" | "Escape");
+            let go = |to: usize| {
+                current.set(layout.things.get(to).map(|it| it.target.clone()));
+                focus_thing(&root, to);
+            };
+            match &*key {
+                _ if event.ctrl_key() || event.meta_key() || event.alt_key() => return,
+                "ArrowRight" | "ArrowDown" => go((stop + 1) % count),
+                "ArrowLeft" | "ArrowUp" => go((stop + count - 1) % count),
+                "Home" => go(0),
+                "End" => go(count - 1),
+                "Enter" | " " => layout
+                    .things
+                    .get(stop)
+                    .into_iter()
+                    .for_each(|it| press.emit(it.target.clone())),
+                "z" | "Z" => act.emit(Action::Undo),
+                _ => return,
+            }
+            event.prevent_default();
+        }
+    );
+
+    let opened = open
+        .as_ref()
+        .and_then(|open| things.iter().find(|it| it.target == open.target));
+    let menu = use_memo(
+        (opened.map(|it| it.target.clone()), shown),
+        |(target, _)| {
+            props
+                .lab
+                .ask_mut(|lab: &mut Lab| lab.menu(target.as_ref()?))
+                .map(Rc::new)
+        },
+    );
+    let pressed = |it: &Pressable| {
+        let target = it.target.clone();
+        callback!([press, has_keyboard], move |_: MouseEvent| {
+            *has_keyboard.borrow_mut() = false;
+            press.emit(target.clone());
+        })
+    };
+    let reach = |it: &Pressable| {
+        let (x, y) = it.knob?;
+        Some(
+            html! { <circle class="reach" cx={whole(x)} cy={whole(y)} r={(REACH / 2).to_string()} onclick={pressed(it)} /> },
+        )
+    };
+    let button = |(at, it): (usize, &Pressable)| {
+        let onfocus = callback!([current, it.target], move |_| current
+            .set(Some(target.clone())));
+        let own = it.area;
+        html! {
+            <g key={it.id.clone()} role="button" tabindex={if at == stop { "0" } else { "-1" }} aria-label={it.name.clone()} aria-haspopup="menu"
+                aria-expanded={(opened == Some(it)).to_string()} onclick={pressed(it)} {onfocus} data-kind="target" data-id={it.id.clone()}>
+                <rect x={whole(own.x - 3.0)} y={whole(own.y - 3.0)} width={whole(own.width + 6.0)} height={whole(own.height + 6.0)} rx="15" />
+                { knob(it, props.layout.is_small) }
+            </g>
+        }
+    };
+    html! {
+        <div class={classes!("hands", playing.then_some("in-motion"))} ref={root.clone()}>
+            <svg role="toolbar" aria-label={Word::Things.get(desk.lang)} {onkeydown}>
+                <g>{ for things.iter().filter_map(reach) }</g>
+                <g>{ for things.iter().enumerate().map(button) }</g>
+            </svg>
+            if let Some((it, menu)) = opened.zip((*menu).clone()) {
+                <StageMenu key={it.id.clone()} {menu} beside={it.area} stage={root} {on_choice} />
+            }
+        </div>
+    }
+}
+
+pub(super) fn whole(length: f32) -> String {
+    (length as i32).to_string()
+}
+
+fn knob(thing: &Pressable, is_small: bool) -> Html {
+    let Some((x, y)) = thing.knob else {
+        return Html::default();
+    };
+    let (radius, size) = if is_small { (9, 14) } else { (13, 18) };
+    let icon = match thing.target {
+        Target::Link(..) => Icon::Cut,
+        _ => Icon::Down,
+    };
+    html! {
+        <g class="knob" transform={format!("translate({} {})", x as i32 - size / 2, y as i32 - size / 2)}>
+            <circle cx={(size / 2).to_string()} cy={(size / 2).to_string()} r={radius.to_string()} />{ icon.at(size as u32) }
+        </g>
+    }
+}
+
+fn focus_thing(root: &NodeRef, at: usize) {
+    let selector = format!("[data-kind=target]:nth-child({})", at + 1);
+    let found = root
+        .cast::<Element>()
+        .and_then(|it| it.query_selector(&selector).ok()?);
+    // An SVG element has the same method.
+    focus(found.map(JsCast::unchecked_into));
+}

@@ -1,0 +1,196 @@
+//! The menu of a thing on the stage: beside it, or on a phone as a sheet over the text.
+
+use std::rc::Rc;
+
+use web_sys::Element;
+use yew::prelude::*;
+use zablab_view::Lang;
+use zablab_view::inspect::{Menu, MenuRow, Operation, Press};
+use zablab_view::stage::Area;
+
+use super::hands::whole;
+use crate::desk::{Layout, use_desk, window_size};
+use crate::focus::{find_all, focus};
+use crate::icon::{Icon, icon_button};
+use crate::popover::on_key;
+use crate::projector;
+
+const XHTML: &str = "http://www.w3.org/1999/xhtml";
+/// The measures of `static/hands.css`, in pixels. A menu that turns out higher scrolls.
+const WIDTH: f32 = 350.0;
+const HEAD: f32 = 76.0;
+const ROW: f32 = 50.0;
+const GAP: f32 = 16.0;
+
+/// The icon of a line is that of the first of these that its id begins with.
+const ICONS: [(&str, Icon); 23] = [
+    ("crash-power", Icon::Power),
+    ("power", Icon::Power),
+    ("crash", Icon::Close),
+    ("process", Icon::Close),
+    ("what-if-lost", Icon::Close),
+    ("lose", Icon::Close),
+    ("restart", Icon::Restart),
+    ("restore", Icon::Share),
+    ("pause", Icon::Freeze),
+    ("resume", Icon::Thaw),
+    ("heal", Icon::Heal),
+    ("cut", Icon::Cut),
+    ("links", Icon::Cut),
+    ("isolate", Icon::Cut),
+    ("disk", Icon::Disk),
+    ("wipe", Icon::Trash),
+    ("delete", Icon::Trash),
+    ("slow", Icon::Slow),
+    ("what-if-late", Icon::Slow),
+    ("full", Icon::Disks),
+    ("incremental", Icon::Plus),
+    ("verify", Icon::Tick),
+    ("read", Icon::Find),
+];
+
+crate::words::words! {
+    Back: "Back", "返回";
+    Close: "Close", "关闭";
+    Details: "Details", "详情";
+}
+
+/// How a menu ends.
+pub(super) enum Choice {
+    Nothing,
+    /// The full view is to show all about the thing.
+    Details,
+    Does(Operation),
+}
+
+/// Properties of [`StageMenu`].
+#[derive(PartialEq, Properties)]
+pub(super) struct Props {
+    pub(super) menu: Rc<Menu>,
+    /// The thing, in pixels of the stage.
+    pub(super) beside: Area,
+    pub(super) stage: NodeRef,
+    pub(super) on_choice: Callback<Choice>,
+}
+
+/// The menu at one of its pages.
+#[component]
+pub(super) fn StageMenu(props: &Props) -> Html {
+    let (desk, node) = (use_desk(), use_node_ref());
+    let lang = desk.lang;
+    // The lines that were pressed to get to the page.
+    let way = use_state(Vec::<usize>::new);
+    use_effect_with((node.clone(), (*way).clone()), |(node, _)| {
+        let lines = node.cast().map(|it| find_all(&it, "[role=menuitem]"));
+        focus(lines.and_then(|it| it.into_iter().next()));
+    });
+    let page = page_at(&props.menu, &way);
+    let choose = callback!([props.menu, props.on_choice, way], move |at: usize| {
+        match page_at(&menu, &way).rows.get(at).map(|it| &it.press) {
+            Some(Press::Does(operation)) => on_choice.emit(Choice::Does(operation.clone())),
+            Some(Press::Opens(_)) => way.set([&way[..], &[at]].concat()),
+            Some(Press::Refused) | None => {}
+        }
+    });
+    let back = callback!([way], move |()| way
+        .set(way[..way.len().saturating_sub(1)].to_vec()));
+    let close = props.on_choice.reform(|()| Choice::Nothing);
+    let onkeydown = callback!([node, choose, back, close], move |event: KeyboardEvent| {
+        let key = event.key();
+        match (&*key, key.parse::<usize>()) {
+            _ if event.ctrl_key() || event.meta_key() || event.alt_key() => return,
+            (_, Ok(number @ 1..)) => choose.emit(number - 1),
+            ("ArrowLeft" | "Backspace", _) => back.emit(()),
+            ("Tab", _) => close.emit(()),
+            // The page would take it for "next".
+            ("ArrowRight", _) => {}
+            _ => return on_key(&event, &node, &close),
+        }
+        event.prevent_default();
+    });
+    let button = |icon: Icon, word: Word, id: &'static str, press: Callback<MouseEvent>| {
+        icon_button(
+            "btn i quiet",
+            icon.html(),
+            word.get(lang),
+            "stage-menu",
+            id,
+            press,
+        )
+    };
+    let is_sheet = desk.layout == Layout::Phone;
+    let inside = html! {
+        <div xmlns={XHTML} class={classes!("stage-menu", is_sheet.then_some("from-below"), (page.rows.len() > 4).then_some("long"))} ref={node} role="dialog"
+            aria-label={props.menu.title.get(lang).to_owned()} {onkeydown} data-kind="menu" data-id="stage">
+            <div class="menu-head">
+                if !way.is_empty() { { button(Icon::StepBack, Word::Back, "back", back.reform(|_| ())) } }
+                <p><b>{ page.title.get(lang) }</b>{ " " }<span>{ page.about.get(lang) }</span></p>
+                if desk.ui.view() == "full" { { button(Icon::Find, Word::Details, "details", props.on_choice.reform(|_| Choice::Details)) } }
+                { button(Icon::Close, Word::Close, "close", close.reform(|_| ())) }
+            </div>
+            <div role="menu" aria-label={page.title.get(lang).to_owned()}>{ for page.rows.iter().enumerate().map(|(at, it)| line(it, at, lang, &choose)) }</div>
+        </div>
+    };
+    if is_sheet {
+        return inside;
+    }
+    let place = place(props, page.rows.len());
+    html! {
+        <svg class="menu-place" role="none">
+            <foreignObject x={whole(place.x)} y={whole(place.y)} width={whole(place.width)} height={whole(place.height)}>{ inside }</foreignObject>
+        </svg>
+    }
+}
+
+fn page_at<'a>(menu: &'a Menu, way: &[usize]) -> &'a Menu {
+    way.iter().fold(menu, |page, at| {
+        match page.rows.get(*at).map(|it| &it.press) {
+            Some(Press::Opens(next)) => next,
+            _ => page,
+        }
+    })
+}
+
+fn line(row: &MenuRow, at: usize, lang: Lang, choose: &Callback<usize>) -> Html {
+    let known = ICONS.iter().find(|(id, _)| row.id.starts_with(id));
+    let icon = match (known, &row.press) {
+        (Some((_, icon)), _) => *icon,
+        _ if matches!(&*row.id, "write" | "set") => Icon::Write,
+        (None, Press::Opens(_)) => Icon::More,
+        (None, _) => Icon::Next,
+    };
+    html! {
+        <button type="button" key={row.id.clone()} role="menuitem" aria-disabled={(row.press == Press::Refused).then_some("true")}
+            onclick={choose.reform(move |_| at)} data-kind="verb" data-id={row.id.clone()}>
+            { icon.at(20) }<span><b>{ row.label.get(lang) }</b><small>{ row.effect.get(lang) }</small></span>
+            if at < 9 { <kbd aria-hidden="true">{ at + 1 }</kbd> }
+        </button>
+    }
+}
+
+/// The room for a menu, in pixels of the stage: at the side of its thing, and within the window.
+fn place(props: &Props, rows: usize) -> Area {
+    let stage = props
+        .stage
+        .cast::<Element>()
+        .map(|it| it.get_bounding_client_rect());
+    let own = |length: f64| projector::own(length) as f32;
+    let [left, top, right, height] = stage.map_or([0.0; 4], |it| {
+        [it.left(), it.top(), it.width(), it.height()].map(own)
+    });
+    let (thing, bottom) = (props.beside, window_size().1 as f32 - top - GAP / 2.0);
+    let x = match thing.right() + GAP + WIDTH <= right {
+        true => thing.right() + GAP,
+        false => (thing.x - GAP - WIDTH).max(GAP / 2.0 - left),
+    };
+    // The token and the role of the next server stay in sight, and if there is room so does the main button.
+    let (below_role, needed) = ((thing.height / 5.0).min(84.0), HEAD + ROW * rows as f32);
+    let wanted = (thing.y + below_role).min((height - needed).max(2.0 * below_role));
+    let y = wanted.min(bottom - needed).max(GAP / 2.0 - top);
+    Area {
+        x,
+        y,
+        width: WIDTH,
+        height: bottom - y,
+    }
+}
