@@ -131,6 +131,19 @@ fn a_verification_blames_one_backup_and_those_that_rest_on_it_are_unusable() {
 }
 
 #[test]
+fn a_backup_that_a_policy_deletes_is_named_and_stays_until_the_next_chapter() {
+    let script = "zablab 1\nensemble servers=3\nuntil quiet\nbeat start\n\
+        backup policy from=1 full=1s keep=1 as=b\nrun 1500ms\nbeat retired\nrun 400ms\nbeat end\n";
+    let mut lab = Lab::new(script).expect("it is valid");
+    lab.ask_questions(true);
+    let moves = moves_of(lab);
+    let retired = at(&moves, "The policy deletes b-1");
+    assert_eq!(retired.states("backup"), ["b-1 deleted", "b-2 whole"]);
+    let end = moves.last().expect("it has moves");
+    assert_eq!(end.states("backup"), ["b-2 whole"]);
+}
+
+#[test]
 fn a_lock_shows_its_queue_the_session_that_ends_and_the_store() {
     let moves = scenario("lock-with-fencing");
     let silence = at(&moves, "hears nothing from client a");

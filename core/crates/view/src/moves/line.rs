@@ -390,6 +390,13 @@ impl Line<'_> {
                     "还原要从一份快照开始，所以备份 {backup} 从 {server} 复制 {file}。";
                     backup, file, server
                 ),
+                VaultEvent::Taken { .. } => {
+                    let said = caption::captions(self.facts.first.as_ref()?, self.world);
+                    let retired = said
+                        .iter()
+                        .find(|it| matches!(it, Caption::Vault(VaultEvent::Retired { .. })))?;
+                    text!("{taken} {retired}", "{taken}{retired}"; taken = Caption::Vault(event.clone()).text(), retired = retired.text())
+                }
                 VaultEvent::Staged { backup, .. } => text!(
                     "The files of backup {backup} are copied beside the old ones and checked. Nothing is replaced yet.",
                     "备份 {backup} 的文件先复制到旧文件旁边并通过校验，此时还没有替换任何文件。";

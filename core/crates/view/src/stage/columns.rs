@@ -86,7 +86,7 @@ pub(super) fn opened(scene: &Scene, outline: &Outline) -> Option<ServerId> {
         first.map(|(server, _)| server.id)
     };
     let is_odd = |it: &SnapshotFile| {
-        it.fuzzy_to.is_some()
+        it.fuzzy_to.is_some() && outline.story.shows_snapshots
             || matches!(it.state, SnapshotState::Unfinished | SnapshotState::Damaged)
     };
     let compares = scene.activities.iter().any(|it| it.comparison.is_some());

@@ -49,7 +49,7 @@ pub(super) fn scenes(
         let steps = it.map_or(start, |it| {
             it.position.steps + u64::from(it.position.part > 0)
         });
-        let paths = recent_paths((&before.paths, &found.paths), story, steps);
+        let paths = recent_paths((&before.paths, &found.paths), story, (steps, &state));
         let told = Told {
             kind,
             steps: &found.told,
@@ -241,7 +241,7 @@ fn opening(state: &State) -> Scene {
 fn recent_paths(
     (earlier, used): (&[Arc<str>], &[Arc<str>]),
     story: &Story,
-    steps: u64,
+    (steps, state): (u64, &State),
 ) -> Vec<Arc<str>> {
     let highlighted = story
         .writes
@@ -254,7 +254,10 @@ fn recent_paths(
             Which::Zxid(_) => None,
         });
     let chapter = story.mentions.iter().find(|(at, _)| steps <= *at);
-    let mentioned = chapter.map_or(&[][..], |(_, paths)| paths);
+    let trees = || state.servers.iter().filter_map(|it| it.tree.as_ref());
+    let exists = |path: &&Arc<str>| trees().any(|it| it.node(path).is_some());
+    let mentioned = chapter.into_iter().flat_map(|(_, paths)| paths);
+    let mentioned: Vec<Arc<str>> = mentioned.filter(exists).cloned().collect();
     let others = mentioned.iter().chain(used.iter().rev()).chain(earlier);
     let mut paths: Vec<Arc<str>> = Vec::new();
     for path in named.chain(others.cloned()) {

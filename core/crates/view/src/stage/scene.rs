@@ -133,8 +133,8 @@ impl Scene {
         log
     }
 
-    /// Keeps what the text at the next stop will speak of: the loss of a highlighted write, a restore with what it
-    /// has undone, and how a server caught up.
+    /// Keeps what the text at the next stop will speak of: the loss of a highlighted write, deleted backups, a
+    /// restore with what it has undone, and how a server caught up.
     pub(super) fn keep_from(&mut self, before: &Self) {
         let zxid = |(at, id): (usize, &Option<WriteId>)| {
             let mut records = self.state.servers.iter().flat_map(|it| &it.records);
@@ -147,6 +147,7 @@ impl Scene {
                 .map(|it| it.zxid)
                 .or(earlier.copied().flatten())
         };
+        (self.state.vault).keep_deleted(&before.state.vault, before.is_stop);
         let leads = |it: &Arc<Server>| it.role == Role::Leader;
         let is_seen = before.is_stop && before.state.servers.iter().any(leads);
         let done = before.restore.clone().filter(|it| it.is_done && !is_seen);

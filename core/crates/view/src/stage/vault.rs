@@ -50,6 +50,8 @@ pub(super) enum Status {
     Unusable,
     /// It rests on this backup, which is missing or of no use.
     Needs(Arc<str>),
+    /// It has been deleted since the last stop.
+    Deleted,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -126,6 +128,33 @@ impl Vault {
                 .restoring()
                 .map(|it| Restore::of(it.declared(), false)),
         }
+    }
+
+    /// Keeps the backups that have gone since `before` in their places. `is_seen` lets those go that had gone even earlier.
+    pub(super) fn keep_deleted(self: &mut Arc<Self>, before: &Self, is_seen: bool) {
+        if is_seen && self.backups.iter().any(Backup::is_deleted) {
+            Arc::make_mut(self).backups.retain(|it| !it.is_deleted());
+        }
+        let earlier = before
+            .backups
+            .iter()
+            .filter(|it| !(is_seen && it.is_deleted()));
+        for (at, backup) in earlier.enumerate() {
+            if self.backups.iter().all(|it| it.name != backup.name) {
+                let backups = &mut Arc::make_mut(self).backups;
+                let deleted = Backup {
+                    status: Status::Deleted,
+                    ..backup.clone()
+                };
+                backups.insert(at.min(backups.len()), deleted);
+            }
+        }
+    }
+}
+
+impl Backup {
+    fn is_deleted(&self) -> bool {
+        self.status == Status::Deleted
     }
 }
 

@@ -50,6 +50,7 @@ pub(in crate::stage) fn backup_words(backup: &Backup, story: &Story, lang: Lang)
             one("✕ broken", "✕ 失败"),
         ]
         .concat(),
+        Status::Deleted => one("deleted", "已删除"),
         Status::Complete => Vec::new(),
         Status::Verified => one("✓ verified", "✓ 已验证"),
         Status::Damaged => one("✕ damaged", "✕ 已损坏"),
@@ -224,6 +225,7 @@ impl Sheet<'_> {
             Status::Broken | Status::Damaged | Status::Unusable => {
                 ("card-bad", "hue-loss text-hue", None)
             }
+            Status::Deleted => ("card-deleted", "text-quiet", None),
             Status::Needs(_) => ("card-grey", "text-quiet", None),
             Status::Complete | Status::Verified => ("card-copy", "hue-committed text-hue", None),
         };
@@ -296,6 +298,7 @@ const fn state_word(status: &Status) -> &'static str {
         Status::Broken => "broken",
         Status::Complete => "whole",
         Status::Verified => "verified",
+        Status::Deleted => "deleted",
         Status::Damaged | Status::Unusable | Status::Needs(_) => "unusable",
     }
 }
