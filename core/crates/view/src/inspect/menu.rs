@@ -1,4 +1,4 @@
-//! The menu of something on the stage: its [offers](super::offers), the usual ones first and the rest on further pages.
+//! The menu of something on the stage: its [offers], the usual ones first and the rest on further pages.
 //!
 //! No operation is defined here. A first page names offers by their ids, and leaves out those that make no sense now.
 
