@@ -26,5 +26,4 @@ pub(crate) use bench_table::Bench;
 pub(crate) use bench_words::gap as gap_words;
 pub(crate) use glyph::{Definitions, mark};
 pub(crate) use metrics::Metrics;
-pub(crate) use store::StoreLine;
 pub(crate) use token::token;

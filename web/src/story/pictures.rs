@@ -12,12 +12,10 @@ use zablab_view::stage::Shot;
 
 use super::story_words as say;
 use crate::app::Tell;
-use crate::bench::StoreLine;
 use crate::lab_handle::LabHandle;
 use crate::stage::{Stage, Stages};
 use crate::words::seconds;
 
-/// The stages, and below them what the store outside of the ensemble did.
 pub(crate) fn pictures(
     lab: &Lab,
     told: &Telling,
@@ -39,15 +37,7 @@ pub(crate) fn pictures(
     };
     let here = stage(lab.shot(), told.tool_buttons.clone(), hands);
     let Some(beside) = beside else {
-        return html! {
-            <div class="pictures">
-                { here }
-                // The line has its room from the start, so that the stage keeps its size.
-                if let Some(store) = lab.frame().store.clone() {
-                    <div class="store-line">if store.last.is_some() { <StoreLine {store} /> }</div>
-                }
-            </div>
-        };
+        return html! { <div class="pictures">{ here }</div> };
     };
     html! {
         <div class="pictures side-by-side">

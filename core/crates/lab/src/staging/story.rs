@@ -45,7 +45,7 @@ impl Lab {
             .keys()
             .filter(|key| key.ends_with(".en"))
             .filter_map(|key| entries.get(key));
-        let texts = texts.collect::<Vec<_>>().join(" ").to_lowercase();
+        let texts = texts.collect::<Vec<_>>().join(" ").to_ascii_lowercase();
         (story.shows_epochs, story.shows_snapshots) =
             (texts.contains("epoch"), texts.contains("snapshot"));
         // Of two runs one may have a second epoch, and both must write their zxids alike.

@@ -188,7 +188,9 @@ impl Animation {
                 .any(|(server, it)| it.forces && mark.owner == Some(End::Server(server.id)));
             // The name of an fsync comes before its effects, and goes before anything else happens.
             let is_name = matches!(mark.shape, Shape::Pill(..)) && (forces || change.to.is_none());
-            let awaits_files = !scene.transfers.is_empty() && mark.entrance != Entrance::Travels;
+            let awaits_files = !scene.transfers.is_empty() && mark.entrance != Entrance::Travels
+                // What stood below the disks makes room for them first.
+                && (change.to.is_some() || mark.area.y < self.plan.disk_bottom);
             let cause = cause
                 .or(awaits_files.then_some(timing.arrived))
                 .or(forces.then_some(timing.forced))

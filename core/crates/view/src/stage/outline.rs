@@ -104,7 +104,8 @@ impl Outline {
         let recovers = activities().any(|it| it.disk_work == Some(DiskWork::EndsRecovery));
         let backups = states().map(|it| it.vault.backups.len()).max();
         let backups = backups.filter(|it| *it > 0 || story.shows_vault);
-        let cause = Cause::of(timeline).filter(|it| it.steps <= span.end && !story.is_bare);
+        let cause = (!story.is_bare).then(|| Cause::of(timeline)).flatten();
+        let cause = cause.filter(|it| it.steps <= span.end);
         let mut outline = Self {
             clients: clients(
                 scenes,
@@ -218,9 +219,10 @@ impl Outline {
             }
         }
         for (id, name) in &self.story.backups {
-            let mut letters = name.en.chars();
-            let first = letters.next().into_iter().flat_map(char::to_uppercase);
-            let capitalised: String = first.chain(letters).collect();
+            let mut capitalised = name.en.clone();
+            if let Some(first) = capitalised.get_mut(..1) {
+                first.make_ascii_uppercase();
+            }
             for after in [" ", ",", "."] {
                 en = en
                     .replace(

@@ -33,7 +33,8 @@ pub(super) struct Reader<'a> {
     pub(super) world: &'a World,
     pub(super) writes: Writes<'a>,
     pub(super) logs: &'a mut LogIndex,
-    pub(super) snapshots: &'a mut SnapshotCache,
+    /// Without it the files are not read, for a picture that is too bare to show them.
+    pub(super) snapshots: Option<&'a mut SnapshotCache>,
     /// The writes that the story names. They keep their rows when only a snapshot holds them.
     pub(super) named: &'a [Arc<Record>],
 }
@@ -89,7 +90,9 @@ impl Reader<'_> {
                 () => (host.slow > 1).then_some(DiskFault::Slow),
             },
             clock_offset_ms: host.clock_offset_ms,
-            files: Files::of(host, config, log.snapshot, self.snapshots),
+            files: (self.snapshots.as_mut()).map_or_else(Files::default, |it| {
+                Files::of(host, config, log.snapshot, it)
+            }),
             refusal: match &host.down {
                 Some(DownReason::Halted(why)) if role == Role::Refuses => Some(why.clone()),
                 _ => None,
@@ -136,7 +139,10 @@ impl Reader<'_> {
                 .collect(),
             sides: cover::groups(world),
             cuts: world.cuts().collect(),
-            vault: Arc::new(Vault::of(&self.writes, self.named)),
+            vault: match world.vault().iter().next().is_some() || world.vault().cut {
+                true => Arc::new(Vault::of(&self.writes, self.named)),
+                false => Arc::default(),
+            },
             store: store(world),
             half_decides: quorum::half_decides(world),
         }

@@ -43,7 +43,7 @@ pub(super) struct Replay<'a> {
     timeline: &'a Timeline,
     notes: &'a Notes,
     logs: LogIndex,
-    snapshots: SnapshotCache,
+    snapshots: Option<SnapshotCache>,
     named: Vec<Arc<Record>>,
     /// Each server as it was read last.
     last: BTreeMap<ServerId, Arc<Server>>,
@@ -56,7 +56,7 @@ impl<'a> Replay<'a> {
             timeline,
             notes,
             logs: LogIndex::default(),
-            snapshots: SnapshotCache::default(),
+            snapshots: (!story.is_bare || story.shows_snapshots).then(SnapshotCache::default),
             named: story.records(timeline),
             last: BTreeMap::new(),
             traffic: Traffic::default(),
@@ -136,7 +136,7 @@ impl<'a> Replay<'a> {
             world,
             writes: Writes::at(world, self.timeline.monitor(), self.notes),
             logs: &mut self.logs,
-            snapshots: &mut self.snapshots,
+            snapshots: self.snapshots.as_mut(),
             named: &self.named,
         }
     }

@@ -70,8 +70,11 @@ impl Animation {
                         own.right() + own.width * 0.12,
                         own.bottom() - own.height * 0.2,
                     ),
-                    // A narrow server has no words below its token, and no room beside it.
-                    false => point(column.middle(), own.bottom() + self.plan.metrics.tag * 0.4),
+                    // A narrow server has no room beside its token, and its role stands below it.
+                    false => point(
+                        column.middle(),
+                        whole.bottom() + self.plan.metrics.tag * 0.2,
+                    ),
                 };
                 let name = say!(lang, "server {id}", "服务器 {id}"; id);
                 (Target::Server(server), id.clone(), name, whole, Some(knob))
@@ -93,7 +96,7 @@ impl Animation {
                 let knob = point(own.right() - 6.0, own.y + 2.0);
                 (Target::Vault, "vault".to_owned(), name, own, Some(knob))
             }
-            ("backup", _) => {
+            ("backup", _) if *state != "deleted" => {
                 let name = say!(lang, "backup {id}", "备份 {id}"; id);
                 let target = Target::Backup(id.clone());
                 (target, format!("backup-{id}"), name, own, None)

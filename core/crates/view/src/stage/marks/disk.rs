@@ -5,7 +5,7 @@ use super::{Entrance, Layer, Sheet, fitting};
 use crate::stage::columns::Column;
 use crate::stage::draw::{Entry, Shape};
 use crate::stage::geometry::{Area, area, point};
-use crate::stage::scene::Activity;
+use crate::stage::scene::{Activity, DiskWork};
 use crate::stage::state::{Look, Server};
 use crate::stage::story::NamedWrite;
 use crate::stage::width::{bold, regular};
@@ -183,7 +183,10 @@ impl Sheet<'_> {
             .records
             .iter()
             .any(|it| self.scene.touched.contains(&it.zxid));
-        let is_settled = is_final && !is_highlighted && !is_touched;
+        // A replay is the business of one server.
+        let replays = |it: &Activity| matches!(it.disk_work, Some(DiskWork::Recovers(_)));
+        let is_bystander = !server.role.is_starting() && self.scene.activities.iter().any(replays);
+        let is_settled = is_final && !is_highlighted && (!is_touched || is_bystander);
 
         let state = words::look(stack.look, stack.is_durable, story.is_bare, lang);
         let tells_state =

@@ -6,7 +6,7 @@ use crate::stage::columns::Column;
 use crate::stage::draw::{Card, Shape, Snapshot, Words};
 use crate::stage::files::{SnapshotFile, SnapshotState};
 use crate::stage::geometry::{Area, area, point};
-use crate::stage::scene::{Activity, DiskWork};
+use crate::stage::scene::DiskWork;
 use crate::stage::state::Server;
 use crate::stage::svg::Anchor;
 use crate::stage::timing::LOSS;
@@ -107,7 +107,8 @@ impl Sheet<'_> {
         }
     }
 
-    /// Its title at the foot, and above that the znodes of the picture with the values that the file has.
+    /// Its title at the foot, and above that the znodes of the picture with the values that the file has. They
+    /// pile up in the order in which they are copied, so that no line has to move.
     fn snapshot_content(&mut self, server: &Server, file: &SnapshotFile, place: Area) {
         let (m, owner) = (self.plan.metrics, Some(End::Server(server.id)));
         let line = Card::height(1, &m) - Card::height(0, &m);
@@ -143,7 +144,7 @@ impl Sheet<'_> {
         let znodes = self.scene.paths.iter().filter_map(|it| Znode::of(tree, it));
         let mut znodes: Vec<Znode> = znodes.take(lines.saturating_sub(1)).collect();
         znodes.order_by_key(|it| (split(&it.path).0.to_owned(), it.path.clone()));
-        for (nth, znode) in znodes.iter().rev().enumerate() {
+        for (nth, znode) in znodes.iter().enumerate() {
             let [with_path, with_name, _, name] = self.znode_texts(znode);
             let shortened = regular(m.small).shortened(room, &with_name);
             let words = fitting(regular(m.small), room, &[with_path, shortened, name], "");
@@ -203,26 +204,26 @@ impl Sheet<'_> {
 
     /// Frames what a recovery reads, and lets znodes travel between the tree and the file that they are read from or
     /// copied to.
-    pub(super) fn trace_disk_work(&mut self, server: &Server, activity: &Activity) {
+    pub(super) fn trace_disk_work(&mut self, server: &Server, work: DiskWork, znodes: &[Znode]) {
         let id = server.id;
         let snapshot = |file: Option<&SnapshotFile>| Some(format!("{id}/snapshot{}", file?.zxid));
-        let read = match activity.disk_work {
-            Some(DiskWork::Recovers(RecoveryPart::SkipsSnapshot)) => {
+        let read = match work {
+            DiskWork::Recovers(RecoveryPart::SkipsSnapshot) => {
                 snapshot(server.files.newer.as_ref())
             }
-            Some(DiskWork::Recovers(RecoveryPart::LoadsSnapshot)) => {
+            DiskWork::Recovers(RecoveryPart::LoadsSnapshot) => {
                 snapshot(server.files.usable.as_ref())
             }
-            Some(DiskWork::Recovers(RecoveryPart::Replays(_, last))) => {
+            DiskWork::Recovers(RecoveryPart::Replays(_, last)) => {
                 let row = self.rows.row_of(last).map(|it| self.plan.row_y(it));
                 let prefix = format!("{id}/record/");
                 let mut own = self.marks.iter().filter(|it| it.key.starts_with(&prefix));
                 own.find(|it| Some(it.area.y) == row)
                     .map(|it| it.key.to_string())
             }
-            Some(DiskWork::Saves) => {
+            DiskWork::Saves => {
                 let file = snapshot(server.files.newest()).unwrap_or_default();
-                for znode in &activity.znodes {
+                for znode in znodes {
                     let source = self.area_of(&format!("{id}/znode{}", znode.path));
                     let key = format!("{file}/znode{}", znode.path);
                     let lines = self.marks.iter_mut().filter(|it| *it.key == key);
@@ -242,6 +243,8 @@ impl Sheet<'_> {
             .filter(|it| it.key.starts_with(&prefix))
         {
             let (width, height) = (mark.area.width, mark.area.height);
+            // On its way up it passes over the records.
+            mark.layer = Layer::Words;
             (mark.source, mark.delay) =
                 (Some(Area::around(read.center(), width, height)), LOSS / 3.0);
         }

@@ -13,7 +13,7 @@ impl Sheet<'_> {
     /// False if it has nothing to show, so that the line is free for a key.
     pub(super) fn footer(&mut self) -> bool {
         let (overlay, lang) = (self.overlay, self.plan.lang);
-        if !self.outline.has_footer || overlay.bracket.is_some() || self.plan.buttons > 0.0 {
+        if overlay.bracket.is_some() || self.plan.buttons > 0.0 {
             return false;
         }
         let is_shown =

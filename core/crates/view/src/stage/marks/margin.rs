@@ -46,7 +46,7 @@ impl Sheet<'_> {
             (mark.entrance, mark.data) = (Entrance::Grows, Some(("gap", nth.to_string(), "")));
         }
         self.bracket();
-        let has_footer = self.footer();
+        let has_footer = self.outline.has_footer && self.footer();
         match plan.has_no_margin() {
             true => self.upright_names(!has_footer),
             false => self.names(left, first - m.either(18.0, 8.0)),

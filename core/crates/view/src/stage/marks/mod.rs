@@ -116,12 +116,18 @@ pub(super) fn of(
             sheet.server(column, server, activity);
             sheet.disk(column, server, activity);
             sheet.memory(column, server, activity);
-            sheet.trace_disk_work(server, activity);
+            if let Some(work) = activity.disk_work {
+                sheet.trace_disk_work(server, work, &activity.znodes);
+            }
         }
     }
     sheet.clients();
-    sheet.store();
-    sheet.vault();
+    if outline.has_store {
+        sheet.store();
+    }
+    if let Some(most) = outline.backups {
+        sheet.vault(most);
+    }
     sheet.margins();
     sheet.marks
 }

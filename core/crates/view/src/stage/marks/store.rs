@@ -58,9 +58,6 @@ pub(in crate::stage) fn store_words(store: &Store, scene: &Scene, lang: Lang) ->
 impl Sheet<'_> {
     pub(super) fn store(&mut self) {
         let (m, lang) = (self.plan.metrics, self.plan.lang);
-        if !self.outline.has_store {
-            return;
-        }
         let store = self.scene.state.store.clone().unwrap_or_default();
         let (lid, between) = (Card::height(1, &m) + 2.0, m.either(8.0, 4.0));
         let pitch = Card::height(2, &m) + between;
@@ -86,7 +83,7 @@ impl Sheet<'_> {
             "hue-slate",
         ));
         self.add(None, "store", (Layer::Machine, place), shape).data =
-            Some(("store", "store".to_owned(), ""));
+            Some(("store", "store".to_owned(), state_word(&store)));
 
         let lines = store_words(&store, self.scene, lang);
         let (inset, first) = (m.either(11.0, 4.5), lines.len().saturating_sub(fit));
@@ -126,5 +123,14 @@ impl Sheet<'_> {
             )
             .source = writer.map(|it| it.area);
         }
+    }
+}
+
+/// `data-state`, as in the full view.
+fn state_word(store: &Store) -> &'static str {
+    match store.last() {
+        _ if !store.is_in_order() => "out-of-order",
+        Some(write) if !write.accepted => "refused",
+        _ => "in-order",
     }
 }

@@ -126,11 +126,10 @@ impl Sheet<'_> {
         area(plan.width - plan.side - 1.0, top, plan.side, bottom - top)
     }
 
-    pub(super) fn vault(&mut self) {
+    /// `most` is the number of backups that it makes room for.
+    pub(super) fn vault(&mut self, most: usize) {
         let (plan, m, lang) = (self.plan, self.plan.metrics, self.plan.lang);
-        let (Some(most), vault) = (self.outline.backups, &self.scene.state.vault) else {
-            return;
-        };
+        let vault = &self.scene.state.vault;
         let mut side = self.side();
         if self.outline.has_store {
             side = area(side.x, side.center().y, side.width, side.height / 2.0);

@@ -1,5 +1,7 @@
 //! The line of a move: what happens and why.
 
+mod storage;
+
 use super::facts::Facts;
 use super::subject::{Subject, Topic};
 use crate::caption::{self, Caption, z};
@@ -7,10 +9,9 @@ use crate::{Text, wire};
 use zablab_sim::protocol::decision::LeaveReason;
 use zablab_sim::protocol::zab::election::Criterion;
 use zablab_sim::protocol::zab::state::Role;
-use zablab_sim::world::{End, VaultEvent, World};
+use zablab_sim::world::{End, World};
 use zablab_store::base::Duration;
 use zablab_store::model::{Request, Zxid};
-use zablab_store::storage::snapshot;
 
 /// So many servers are named; more are counted.
 const NAMED_MAX: usize = 3;
@@ -64,7 +65,11 @@ pub(super) fn of(subject: &Subject, facts: &Facts, world: &World) -> Text {
     let text = text.or_else(|| line.of_writes(subject));
     let text = text.or_else(|| line.of_elections(subject));
     let text = text.or_else(|| line.of_epochs(subject));
-    let text = text.or_else(|| line.of_disks(subject));
+    let text = text.or_else(|| line.of_recoveries(subject));
+    let text = text.or_else(|| match subject {
+        Subject::Alone(Caption::Vault(event)) => line.of_backups(event),
+        _ => None,
+    });
     let text = text.or_else(|| line.of_waiting(subject));
     let text = text.or_else(|| line.of_folded(subject));
     let text = text.unwrap_or_else(|| line.of_one_event(subject));
@@ -338,72 +343,6 @@ impl Line<'_> {
                 "UPTODATE 表示 {leader} 的纪元已经开始，所以 {who} 开始服务客户端。";
                 leader, who = actors.with("starts", "start")
             ),
-            _ => return None,
-        })
-    }
-
-    fn of_disks(&self, subject: &Subject) -> Option<Text> {
-        let actors = &self.actors;
-        Some(match subject {
-            Subject::PartOfRecovery(line) => line.clone(),
-            Subject::EndOfRecovery(zxid) => text!(
-                "Nothing more is in the log, so the recovery of {s} is complete. Its data reaches {zxid}.",
-                "日志里没有更多记录，所以 {s} 恢复完毕，数据到 {zxid} 为止。";
-                s = actors.text, zxid = z(*zxid)
-            ),
-            Subject::Recovered {
-                snapshot,
-                replayed,
-                zxid,
-            } => text!(
-                "{who} from disk: {first}, then {then}. The data reaches {zxid}.",
-                "{who} 从磁盘恢复：{first}，{then}。数据到 {zxid} 为止。";
-                who = actors.with("recovers", "recover"), zxid = z(*zxid),
-                first = match snapshot {
-                    Some(it) => text!("first {file}", "先加载 {file}"; file = snapshot::file_name(*it)),
-                    None => text!("no snapshot", "没有快照"),
-                },
-                then = match replayed {
-                    0 => text!("nothing to replay", "没有需要重放的记录"),
-                    1 => text!("one record of the log", "再重放 1 条日志记录"),
-                    n => text!("{n} records of the log", "再重放 {n} 条日志记录"; n),
-                }
-            ),
-            Subject::Alone(Caption::Vault(event)) => match event {
-                VaultEvent::Copying {
-                    backup,
-                    server,
-                    file,
-                    ..
-                } if file.starts_with("log.") => text!(
-                    "Backup {backup} copies {file} from {server}, because the newest writes are only in the log.",
-                    "最新的写入只在日志里，所以备份 {backup} 从 {server} 复制 {file}。";
-                    backup, file, server
-                ),
-                VaultEvent::Copying {
-                    backup,
-                    server,
-                    file,
-                    ..
-                } => text!(
-                    "Backup {backup} copies {file} from {server}, because a restore needs a snapshot to begin with.",
-                    "还原要从一份快照开始，所以备份 {backup} 从 {server} 复制 {file}。";
-                    backup, file, server
-                ),
-                VaultEvent::Taken { .. } => {
-                    let said = caption::captions(self.facts.first.as_ref()?, self.world);
-                    let retired = said
-                        .iter()
-                        .find(|it| matches!(it, Caption::Vault(VaultEvent::Retired { .. })))?;
-                    text!("{taken} {retired}", "{taken}{retired}"; taken = Caption::Vault(event.clone()).text(), retired = retired.text())
-                }
-                VaultEvent::Staged { backup, .. } => text!(
-                    "The files of backup {backup} are copied beside the old ones and checked. Nothing is replaced yet.",
-                    "备份 {backup} 的文件先复制到旧文件旁边并通过校验，此时还没有替换任何文件。";
-                    backup
-                ),
-                _ => return None,
-            },
             _ => return None,
         })
     }
