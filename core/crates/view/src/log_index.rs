@@ -389,7 +389,7 @@ impl Index {
     }
 }
 
-fn same(known: &Content, content: &Content) -> bool {
+pub(crate) fn same(known: &Content, content: &Content) -> bool {
     known.len() == content.len() && content.same_until(known) == content.len()
 }
 

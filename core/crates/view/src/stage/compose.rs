@@ -149,9 +149,9 @@ fn composed(
         let dropped = recover(Arc::make_mut(server), part, tree);
         found.gone.extend(dropped.into_iter().map(|it| (id, it)));
     }
-    // What the last part has dropped stays away, although the file still has it.
-    let dropped = before.into_iter().flat_map(Scene::servers);
-    for (old, _) in dropped.filter(|(it, _)| it.role == Role::Starting) {
+    // A torn record that a recovery has dropped is still in its file. It must not come back while the server is starting.
+    let earlier = before.into_iter().flat_map(Scene::servers);
+    for (old, _) in earlier.filter(|(it, _)| it.role == Role::Starting) {
         let is_same = |it: &&mut Arc<Server>| it.id == old.id && it.role == Role::Starting;
         if let Some(server) = state.servers.iter_mut().find(is_same)
             && old.records.iter().all(|it| it.look != Look::Torn)

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use crate::log_index;
 use zablab_sim::protocol::Config;
 use zablab_sim::world::Host;
 use zablab_store::base::{Order, ServerId};
@@ -121,8 +122,7 @@ impl SnapshotCache {
         config: &Config,
     ) -> Decoded {
         let (known, decoded) = self.0.entry((server, name.clone())).or_default();
-        let is_same = known.len() == content.len() && content.same_until(known) == content.len();
-        if !is_same {
+        if !log_index::same(known, content) {
             (*known, *decoded) = (content.clone(), decode(name, content, config));
         }
         decoded.clone()
