@@ -119,6 +119,8 @@ pub enum Action {
     Interrupt(ClientId),
     /// Begins to run a built-in scenario, to be shown in place of the run.
     Open(String),
+    /// Begins to run a lesson of somebody's own, to be shown in place of the run.
+    OpenLesson(std::sync::Arc<crate::lesson::Lesson>),
     /// Begins to run a script, to be shown in place of the run. A bad script changes nothing.
     Load(String),
     /// Begins to run the script of a link, to be shown in place of the run at its moment.

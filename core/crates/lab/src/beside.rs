@@ -15,6 +15,7 @@
 use std::sync::Arc;
 
 use super::Lab;
+use super::lesson::Lesson;
 use super::run::BranchIndex;
 use super::run::BranchState;
 use super::scenarios::Scenario;
@@ -69,16 +70,12 @@ enum Way {
 }
 
 impl OtherRun {
-    /// The one that the texts of a scenario ask for.
-    pub(super) fn of(scenario: &Scenario) -> Option<Self> {
-        let entries = scenario.entries();
-        let rules = entries.get("beside.rules")?.to_owned();
+    /// The one that a lesson asks for.
+    pub(super) fn of(lesson: &Lesson) -> Option<Self> {
+        let beside = lesson.beside.clone()?;
         Some(Self {
-            way: Way::Rules(rules, Vec::new()),
-            names: ["here", "there"].map(|side| {
-                let name = entries.text(&format!("beside.{side}"));
-                name.unwrap_or_default()
-            }),
+            way: Way::Rules(beside.rules, Vec::new()),
+            names: beside.names,
             lab: None,
         })
     }
@@ -121,7 +118,7 @@ impl OtherRun {
                 let lab = self.lab.get_or_insert_with(|| {
                     let mut lab =
                         Lab::new(scenario.script()).expect("built-in scenarios are tested");
-                    lab.set_scenario(Some(scenario));
+                    lab.set_lesson(Some(scenario.lesson()));
                     Box::new(lab)
                 });
                 Some(same_place(first, lab, (at, now.0)))
@@ -144,7 +141,7 @@ fn play_by_rules(
         let config = with_rules(&recording.config, rules).ok()?;
         let timeline = Timeline::new(Arc::new(config), Keep::Everything);
         let mut new = Lab::around(BranchState::main(timeline, BranchIndex::default()));
-        new.set_scenario(first.run.scenario());
+        new.set_lesson(first.run.lesson().cloned());
         new.beside = None;
         *lab = Some(Box::new(new));
         done.clear();
@@ -197,9 +194,8 @@ fn same_place(first: &Lab, other: &Lab, (at, now): (u64, u64)) -> u64 {
 }
 
 /// The corrected run of a scenario with a defect, as its texts name it.
-pub(super) fn corrected(scenario: &'static Scenario) -> Option<(&'static Scenario, bool)> {
-    let entries = scenario.entries();
-    Some((Scenario::find(entries.get("beside.corrected")?)?, false))
+pub(super) fn corrected(lesson: &Lesson) -> Option<(&'static Scenario, bool)> {
+    Some((Scenario::find(lesson.corrected.as_ref()?)?, false))
 }
 
 impl BranchState {
@@ -317,7 +313,7 @@ impl Lab {
 }
 
 /// The same ensemble by other rules: words of the line `ensemble`. A key without a value takes the default again.
-fn with_rules(config: &Config, rules: &str) -> Result<Config, ScriptError> {
+pub(super) fn with_rules(config: &Config, rules: &str) -> Result<Config, ScriptError> {
     let key = |word: &str| word.split('=').next().unwrap_or_default().to_owned();
     let set: Vec<String> = rules.split_whitespace().map(key).collect();
     let line = print::ensemble(config);

@@ -4,7 +4,7 @@
 //! claims besides holds as well.
 
 use super::Lab;
-use super::lesson::Free;
+use super::lesson::guide::Free;
 use zablab_script::scenario::book::Book;
 use zablab_script::scenario::claim::Scene;
 use zablab_sim::world::Command;

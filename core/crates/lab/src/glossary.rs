@@ -128,5 +128,32 @@ pub fn marked(text: &str) -> impl Iterator<Item = &str> {
 
 /// A text without its marks, for who hears it.
 pub fn plain(text: &Text) -> Text {
-    text.map(|text| text.replace(['{', '}', '[', ']'], ""))
+    text.map(|mut text| {
+        let mut out = String::new();
+        while let Some(mark) = first_mark(text) {
+            out.extend([&text[..mark.start], &text[mark.start + 1..mark.end - 1]]);
+            text = &text[mark.end..];
+        }
+        out + text
+    })
+}
+
+/// Where the first `{word}` of the glossary or `[S1]` stands, with its brackets. Other brackets are ordinary text.
+pub fn first_mark(text: &str) -> Option<std::ops::Range<usize>> {
+    /// No word of the glossary is longer.
+    const MARK_MAX: usize = 40;
+    text.match_indices(['{', '[']).find_map(|(at, open)| {
+        let rest = &text[at + 1..];
+        let close = if open == "{" { b'}' } else { b']' };
+        let word = &rest[..rest.bytes().take(MARK_MAX).position(|it| it == close)?];
+        let is_mark = match open {
+            "{" => [Lang::En, Lang::Zh]
+                .into_iter()
+                .any(|lang| explained(word, lang).is_some()),
+            _ => word
+                .strip_prefix('S')
+                .is_some_and(|id| id.parse::<u8>().is_ok()),
+        };
+        is_mark.then(|| at..at + word.len() + 2)
+    })
 }

@@ -65,7 +65,7 @@ impl Lab {
     /// Is it an empty ensemble to play with: a bundled one, or one that [`super::sandbox`] wrote?
     pub(super) fn is_sandbox(&self) -> bool {
         let beats = &self.run.branches()[0].timeline.recording().beats;
-        match self.run.scenario() {
+        match self.run.lesson() {
             Some(_) => self.group == Some(Group::Sandbox),
             None => matches!(&beats[..], [only] if only.name == "ready"),
         }

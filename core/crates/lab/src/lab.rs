@@ -19,6 +19,7 @@ use super::gallery::Group;
 use super::import::Imports;
 use super::lamps::lamps;
 use super::lesson::Lesson;
+use super::lesson::guide::Guide;
 use super::open_question::Given;
 use super::playback::Playback;
 use super::run::Run;
@@ -51,7 +52,9 @@ pub struct Lab {
     pub(super) beats: BTreeMap<String, Beat>,
     pub(super) group: Option<Group>,
     /// What makes a lesson of it.
-    pub(super) lesson: Option<Lesson>,
+    pub(super) lesson: Option<Guide>,
+    /// How many of the chapters that stop at this step the reader has left behind.
+    pub(super) chapters_turned: usize,
     /// Questions of scenarios that are no lessons are asked as well.
     pub(super) asks: bool,
     /// A view that tells no story shows the stage all the same.
@@ -106,7 +109,12 @@ pub struct Lab {
 impl Lab {
     /// The id of the scenario that is shown; none for a script of one's own.
     pub fn scenario(&self) -> Option<String> {
-        self.run.scenario().map(|s| s.id.to_owned())
+        self.run.lesson()?.id.map(str::to_owned)
+    }
+
+    /// The lesson that is shown, bundled or not.
+    pub const fn lesson(&self) -> Option<&Arc<Lesson>> {
+        self.run.lesson()
     }
 
     /// The theme of that scenario.
@@ -251,8 +259,14 @@ impl Lab {
             Action::Go(anchor) => {
                 self.skip_to(&anchor);
                 self.go(&anchor);
+                if let Some(name) = anchor.strip_prefix("beat:") {
+                    self.turn_to(name);
+                }
             }
-            Action::Seek(step) => self.jump(step),
+            Action::Seek(step) => {
+                self.chapters_turned = 0;
+                self.jump(step);
+            }
             Action::SeekBeat(name) => self.seek_beat(&name),
             Action::SeekTold(client, entry) => self.seek_told(client, entry),
             Action::SetSpeed(speed) => self.speed = speed,
@@ -273,8 +287,17 @@ impl Lab {
             Action::Interrupt(client) => self.interrupt(client),
             Action::Open(id) => {
                 if let Some(scenario) = Scenario::find(&id) {
-                    self.load(scenario.script(), Images::new(), Some(scenario), None);
+                    self.load(
+                        scenario.script(),
+                        Images::new(),
+                        Some(scenario.lesson()),
+                        None,
+                    );
                 }
+            }
+            Action::OpenLesson(lesson) => {
+                let script = Arc::clone(&lesson.script);
+                self.load(&script, Images::new(), Some(lesson), None);
             }
             Action::Load(script) => self.load(&script, Images::new(), None, None),
             Action::Follow(shared) => {
@@ -340,6 +363,7 @@ impl Lab {
     pub(super) fn seek_beat(&mut self, name: &str) {
         if let Some(at) = self.run.branch().beat(name) {
             self.jump(at);
+            self.turn_to(name);
         }
     }
 
@@ -353,6 +377,9 @@ impl Lab {
         let told = self.told_writes(steps);
         let before = self.run.at();
         self.run.seek(steps);
+        if before != self.run.at() {
+            self.chapters_turned = 0;
+        }
         let branch = self.run.branch();
         let moment = branch.timeline.here().expect("it was sought just now");
         let goes_on = before + 1 == self.run.at();
@@ -434,7 +461,7 @@ impl Lab {
 
     /// How far one step goes: as the reader chose, else as suits the run.
     fn unit(&self) -> Unit {
-        let usual = match self.run.scenario() {
+        let usual = match self.run.lesson() {
             Some(_) => Unit::Beat,
             None => Unit::Message,
         };

@@ -15,7 +15,7 @@ use std::sync::Arc;
 
 use super::consequence::FATES;
 use super::glossary;
-use super::lesson::{Lesson, Write, claims};
+use super::lesson::guide::{Guide, Write, claims};
 use super::lesson_keys;
 use super::toml::Entries;
 use super::tools::Tool;
@@ -74,7 +74,7 @@ pub fn check_lesson(script: &str, texts: &str) -> Vec<Flaw> {
     lesson_keys::flaws(&entries, |key, what| found.key(key, what));
     found.texts(&entries, &program.config().ensemble);
     found.chapters(&entries, &program);
-    match Lesson::read(&entries) {
+    match Guide::read(&entries) {
         Some(lesson) => found.lesson(&entries, &lesson, &program),
         None => found.key(
             "write",
@@ -187,7 +187,7 @@ impl Check {
         }
     }
 
-    fn lesson(&mut self, entries: &Entries, lesson: &Lesson, program: &Program) {
+    fn lesson(&mut self, entries: &Entries, lesson: &Guide, program: &Program) {
         for (at, write) in lesson.writes.iter().enumerate() {
             self.write(at, write, program);
         }
@@ -272,7 +272,7 @@ impl Check {
     }
 
     /// Clients, backups, tools and the start of free play are those that there are.
-    fn names(&mut self, entries: &Entries, lesson: &Lesson, program: &Program) {
+    fn names(&mut self, entries: &Entries, lesson: &Guide, program: &Program) {
         let (mut clients, mut backups) = (BTreeSet::new(), BTreeSet::new());
         for command in commands(program) {
             match command {

@@ -14,7 +14,7 @@
 use std::sync::Arc;
 
 use super::Lab;
-use super::lesson::Write;
+use super::lesson::guide::Write;
 use super::run::BranchState;
 use super::transport::NoticeKind;
 use super::unit::Unit;
@@ -54,6 +54,9 @@ impl Lab {
         if self.is_asking() {
             return self.say_answer_first();
         }
+        if self.goes_by_moves() && self.chapters_ahead_here() == 0 {
+            return self.step_move(super::Direction::Forward, watch);
+        }
         self.go_to_next_stop(watch);
     }
 
@@ -72,6 +75,9 @@ impl Lab {
     }
 
     pub(super) fn go_to_next_stop(&mut self, watch: bool) {
+        if self.turn_chapter() {
+            return;
+        }
         match self.run.branch().next_stop(Unit::Beat, self.run.at()) {
             Some(chapter) => self.tour_to(chapter, watch),
             None => self.go_to_next_news(watch),
@@ -238,5 +244,6 @@ impl Lab {
         self.playing = false;
         self.run.switch_to(0);
         self.jump(u64::MAX);
+        while !self.is_asking() && self.turn_chapter() {}
     }
 }

@@ -12,7 +12,7 @@
 use std::sync::Arc;
 
 use super::Lab;
-use super::lesson::{Lesson, Question};
+use super::lesson::guide::Question;
 use super::run::BranchState;
 use super::transport::NoticeKind;
 
@@ -53,8 +53,10 @@ impl Lab {
             .lesson
             .as_ref()
             .filter(|_| self.run.shown() == 0 && !self.is_on_the_way())?;
-        let beats = &self.run.branch().timeline.recording().beats;
-        let here = beats.iter().filter(|beat| beat.at_step == self.run.at());
+        let mut here = self.chapters_reached_here();
+        if self.run.lesson().is_some_and(|it| it.files().is_some()) {
+            here.drain(..here.len().saturating_sub(1));
+        }
         let is_at = |question: &&Question, beat: &str| {
             let answered = matches!(self.given.get(&question.at), Some(Given::Answer(_)));
             match answered && !question.then.is_empty() {
@@ -62,8 +64,9 @@ impl Lab {
                 false => question.at == beat,
             }
         };
-        let mut here =
-            here.filter_map(|beat| lesson.questions.iter().find(|q| is_at(q, &beat.name)));
+        let mut here = here
+            .into_iter()
+            .filter_map(|beat| lesson.questions.iter().find(|q| is_at(q, &beat.name)));
         here.next()
     }
 
@@ -115,7 +118,7 @@ impl Lab {
         // The two kinds of views play in different ways, so neither takes over the other's playback.
         (self.playing, self.playback, self.tour) = (false, None, None);
         self.staging = None;
-        let lesson = self.run.scenario().and_then(Lesson::of);
+        let lesson = self.run.lesson().and_then(|it| it.guide.clone());
         if let Some(lesson) = lesson.filter(|lesson| !lesson.has_write()) {
             self.lesson = asks.then_some(lesson);
             self.skip_before(self.run.at());
@@ -152,9 +155,14 @@ impl Lab {
     /// What is asked before a moment that was seen counts as skipped.
     fn skip_before(&mut self, place: u64) {
         let beats = &self.run.branches()[0].whole().timeline.recording().beats;
-        for beat in beats.iter().filter(|beat| beat.at_step < place) {
-            let given = self.given.entry(beat.name.clone());
-            given.or_insert(Given::Skipped);
+        let before = beats.iter().filter(|beat| beat.at_step < place);
+        self.skip_questions(before.map(|beat| beat.name.clone()).collect());
+    }
+
+    /// The questions of these chapters count as skipped, unless they have been answered.
+    pub(super) fn skip_questions(&mut self, chapters: Vec<String>) {
+        for chapter in chapters {
+            self.given.entry(chapter).or_insert(Given::Skipped);
         }
         self.hold_back();
     }

@@ -8,7 +8,6 @@ use super::breakpoints::Breakpoints;
 use super::console::Consoles;
 use super::disks::Shelves;
 use super::explain::InspectCache;
-use super::gallery::Group;
 use super::import::Imports;
 use super::lesson::Lesson;
 use super::run::{BranchState, Run};
@@ -40,13 +39,23 @@ impl Lab {
     fn opened(id: Option<&str>, asks: bool) -> Self {
         let found = id.and_then(Scenario::find);
         let scenario = found.unwrap_or_else(Scenario::first);
-        let mut lab = Self::new(scenario.script()).expect("built-in scenarios are tested");
+        Self::with_lesson(scenario.lesson(), asks).expect("built-in scenarios are tested")
+    }
+
+    /// A lesson at its first chapter, for a view that tells a story. Like [`Self::new`] it runs at once; a page uses
+    /// [`super::Action::OpenLesson`].
+    pub fn open_lesson(lesson: Arc<Lesson>) -> Result<Self, ScriptError> {
+        Self::with_lesson(lesson, true)
+    }
+
+    fn with_lesson(lesson: Arc<Lesson>, asks: bool) -> Result<Self, ScriptError> {
+        let mut lab = Self::new(&lesson.script)?;
         lab.asks = asks;
-        lab.set_scenario(Some(scenario));
+        lab.set_lesson(Some(lesson));
         lab.hold_back();
         lab.go_to_opening();
         lab.follow_with_stage();
-        lab
+        Ok(lab)
     }
 
     /// A script, run to its end and shown from its start. It runs at once: meant for scripts that are
@@ -73,6 +82,7 @@ impl Lab {
             beats: BTreeMap::new(),
             group: None,
             lesson: None,
+            chapters_turned: 0,
             asks: false,
             shows_stage: false,
             given: BTreeMap::new(),
@@ -108,33 +118,38 @@ impl Lab {
         }
     }
 
-    pub(super) fn set_scenario(&mut self, scenario: Option<&'static Scenario>) {
-        let before = self.run.scenario();
-        self.run.set_scenario(scenario);
-        self.read_scenario(before);
+    pub(super) fn set_lesson(&mut self, lesson: Option<Arc<Lesson>>) {
+        let before = self.run.lesson().cloned();
+        self.run.set_lesson(lesson);
+        self.read_lesson(before.as_ref());
     }
 
-    /// Reads the texts and the lesson of the run's scenario. Answers are kept if that is still the one from `before`.
-    pub(super) fn read_scenario(&mut self, before: Option<&'static Scenario>) {
-        let scenario = self.run.scenario();
-        if before.map(|s| s.id) != scenario.map(|s| s.id) {
+    /// Takes over the texts and questions of the run's lesson. Answers are kept if that is still the one from `before`.
+    pub(super) fn read_lesson(&mut self, before: Option<&Arc<Lesson>>) {
+        let lesson = self.run.lesson().cloned();
+        let lesson = lesson.as_deref();
+        if before.map(Arc::as_ref) != lesson {
             self.given.clear();
-            self.corrected = scenario.and_then(beside::corrected);
+            self.corrected = lesson.and_then(beside::corrected);
         }
-        let lesson = scenario.and_then(Lesson::of);
-        self.lesson = lesson.filter(|it| self.asks || it.has_write());
-        self.beats = scenario.map(Scenario::beats).unwrap_or_default();
-        self.group = scenario.and_then(Group::of);
-        self.beside = scenario.and_then(OtherRun::of);
+        let guide = lesson.and_then(|it| it.guide.clone());
+        self.lesson = guide.filter(|it| self.asks || it.has_write());
+        self.beats = lesson.map(|it| it.chapters.clone()).unwrap_or_default();
+        self.point_at_znodes();
+        self.group = lesson.and_then(|it| it.group);
+        self.beside = lesson.and_then(OtherRun::of);
+        self.chapters_turned = 0;
     }
 
-    /// Shows the moment at which the scenario opens.
+    /// Shows the moment at which the lesson opens.
     pub(super) fn go_to_opening(&mut self) {
+        let Some(lesson) = self.run.lesson() else {
+            return;
+        };
+        // A question is about what was seen before it, so a lesson that asks begins at its first chapter.
         let only_asks = self.lesson.as_ref().is_some_and(|it| !it.has_write());
-        if let Some(first) = self.beats().into_iter().next().filter(|_| only_asks) {
-            // A question is about what was seen before it.
-            self.seek_beat(&first);
-        } else if let Some(start) = self.run.scenario().and_then(Scenario::start) {
+        let start = lesson.start.clone().filter(|_| !only_asks);
+        if let Some(start) = start.or_else(|| self.beats().into_iter().next()) {
             self.seek_beat(start.trim_start_matches("beat:"));
         }
     }

@@ -90,7 +90,7 @@ impl Lab {
         }
         let branch = self.run.branch();
         let beats = &branch.timeline.recording().beats;
-        self.run.scenario().is_some()
+        self.run.lesson().is_some()
             && branch.source.is_some()
             && beats.iter().any(|beat| beat.at_step == steps)
     }

@@ -52,10 +52,9 @@ impl Lab {
     /// comes.
     pub fn saved(&self) -> Option<String> {
         let source = &self.run.branch().whole().source;
-        let untouched = |s: &Scenario| source.as_deref() == Some(s.script());
+        let untouched = |it: &Arc<crate::lesson::Lesson>| source.as_deref() == Some(it.script());
         let unmarked = self.run.bookmarks().is_empty() && self.breakpoints.set.is_empty();
-        if self.run.branches().len() == 1 && unmarked && self.run.scenario().is_some_and(untouched)
-        {
+        if self.run.branches().len() == 1 && unmarked && self.run.lesson().is_some_and(untouched) {
             return None;
         }
         let all = self.written(self.run.branches(), self.run.shown());
@@ -68,11 +67,7 @@ impl Lab {
 
     fn written(&self, branches: &[Arc<BranchState>], shown: usize) -> String {
         let mut lines = vec![HEAD.to_owned()];
-        lines.extend(
-            self.run
-                .scenario()
-                .map(|scenario| format!("scenario {}", scenario.id)),
-        );
+        lines.extend(self.scenario().map(|id| format!("scenario {id}")));
         lines.push(format!("shown {shown} {}", self.run.at()));
         let set = self.breakpoints.set.iter();
         lines.extend(set.map(|condition| format!("break {condition}")));
@@ -145,7 +140,7 @@ impl SavedRun {
         }
         let last = left.len().checked_sub(1)?;
         let state = RunState {
-            scenario,
+            lesson: scenario.map(Scenario::lesson),
             branches: Vec::new(),
             shown: branch.min(last),
             at,

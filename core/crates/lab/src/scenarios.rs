@@ -5,7 +5,8 @@
 
 use std::collections::BTreeMap;
 
-use super::lesson::Lesson;
+use super::lesson::Prose;
+use super::lesson::guide::Guide;
 use super::lesson_check::{Flaw, check_lesson};
 use super::toml::Entries;
 use zablab_store::base::{Gather, Text};
@@ -17,6 +18,10 @@ pub struct Beat {
     pub name: Text,
     /// What is to be seen there.
     pub caption: Text,
+    /// The same with its formatting, in a Markdown lesson.
+    pub prose: Prose,
+    /// The way to it takes one press for each move.
+    pub goes_by_moves: bool,
     /// What the main button of the story says there; empty for "Continue".
     pub next: Text,
     /// What is to be looked at: words of [`zablab_view::Target::named`], with spaces between.
@@ -87,6 +92,7 @@ impl Scenario {
                 caption: text("captions", id),
                 next: text("next", id),
                 spotlight: spotlight.unwrap_or_default().to_owned(),
+                ..Beat::default()
             };
             Some((id.to_owned(), beat))
         };
@@ -100,7 +106,7 @@ impl Scenario {
 
     /// Does it ask before it shows?
     pub fn has_questions(&self) -> bool {
-        Lesson::of(self).is_some()
+        Guide::read(&self.entries()).is_some()
     }
 
     /// Is it also about a write of the reader's?
@@ -144,7 +150,7 @@ mod tests {
                 }
             }
             assert!(read.get("title.en").is_some(), "{id} has no title");
-            let lesson = Lesson::of(scenario);
+            let lesson = Guide::read(&read);
             let about_a_write = lesson.is_some_and(|lesson| lesson.has_write());
             assert_eq!(scenario.is_lesson(), about_a_write, "{id}");
             let program = parse(scenario.script()).unwrap_or_else(|error| panic!("{id}: {error}"));

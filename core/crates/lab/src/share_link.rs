@@ -140,10 +140,12 @@ impl Lab {
     /// The fragment of a link that begins at a scenario's first chapter, or at step 0 of another script. It is empty
     /// where the scenario opens there by itself.
     pub fn fragment_from_beginning(&self) -> String {
-        let scenario = self.run.scenario();
+        let scenario = self.run.lesson();
         let first = scenario.and(self.beats().into_iter().next());
         let at = first.map_or(Anchor::Step(0), Anchor::Beat).to_string();
-        let opens_there = |it: &Scenario| it.is_lesson() || it.start().as_ref() == Some(&at);
+        let opens_there = |it: &std::sync::Arc<crate::lesson::Lesson>| {
+            it.has_write() || it.start.as_ref().is_none_or(|start| *start == at)
+        };
         let moment = format!("at={}", encoded(&at));
         match self.saved() {
             Some(_) => format!(
@@ -163,7 +165,7 @@ impl Lab {
 
     /// Begins to run the script of a link.
     pub(super) fn follow(&mut self, scenario: Option<&str>, script: &str, arrival: Arrival) {
-        let scenario = scenario.and_then(Scenario::find);
+        let scenario = scenario.and_then(Scenario::find).map(Scenario::lesson);
         self.load(script, Images::new(), scenario, Some(arrival));
     }
 

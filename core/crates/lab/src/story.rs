@@ -61,12 +61,47 @@ impl Lab {
         }
     }
 
+    /// A chapter that shows a znode points at the last write to it by then, which only the run knows.
+    pub(super) fn point_at_znodes(&mut self) {
+        let Some(main) = self.run.branches().first().map(|it| it.whole()) else {
+            return;
+        };
+        let monitor = main.timeline.monitor();
+        for beat in &main.timeline.recording().beats {
+            let Some(chapter) = self.beats.get_mut(&beat.name) else {
+                continue;
+            };
+            let paths = chapter
+                .spotlight
+                .split_whitespace()
+                .filter(|it| it.starts_with('/'));
+            let last_write = |path: &str| {
+                let records = monitor.seen().map(|(record, _)| record);
+                let zxids = records
+                    .filter(|it| it.txn.body.path() == Some(path))
+                    .map(|it| it.zxid());
+                let is_there = |zxid: &Zxid| {
+                    monitor
+                        .transaction(*zxid)
+                        .is_some_and(|it| it.seen.0 < beat.at_step)
+                };
+                zxids.filter(is_there).max()
+            };
+            let words: Vec<String> = paths
+                .filter_map(last_write)
+                .map(|it| format!(" {}", it.on_page()))
+                .collect();
+            chapter.spotlight.extend(words);
+        }
+    }
+
     /// What the author says here; nothing between the beats.
     pub fn story(&self) -> Option<Story> {
         let beats = &self.run.branch().timeline.recording().beats;
         let at = beats
             .iter()
-            .rposition(|beat| beat.at_step == self.run.at())?;
+            .rposition(|beat| beat.at_step == self.run.at())?
+            .saturating_sub(self.chapters_ahead_here());
         let told = self.beats.get(&beats[at].name)?;
         if self.run.shown() != 0 || told.caption.is_empty() {
             return None;

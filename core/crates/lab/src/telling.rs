@@ -7,7 +7,8 @@ use super::Lab;
 use super::consequence::Consequence;
 use super::gallery::{Card, Group};
 use super::glossary;
-use super::lesson::{Choice, Question, Write};
+use super::lesson::Prose;
+use super::lesson::guide::{Choice, Question, Write};
 use super::open_question::Given;
 use super::scenarios::Scenario;
 use super::staging::MoveProgress;
@@ -20,6 +21,8 @@ use zablab_view::frame::Phase;
 /// A chapter: a named moment of the script.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Chapter {
+    /// Its name in the script; empty as long as a question hides it.
+    pub id: String,
     /// Its name; empty as long as a question hides it.
     pub name: Text,
     /// Where it is; nowhere as long as a question hides it.
@@ -43,6 +46,10 @@ pub struct Telling {
     pub own: bool,
     /// What is to be read. `{word}` and `[S1]` are marks, see [`glossary`].
     pub text: Text,
+    /// The same with its formatting, at a chapter of a Markdown lesson.
+    pub prose: Prose,
+    /// It is the last chapter of a lesson that asks, or of a Markdown lesson, and no question is open.
+    pub is_end: bool,
     /// What the main button says; empty for "Continue".
     pub next: Text,
     /// What the reader can do to servers, while he plays freely.
@@ -93,9 +100,9 @@ impl Telling {
 impl Lab {
     /// The name of what is shown.
     pub fn title(&self) -> Text {
-        self.run.scenario().map_or_else(
+        self.run.lesson().map_or_else(
             || text!("Your own script", "你的脚本"),
-            |scenario| scenario.title(),
+            |lesson| lesson.title.clone(),
         )
     }
 
@@ -108,6 +115,7 @@ impl Lab {
         let beats = &shown.timeline.recording().beats;
         let chapter = |beat: &Beat| match beat.at_step <= len {
             true => Chapter {
+                id: beat.name.clone(),
                 name: self.name_of(beat),
                 step: Some(beat.at_step),
             },
@@ -118,14 +126,16 @@ impl Lab {
         let is_passed =
             |beat: &&Beat| beat.at_step <= self.run.at() && Some(beat.at_step) != self.end_of_way();
         let number = beats.iter().filter(is_passed).count();
+        let number = number.saturating_sub(self.chapters_ahead_here());
         let beat = number.checked_sub(1).map(|at| &beats[at]);
         let here = beat.is_some_and(|beat| beat.at_step == self.run.at()) && !self.is_on_the_way();
+        let is_markdown = self.run.lesson().is_some_and(|it| it.files().is_some()) && !own;
         let told = beat
             .and_then(|beat| self.beats.get(&beat.name))
             .filter(|_| here);
         let text = told
             .map(|told| told.caption.clone())
-            .filter(|text| !text.is_empty());
+            .filter(|text| is_markdown || !text.is_empty());
         let asked = self
             .question_here()
             .filter(|question| !matches!(self.given.get(&question.at), Some(Given::Skipped)));
@@ -136,7 +146,7 @@ impl Lab {
         let asks = self.lesson.as_ref();
         let lesson = asks.filter(|lesson| lesson.has_write());
         let plays = self.plays_freely();
-        let last = number == chapters.len() && here && !own;
+        let last = number == chapters.len() && here && !own && !self.is_asking();
         let has_hands = self.has_hands();
         let is_sandbox = has_hands && self.is_sandbox();
         let serves = self
@@ -165,6 +175,8 @@ impl Lab {
                 Vec::new()
             },
             text: (text.or_else(|| self.move_line())).unwrap_or_else(|| self.said_by_engine()),
+            prose: told.map(|told| told.prose.clone()).unwrap_or_default(),
+            is_end: last && (is_markdown || asks.is_some_and(|it| it.challenge.is_some())),
             next: told.map(|told| told.next.clone()).unwrap_or_default(),
             lesson: lesson.is_some(),
             sends: own && lesson.is_some() && !self.has_sent(),
@@ -231,12 +243,12 @@ impl Lab {
     }
 
     fn next_lesson(&self) -> Option<Card> {
-        let this = self.run.scenario()?;
+        let this = self.run.lesson()?.id?;
         let mut lessons = Self::gallery().into_iter().filter(|card| {
             let of_start = card.group == Group::Start;
             of_start && Scenario::find(&card.id).is_some_and(Scenario::is_lesson)
         });
-        lessons.find(|card| card.id == this.id)?;
+        lessons.find(|card| card.id == this)?;
         lessons.next()
     }
 

@@ -3,8 +3,8 @@
 use zablab_store::base::Text;
 
 use super::Lab;
+use super::lesson::Lesson;
 use super::run::Run;
-use super::scenarios::Scenario;
 use super::transport::NoticeKind;
 
 impl Lab {
@@ -17,7 +17,7 @@ impl Lab {
     }
 
     fn travel_history(&mut self, travel: fn(&mut Run) -> Option<(Text, u64)>, done: Text) {
-        let before = self.run.scenario();
+        let before = self.run.lesson().cloned();
         let Some((name, at)) = travel(&mut self.run) else {
             return;
         };
@@ -28,9 +28,9 @@ impl Lab {
         self.say(NoticeKind::Done, text);
     }
 
-    /// Drops what was derived from the old run, whose scenario was `before`, and shows step `at` of the new one.
-    pub(super) fn show_replaced_run(&mut self, before: Option<&'static Scenario>, at: u64) {
-        self.read_scenario(before);
+    /// Drops what was derived from the old run, whose lesson was `before`, and shows step `at` of the new one.
+    pub(super) fn show_replaced_run(&mut self, before: Option<std::sync::Arc<Lesson>>, at: u64) {
+        self.read_lesson(before.as_ref());
         self.hold_back();
         self.breakpoints.forget();
         self.events.clear();

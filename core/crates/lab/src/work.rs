@@ -12,11 +12,11 @@ use std::sync::Arc;
 use super::Lab;
 use super::console::Consoles;
 use super::disk_names::with_aliases;
+use super::lesson::Lesson;
 use super::run::BranchIndex;
 use super::run::BranchState;
 use super::run::RunState;
 use super::saved_run::SavedRun;
-use super::scenarios::Scenario;
 use super::share_link::Arrival;
 use super::transport::{Notice, NoticeKind};
 use super::unit::Unit;
@@ -79,7 +79,7 @@ pub(super) enum Job {
 pub(super) enum Then {
     /// It will replace the run.
     Show {
-        scenario: Option<&'static Scenario>,
+        lesson: Option<Arc<Lesson>>,
         /// A link names the moment to show.
         link: Option<Arrival>,
     },
@@ -202,8 +202,9 @@ impl Lab {
         match job {
             Job::Script { run, then } => match (run.advance(steps), then) {
                 (Slice::More(run), then) => self.go_on_with(run, then),
-                (Slice::Done(branch, notice), Then::Show { scenario, link }) => {
-                    self.put(branch, notice, scenario);
+                (Slice::Done(branch, notice), Then::Show { lesson, link }) => {
+                    self.put(branch, notice, lesson.clone());
+                    self.name_line_in(lesson.filter(|_| link.is_none()).as_deref());
                     if let Some(arrival) = link {
                         self.arrive(arrival);
                     }
@@ -212,7 +213,10 @@ impl Lab {
                     saved.add_branch(branch);
                     self.restore_next(saved);
                 }
-                (Slice::Failed(error), Then::Show { .. }) => self.say_wrong_script(&error),
+                (Slice::Failed(error), Then::Show { lesson, link }) => {
+                    self.say_wrong_script(&error);
+                    self.name_line_in(lesson.filter(|_| link.is_none()).as_deref());
+                }
                 (Slice::Failed(error), Then::Restore(_)) => match error.problem {
                     Problem::NoImage(_) => self.say_without_disks(),
                     _ => self.say_unreadable(),
@@ -239,13 +243,13 @@ impl Lab {
         &mut self,
         script: &str,
         images: Images,
-        scenario: Option<&'static Scenario>,
+        lesson: Option<Arc<Lesson>>,
         link: Option<Arrival>,
     ) {
         let mut all = self.images();
         all.extend(images);
         match ScriptRun::start(script, all) {
-            Ok(run) => self.go_on_with(run, Then::Show { scenario, link }),
+            Ok(run) => self.go_on_with(run, Then::Show { lesson, link }),
             Err(error) => self.say_wrong_script(&error),
         }
     }
@@ -264,18 +268,16 @@ impl Lab {
     }
 
     /// Shows a finished run: a scenario at its opening, a script at its end.
-    fn put(
-        &mut self,
-        branch: BranchState,
-        notice: Option<Notice>,
-        scenario: Option<&'static Scenario>,
-    ) {
-        let name = scenario.map_or_else(|| text!("another script", "另一个脚本"), Scenario::title);
-        let (before, end) = (self.run.scenario(), branch.timeline.len());
+    fn put(&mut self, branch: BranchState, notice: Option<Notice>, lesson: Option<Arc<Lesson>>) {
+        let name = lesson.as_ref().map_or_else(
+            || text!("another script", "另一个脚本"),
+            |it| it.title.clone(),
+        );
+        let (before, end) = (self.run.lesson().cloned(), branch.timeline.len());
         self.consoles = Consoles::default();
         self.playing = false;
         let state = RunState {
-            scenario,
+            lesson,
             branches: vec![Arc::new(branch)],
             shown: 0,
             at: end,
@@ -311,7 +313,7 @@ impl Lab {
         } = *saved;
         let (at, len) = (state.at, state.branches[state.shown].timeline.len());
         self.breakpoints.replace(breakpoints);
-        let before = self.run.scenario();
+        let before = self.run.lesson().cloned();
         self.run.restore(state);
         self.show_replaced_run(before, at);
         if at > len {
@@ -325,6 +327,23 @@ impl Lab {
 
     fn say_wrong_script(&mut self, error: &ScriptError) {
         self.notice = Some(about_script(error.problem.text(), error.at));
+    }
+
+    /// The author of a Markdown lesson knows the lines of his file, not those of the script that is made of it.
+    fn name_line_in(&mut self, lesson: Option<&Lesson>) {
+        let Some(notice) = &mut self.notice else {
+            return;
+        };
+        if let Some(line) = notice
+            .place
+            .and_then(|(line, _)| lesson?.line_in_file(line))
+        {
+            *notice = Notice {
+                kind: NoticeKind::Refused,
+                text: text!("Line {line} of the lesson: {what}", "课程第 {line} 行：{what}"; line, what = notice.text),
+                place: None,
+            };
+        }
     }
 
     fn say_without_disks(&mut self) {

@@ -13,6 +13,7 @@ use zablab_core::scenario::parser::parse_bytes;
 use zablab_core::view::figure::{Figure, Style};
 
 use super::args::{FigureKind, FigureOptions};
+use super::lesson_file::{LessonPaths, is_markdown};
 use super::output::{self, Failure};
 
 const STYLE: &str = concat!(
@@ -34,8 +35,8 @@ pub fn run(options: &FigureOptions) -> Result<bool, Failure> {
     let wrong = |option: &str, why: &str| Failure::Input(format!("zablab figure: {option}: {why}"));
     // A lab that tells no story and knows no scenario has no question that could hide a later moment.
     let mut whole = lab.clone();
-    if let Some(scenario) = lab.scenario().as_deref().and_then(Scenario::find) {
-        whole = Lab::new(scenario.script()).map_err(|e| output::bad_script(&options.source, &e))?;
+    if let Some(lesson) = lab.lesson() {
+        whole = Lab::new(lesson.script()).map_err(|e| output::bad_script(&options.source, &e))?;
     }
     for (option, name) in [("--at", &options.at), ("--from", &options.from)] {
         if let Some(Err(why)) = name.as_deref().map(|it| whole.place_of(it)) {
@@ -78,6 +79,25 @@ pub fn run(options: &FigureOptions) -> Result<bool, Failure> {
     Ok(held)
 }
 
+fn open_lesson(paths: &LessonPaths) -> Result<(Lab, Text, bool), Failure> {
+    let lesson = std::sync::Arc::new(paths.read()?);
+    let place = |line: u32| {
+        let line = lesson.line_in_file(line).unwrap_or(line);
+        format!("{}:{line}", paths.lesson().display())
+    };
+    let lab = Lab::open_lesson(lesson.clone());
+    let lab = lab.map_err(|e| Failure::Input(format!("{}: {}", place(e.at.line), e.problem)))?;
+    let failed = lab.notice().filter(|it| it.kind == NoticeKind::Script);
+    if let Some(notice) = &failed {
+        eprintln!(
+            "{}: {}",
+            place(notice.place.map_or(1, |it| it.0)),
+            notice.text.en
+        );
+    }
+    Ok((lab, lesson.title().clone(), failed.is_none()))
+}
+
 /// The story, its title, and whether its expectations hold. The script of a built-in scenario brings that scenario's texts.
 fn open(source: &Path) -> Result<(Lab, Text, bool), Failure> {
     let built_in =
@@ -95,6 +115,9 @@ fn open(source: &Path) -> Result<(Lab, Text, bool), Failure> {
         return Scenario::find(&name)
             .map(built_in)
             .ok_or(Failure::Input(missing));
+    }
+    if is_markdown(source) {
+        return open_lesson(&LessonPaths::of(source));
     }
     let path = match source.is_dir() {
         true => source.join("scenario.zab"),

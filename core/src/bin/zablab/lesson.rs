@@ -1,15 +1,18 @@
 //! `zablab lesson`: looks whether lessons are right, and begins a new one.
 
+use std::collections::BTreeSet;
 use std::fs;
-use std::io::ErrorKind;
+use std::io::{ErrorKind, Write};
 use std::path::{Path, PathBuf};
 
 use serde::Serialize;
+use zablab_core::lab::lesson::Lesson;
 use zablab_core::lab::scenarios::SCENARIOS;
 use zablab_core::lab::{Flaw, check_lesson};
 use zablab_core::scenario::decode;
 
 use super::args::LessonVerb;
+use super::lesson_file::{LessonPaths, is_markdown};
 use super::output::{self, Failure};
 
 const SCRIPT: &str = "scenario.zab";
@@ -26,52 +29,106 @@ const NEW: [(&str, &str); 2] = [
     ),
 ];
 
+/// What a new Markdown lesson begins with.
+const EXAMPLE: &str = include_str!("../../../../static/examples/two-disks.md");
+
 #[derive(Serialize)]
 struct Checked {
     lesson: String,
     flaws: Vec<String>,
+    /// What does not make the check fail. Only a Markdown lesson has any.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    warnings: Vec<String>,
+}
+
+impl Checked {
+    fn of(lesson: String, flaws: &[Flaw]) -> Self {
+        Self {
+            lesson,
+            flaws: flaws.iter().map(Flaw::to_string).collect(),
+            warnings: Vec::new(),
+        }
+    }
+
+    /// If the lesson cannot be shown or says what does not happen, all its problems count as flaws.
+    fn of_markdown(paths: &LessonPaths) -> Result<Self, Failure> {
+        let (problems, holds) = match Lesson::read(paths.files()?).map(|it| it.check()) {
+            Ok(checked) => (checked.problems, checked.holds),
+            Err(problems) => (problems, false),
+        };
+        let mut checked = Self::of(paths.lesson().display().to_string(), &[]);
+        let list = if holds {
+            &mut checked.warnings
+        } else {
+            &mut checked.flaws
+        };
+        list.extend(problems.iter().map(|it| paths.describe(it)));
+        Ok(checked)
+    }
 }
 
 /// True when all lessons are right.
 pub fn run(verb: &LessonVerb) -> Result<bool, Failure> {
     match verb {
+        LessonVerb::New(file) if is_markdown(file) => begin_markdown(file).map(|()| true),
         LessonVerb::New(dir) => begin(dir).map(|()| true),
         LessonVerb::Check { lessons, json } => check(lessons, *json),
     }
 }
 
 fn check(lessons: &[PathBuf], json: bool) -> Result<bool, Failure> {
-    let mut all = Vec::new();
+    let (mut checked, mut seen) = (Vec::new(), BTreeSet::new());
     if lessons.is_empty() {
         let own = SCENARIOS.iter().filter(|scenario| scenario.has_questions());
-        all.extend(own.map(|own| (own.id.to_owned(), own.check())));
+        checked.extend(own.map(|own| Checked::of(own.id.to_owned(), &own.check())));
     }
     for lesson in lessons {
-        all.push((lesson.display().to_string(), one(lesson)?));
+        match is_markdown(lesson).then(|| LessonPaths::of(lesson)) {
+            Some(paths) if !seen.insert(paths.lesson().to_owned()) => {}
+            Some(paths) => checked.push(Checked::of_markdown(&paths)?),
+            None => checked.push(Checked::of(lesson.display().to_string(), &one(lesson)?)),
+        }
     }
-    let checked: Vec<Checked> = all
-        .into_iter()
-        .map(|(lesson, flaws)| Checked {
-            lesson,
-            flaws: flaws.iter().map(Flaw::to_string).collect(),
-        })
-        .collect();
     let right = checked.iter().all(|it| it.flaws.is_empty());
     if json {
         output::print_json(&checked)?;
         return Ok(right);
     }
-    for Checked { lesson, flaws } in &checked {
-        match flaws.len() {
-            0 => output::print(&format!("{lesson}: right\n"))?,
-            1 => output::print(&format!("{lesson}: 1 flaw\n"))?,
-            n => output::print(&format!("{lesson}: {n} flaws\n"))?,
-        }
-        for flaw in flaws {
-            output::print(&format!("  {flaw}\n"))?;
+    for Checked {
+        lesson,
+        flaws,
+        warnings,
+    } in &checked
+    {
+        let verdict = match (flaws.len(), warnings.len()) {
+            (0, 0) => "right".to_owned(),
+            (0, 1) => "right, with 1 warning".to_owned(),
+            (0, n) => format!("right, with {n} warnings"),
+            (1, _) => "1 flaw".to_owned(),
+            (n, _) => format!("{n} flaws"),
+        };
+        output::print(&format!("{lesson}: {verdict}\n"))?;
+        for problem in flaws.iter().chain(warnings) {
+            output::print(&format!("  {problem}\n"))?;
         }
     }
     Ok(right)
+}
+
+fn begin_markdown(path: &Path) -> Result<(), Failure> {
+    let name = path.display();
+    let folder = fs::create_dir_all(path.parent().unwrap_or(Path::new("")));
+    let file = folder.and_then(|()| fs::File::create_new(path));
+    let written = file.and_then(|mut it| it.write_all(EXAMPLE.as_bytes()));
+    written.map_err(|error| match error.kind() {
+        ErrorKind::AlreadyExists => {
+            Failure::Input(format!("{name}: is there already; nothing was written"))
+        }
+        _ => Failure::Input(format!("{name}: {error}")),
+    })?;
+    output::print(&format!(
+        "{name} is a small lesson that works. Change it, drop it on the page, and check it with\n  zablab lesson check {name}\n"
+    ))
 }
 
 /// A directory with the two files, one of the files, or the id of a lesson of ours.

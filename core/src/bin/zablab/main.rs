@@ -17,6 +17,7 @@ mod figure;
 mod inspect;
 mod layout;
 mod lesson;
+mod lesson_file;
 mod log_search;
 mod output;
 mod recover;

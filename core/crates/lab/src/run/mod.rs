@@ -16,7 +16,7 @@ pub(crate) use self::branch::BranchState;
 pub(crate) use self::branch_index::BranchIndex;
 pub(crate) use self::undo::RunState;
 use self::undo::UndoHistory;
-use crate::scenarios::Scenario;
+use crate::lesson::Lesson;
 
 /// A position that the reader has bookmarked.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -30,7 +30,7 @@ pub(crate) struct MarkedStep {
 /// There is always at least one branch, and exactly one is shown.
 #[derive(Clone, Debug)]
 pub(crate) struct Run {
-    scenario: Option<&'static Scenario>,
+    lesson: Option<Arc<Lesson>>,
     branches: Vec<Arc<BranchState>>,
     shown: usize,
     at: u64,
@@ -42,7 +42,7 @@ pub(crate) struct Run {
 impl Run {
     pub(crate) fn new(main: BranchState) -> Self {
         Self {
-            scenario: None,
+            lesson: None,
             branches: vec![Arc::new(main)],
             shown: 0,
             at: 0,
@@ -52,13 +52,13 @@ impl Run {
         }
     }
 
-    /// The built-in scenario that the run began with; none for a script of the reader's own.
-    pub(crate) const fn scenario(&self) -> Option<&'static Scenario> {
-        self.scenario
+    /// The lesson that the run began with; none for a script of the reader's own.
+    pub(crate) const fn lesson(&self) -> Option<&Arc<Lesson>> {
+        self.lesson.as_ref()
     }
 
-    pub(crate) const fn set_scenario(&mut self, scenario: Option<&'static Scenario>) {
-        self.scenario = scenario;
+    pub(crate) fn set_lesson(&mut self, lesson: Option<Arc<Lesson>>) {
+        self.lesson = lesson;
     }
 
     /// A number that grows with every edit, so that a cache can tell when it is stale. Moving about is no edit.

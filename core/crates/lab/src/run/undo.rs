@@ -8,7 +8,7 @@ use std::sync::Arc;
 use zablab_store::base::Text;
 
 use super::{BranchState, MarkedStep, Run};
-use crate::scenarios::Scenario;
+use crate::lesson::Lesson;
 
 /// How many edits can be undone.
 const DEPTH: usize = 32;
@@ -16,7 +16,7 @@ const DEPTH: usize = 32;
 /// A run without its undo history.
 #[derive(Clone, Debug)]
 pub(crate) struct RunState {
-    pub(crate) scenario: Option<&'static Scenario>,
+    pub(crate) lesson: Option<Arc<Lesson>>,
     pub(crate) branches: Vec<Arc<BranchState>>,
     pub(crate) shown: usize,
     pub(crate) at: u64,
@@ -63,7 +63,7 @@ impl Run {
 
     /// Takes on a state without recording an edit. The caller seeks to `state.at` afterwards.
     pub(crate) fn restore(&mut self, state: RunState) {
-        self.scenario = state.scenario;
+        self.lesson = state.lesson;
         self.branches = state.branches;
         self.shown = state.shown;
         if let Some(bookmarks) = state.bookmarks {
@@ -100,7 +100,7 @@ impl Run {
 
     fn state(&self, with_bookmarks: bool) -> RunState {
         RunState {
-            scenario: self.scenario,
+            lesson: self.lesson.clone(),
             branches: self.branches.clone(),
             shown: self.shown,
             at: self.at,

@@ -184,6 +184,7 @@ impl Lab {
             Direction::Back if turns.continues_earlier => self.jump(position.steps - 1),
             Direction::Back => {}
             Direction::Forward if self.is_asking() => self.say_answer_first(),
+            Direction::Forward if self.chapters_ahead_here() > 0 => self.chapters_turned += 1,
             Direction::Forward if at + 1 < turns.all.len() => self.begin_move(at + 1, watch, None),
             Direction::Forward => self.step_beyond(position, watch),
         }

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use crate::Lab;
 use crate::gallery::Group;
-use crate::lesson::Lesson;
+use crate::lesson::guide::Guide;
 use crate::story::writes as pointed_writes;
 use zablab_sim::history::{Beat as Chapter, Timeline};
 use zablab_store::base::Text;
@@ -17,17 +17,20 @@ impl Lab {
             shows_vault: self.is_sandbox(),
             ..Story::default()
         };
-        let Some(scenario) = self.run.scenario() else {
+        let Some(source) = self.run.lesson() else {
             return story;
         };
-        let entries = scenario.entries();
         let lesson = self.lesson.as_ref().filter(|it| it.has_write());
         story.writes = match lesson {
             Some(lesson) => named(lesson, timeline),
             None if self.run.shown() == 0 => self.pointed_at(timeline),
             None => Vec::new(),
         };
-        if let Some(lesson) = lesson {
+        if let Some(lesson) = source
+            .guide
+            .as_ref()
+            .filter(|it| it.has_write() || source.files().is_some())
+        {
             let called = |(id, name): &(String, Text)| match name.is_empty() {
                 true => (id.clone(), text!("You", "你")),
                 false => (id.clone(), name.clone()),
@@ -37,15 +40,14 @@ impl Lab {
             (story.values, story.read) = (lesson.values.clone(), lesson.read.clone());
         }
         let mentioned = |chapter: &Chapter| {
-            let caption = self.beats.get(&chapter.name).map(|it| &*it.caption.en);
-            (chapter.at_step, paths_in(caption.unwrap_or_default()))
+            let told = self.beats.get(&chapter.name).into_iter();
+            let paths = told
+                .flat_map(|it| [&it.spotlight, &it.caption.en])
+                .flat_map(|it| paths_in(it));
+            (chapter.at_step, paths.collect())
         };
         story.mentions = timeline.recording().beats.iter().map(mentioned).collect();
-        let texts = entries
-            .keys()
-            .filter(|key| key.ends_with(".en"))
-            .filter_map(|key| entries.get(key));
-        let texts = texts.collect::<Vec<_>>().join(" ").to_ascii_lowercase();
+        let texts = &source.wording;
         (story.shows_epochs, story.shows_snapshots) =
             (texts.contains("epoch"), texts.contains("snapshot"));
         // Of two runs one may have a second epoch, and both must write their zxids alike.
@@ -55,7 +57,7 @@ impl Lab {
             && !texts.contains('·');
         let mut questions = self.lesson.iter().flat_map(|it| &it.questions);
         story.has_brackets = questions.any(|it| !it.joins.is_empty());
-        story.is_bare = entries.get("bare") == Some("true");
+        story.is_bare = source.is_bare;
 
         let is_of_backups = lesson.is_some_and(|it| !it.backups.is_empty());
         let group = if is_of_backups {
@@ -100,7 +102,7 @@ impl Lab {
             writes.extend(zxids.into_iter().map(|zxid| NamedWrite {
                 which: Which::Zxid(zxid),
                 name: Text::default(),
-                head: Text::default(),
+                head: self.znode_name(zxid, timeline).unwrap_or_default(),
                 label: Text::default(),
                 highlighted: way_begins..u64::MAX,
             }));
@@ -108,10 +110,21 @@ impl Lab {
         }
         writes
     }
+
+    /// What the author calls the znode of this write.
+    fn znode_name(&self, zxid: zablab_store::model::Zxid, timeline: &Timeline) -> Option<Text> {
+        let names = &self.run.lesson()?.guide.as_ref()?.znodes;
+        let mut records = timeline.monitor().seen().map(|(record, _)| record);
+        let path = records.find(|it| it.zxid() == zxid)?.txn.body.path()?;
+        names
+            .iter()
+            .find(|(it, _)| it == path)
+            .map(|(_, name)| name.clone())
+    }
 }
 
 fn paths_in(text: &str) -> Vec<Arc<str>> {
-    let words = text.split([' ', ',', '(', ')', ':']);
+    let words = text.split(|it: char| !it.is_ascii() || " ,():".contains(it));
     let paths = words.filter(|it| it.starts_with('/'));
     paths
         .map(|it| it.trim_end_matches(['.', '?']).into())
@@ -119,7 +132,7 @@ fn paths_in(text: &str) -> Vec<Arc<str>> {
 }
 
 /// A lesson is about its first write until it turns to another after some chapter.
-fn named(lesson: &Lesson, timeline: &Timeline) -> Vec<NamedWrite> {
+fn named(lesson: &Guide, timeline: &Timeline) -> Vec<NamedWrite> {
     let chapters = &timeline.recording().beats;
     let begins = |after: &str| {
         chapters

@@ -33,7 +33,7 @@ pub(super) struct Turns {
 /// What the turns were made from.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Source {
-    scenario: Option<&'static str>,
+    lesson: Option<Arc<crate::lesson::Lesson>>,
     branch: usize,
     digest: u64,
     /// With a run beside it: the steps that no question hides. That run is played no further.
@@ -53,7 +53,7 @@ impl Source {
     fn of(lab: &Lab) -> Self {
         let branch = lab.run.branch();
         Self {
-            scenario: lab.run.scenario().map(|it| it.id),
+            lesson: lab.run.lesson().cloned(),
             branch: lab.run.shown(),
             digest: branch.whole().timeline.world().digest(),
             beside: lab.beside.as_ref().map(|_| branch.timeline.len()),
@@ -75,8 +75,7 @@ impl Turns {
             .as_ref()
             .filter(|it| source.branch > 0 || it.source.branch == 0)
         {
-            let is_own =
-                lab.run.branch().source.is_none() && kept.source.scenario == source.scenario;
+            let is_own = lab.run.branch().source.is_none() && kept.source.lesson == source.lesson;
             stops.extend(
                 kept.stops
                     .iter()

@@ -104,8 +104,8 @@ usage: zablab VERB [options]
       --class A|B        A: faults that ZooKeeper must survive (default); B: any fault
       --save DIR         write failing scenarios here as scripts
   shrink FILE.zab      the smallest script that still fails
-  lesson new DIR       begin a lesson: two files with a comment at each part
-  lesson check [DIR]   play a lesson and see whether it says what happens; all of ours without DIR
+  lesson new FILE.md   begin a lesson with a small one that works; a DIR gets the form of the bundled ones
+  lesson check [FILE]  play a lesson and see whether it says what happens; also a DIR, or all of ours
   bench                figures of the engine beside their budgets
       --runs N           runs that a speed is the median of (5)
       --backup DIR       backups of a gigabyte that is made in DIR, beside cp and sync, instead
@@ -304,7 +304,7 @@ fn lesson(mut parser: lexopt::Parser) -> Result<Verb, Failure> {
         },
         Some((verb, [dir])) if verb.as_os_str() == "new" => LessonVerb::New(dir.clone()),
         _ => {
-            let what = "zablab lesson: `new DIR` or `check [DIR]`";
+            let what = "zablab lesson: `new FILE.md` or `check [FILE.md]`";
             return Err(Failure::Input(what.to_owned()));
         }
     };

@@ -1,4 +1,6 @@
-//! A lesson: a scenario that asks before it shows. This is what its author wrote, as data.
+//! What guides the reader through a lesson: its questions, the names in its picture, and what he may try at the end.
+//!
+//! A bundled scenario has these in its TOML file:
 //!
 //! ```text
 //!   [write]       whose write to which node it is about, and what it is called; [write.2] another one
@@ -11,16 +13,16 @@
 //!   [free.N]      what a fault of the reader's own did to the write
 //! ```
 //! Without `[write]` it is no lesson, but a scenario that has questions: they are asked in the story view, see
-//! [`super::Lab::ask_questions`], and people keep the names that they have in the script.
+//! [`crate::Lab::ask_questions`], and people keep the names that they have in the script.
 //!
-//! Whether it is right: [`super::lesson_check`]. How far a reader is in it: [`super::open_question`]. What the page says at a moment: [`super::telling`].
+//! Whether it is right: [`crate::lesson_check`]. How far a reader is in it: [`crate::open_question`]. What the page says at a moment: [`crate::telling`].
 
 use std::collections::BTreeSet;
 
-use super::consequence::Consequence;
-use super::scenarios::Scenario;
-use super::toml::Entries;
-use super::tools::Tool;
+use super::Prose;
+use crate::consequence::Consequence;
+use crate::toml::Entries;
+use crate::tools::Tool;
 use zablab_script::scenario::ast::Claim;
 use zablab_script::scenario::{Action, parse};
 use zablab_store::base::Text;
@@ -29,45 +31,46 @@ use zablab_view::followed::Follow;
 /// As many servers as a script can have: what a claim may speak of.
 const SERVERS: usize = 9;
 
-/// A lesson.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Lesson {
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct Guide {
     /// The write that it is about, and later ones. Their client is "you". Empty: it only asks.
-    pub(super) writes: Vec<Write>,
+    pub(crate) writes: Vec<Write>,
     /// In the order of their beats.
-    pub(super) questions: Vec<Question>,
+    pub(crate) questions: Vec<Question>,
     /// Clients by their names in the script, with those in the picture; an empty one is "you".
-    pub(super) people: Vec<(String, Text)>,
+    pub(crate) people: Vec<(String, Text)>,
     /// Backups, likewise.
-    pub(super) backups: Vec<(String, Text)>,
+    pub(crate) backups: Vec<(String, Text)>,
+    /// Znodes, likewise.
+    pub(crate) znodes: Vec<(String, Text)>,
     /// Data that clients read, likewise.
-    pub(super) values: Vec<(String, Text)>,
+    pub(crate) values: Vec<(String, Text)>,
     /// What clients read there; the name of the node when nothing is said.
-    pub(super) read: Option<Text>,
+    pub(crate) read: Option<Text>,
     /// What the reader may try at the end.
-    pub(super) challenge: Option<Text>,
+    pub(crate) challenge: Option<Text>,
     /// The beat from which he tries it; the first one when nothing is said.
-    pub(super) from: Option<String>,
+    pub(crate) from: Option<String>,
     /// What he can do to a server then; its power when nothing is said.
-    pub(super) tools: Vec<Tool>,
+    pub(crate) tools: Vec<Tool>,
     /// What a fault of the reader's own did.
-    pub(super) free: Vec<Free>,
+    pub(crate) free: Vec<Free>,
 }
 
 /// A write that a lesson is about.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Write {
-    pub(super) follow: Follow,
+pub(crate) struct Write {
+    pub(crate) follow: Follow,
     /// What it is, in plain words.
-    pub(super) name: Text,
+    pub(crate) name: Text,
     /// What stands beside its row; empty for "your write".
-    pub(super) head: Text,
+    pub(crate) head: Text,
     /// What stands in its records beside their state.
-    pub(super) label: Text,
+    pub(crate) label: Text,
     /// The lesson turns to it when the run goes on from this beat. Empty: it only stands beside.
-    pub(super) after: String,
+    pub(crate) after: String,
     /// It is told about together with the one before.
-    pub(super) with: bool,
+    pub(crate) with: bool,
 }
 
 /// A question.
@@ -100,33 +103,30 @@ pub struct Choice {
     pub text: Text,
     /// Why it is right, or what is wrong with it.
     pub why: Text,
+    /// The same with its formatting, in a Markdown lesson.
+    pub reply: Prose,
     /// It is the right one.
     pub right: bool,
 }
 
 /// What a fault of the reader's own did to the write.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Free {
-    /// What the engine says of the write: one of [`super::consequence::FATES`]. Empty: anything.
-    pub(super) fate: String,
+pub(crate) struct Free {
+    /// What the engine says of the write: one of [`crate::consequence::FATES`]. Empty: anything.
+    pub(crate) fate: String,
     /// What must be so besides.
-    pub(super) when: Vec<Claim>,
-    pub(super) said: Consequence,
+    pub(crate) when: Vec<Claim>,
+    pub(crate) said: Consequence,
 }
 
-impl Lesson {
-    /// The lesson of a scenario, if it is one.
-    pub(super) fn of(scenario: &Scenario) -> Option<Self> {
-        Self::read(&scenario.entries())
-    }
-
+impl Guide {
     /// It is about a write of the reader's, not only a scenario with questions.
-    pub(super) const fn has_write(&self) -> bool {
+    pub(crate) const fn has_write(&self) -> bool {
         !self.writes.is_empty()
     }
 
     /// The lesson that these texts make of a scenario.
-    pub(super) fn read(entries: &Entries) -> Option<Self> {
+    pub(crate) fn read(entries: &Entries) -> Option<Self> {
         let client = entries.get("write.client").unwrap_or_default();
         let write = |key: String| {
             let of = |part: &str| format!("{key}.{part}");
@@ -171,6 +171,7 @@ impl Lesson {
                 .collect(),
             people,
             backups: named("backups"),
+            znodes: Vec::new(),
             values: named("values"),
             read: entries.text("read"),
             challenge: entries.text("end.challenge"),
@@ -190,6 +191,7 @@ fn question(entries: &Entries, key: &str) -> Option<Question> {
         Some(Choice {
             text: entries.text(&of(&letter.to_string()))?,
             why: text(&format!("{letter}.why")),
+            reply: Prose::default(),
             right: entries.get(&of(&format!("{letter}.right"))) == Some("true"),
         })
     };
@@ -224,7 +226,7 @@ fn free(entries: &Entries, key: &str) -> Option<Free> {
 }
 
 /// Claims as an author writes them, a line each: `expect role 3 down`. An error says what is wrong.
-pub(super) fn claims(lines: &str, servers: usize) -> Result<Vec<Claim>, String> {
+pub(crate) fn claims(lines: &str, servers: usize) -> Result<Vec<Claim>, String> {
     // A script must make a client before it speaks of it.
     let words: Vec<&str> = lines.split_whitespace().collect();
     let named = words

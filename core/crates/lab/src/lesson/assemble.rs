@@ -1,0 +1,493 @@
+//! Makes a lesson of the outlines of its file and of its translation.
+
+use std::collections::BTreeSet;
+
+use super::check::AnswerClaims;
+use super::guide::{Choice, Guide, Question};
+use super::markdown::is_chinese;
+use super::outline::{self, Outline, Section};
+use super::problem::{Problem, Problems};
+use super::prose::{Element, Node, Prose, plain};
+use super::script::Script;
+use super::settings::Setting;
+use super::{Lesson, LessonFiles, OtherRules, Source};
+use crate::beside::with_rules;
+use crate::scenarios::Beat;
+use zablab_script::scenario::parser::is_name;
+use zablab_script::scenario::{Action, Program};
+use zablab_sim::world::Command;
+use zablab_store::base::Text;
+use zablab_view::Lang;
+
+/// More answers do not fit below the picture.
+const ANSWERS_MAX: usize = 8;
+/// The name of the stop at the end of the set-up.
+const OPENING: &str = "start";
+
+/// A part of the lesson, with the same part of the translation if there is one.
+type Pair<'a, T> = (&'a T, Option<&'a T>);
+
+struct Assembly {
+    lang: Lang,
+    lesson: Lesson,
+    guide: Guide,
+    script: Script,
+    claims: Vec<AnswerClaims>,
+    /// The ids that the author wrote. One that we make up must not take any of them.
+    reserved: BTreeSet<String>,
+    /// The chapter that was added last.
+    previous: Option<String>,
+    problems: Problems,
+}
+
+pub(super) fn lesson(files: LessonFiles) -> Result<Lesson, Vec<Problem>> {
+    let mut problems = Problems::default();
+    let Some(outline) = Outline::read(&files.lesson, &mut problems) else {
+        return Err(problems.sorted());
+    };
+    let translation = files.translation.as_deref();
+    let translation = translation.and_then(|it| read_translation(it, &outline, &mut problems));
+    let ids = outline.sections.iter().filter_map(|it| it.id.clone());
+    let mut assembly = Assembly {
+        lang: language(&outline, &mut problems),
+        lesson: Lesson::default(),
+        guide: Guide::default(),
+        script: outline.top.script.clone(),
+        claims: Vec::new(),
+        reserved: ids.collect(),
+        previous: None,
+        problems,
+    };
+    assembly.add_sections((&outline, translation.as_ref()));
+    let top = (&outline.top, translation.as_ref().map(|it| &it.top));
+    let mut whole = assembly.script.clone();
+    whole.lines.extend(outline.checks.lines.iter().cloned());
+    let program = whole.parse_leniently(&mut assembly.problems);
+    assembly.add_top(top, program.as_ref());
+    if assembly.problems.has_error() {
+        return Err(assembly.problems.sorted());
+    }
+    Ok(Lesson {
+        script: assembly.script.text().into(),
+        wording: wording(&files),
+        guide: Some(assembly.guide),
+        source: Some(Source {
+            files,
+            lang: translation.is_none().then_some(assembly.lang),
+            script: assembly.script,
+            checks: outline.checks,
+            claims: assembly.claims,
+            warnings: assembly.problems.sorted(),
+        }),
+        ..assembly.lesson
+    })
+}
+
+/// The picture looks for English words, so a Chinese text gets those of its terms added.
+fn wording(files: &LessonFiles) -> String {
+    let mut wording = files.lesson.to_ascii_lowercase();
+    for (zh, en) in [("纪元", " epoch"), ("快照", " snapshot")] {
+        if wording.contains(zh) {
+            wording.push_str(en);
+        }
+    }
+    wording
+}
+
+fn language(outline: &Outline, problems: &mut Problems) -> Lang {
+    let said = outline.top.settings.get("lang");
+    if let Some(lang) = said.and_then(|it| Lang::from_tag(&it.value)) {
+        return lang;
+    }
+    if let Some(said) = said {
+        problems.warn(said.line, text!(
+            "The page's own words are English or Chinese. Write en or zh, or leave this line out.",
+            "页面自带的文字只有英文和中文。请写 en 或 zh，或删掉这一行。"
+        ));
+    }
+    let sections = std::iter::once(&outline.top).chain(&outline.sections);
+    let words: String = sections
+        .map(|it| it.heading.clone() + &plain(&it.prose))
+        .collect();
+    // A Chinese text keeps many English terms, and its own words are short.
+    match words.chars().filter(|it| is_chinese(*it)).count() * 6 > words.chars().count() {
+        true => Lang::Zh,
+        false => Lang::En,
+    }
+}
+
+/// A translation whose parts do not match is not used at all, because its words would stand on the wrong answers.
+fn read_translation(text: &str, outline: &Outline, problems: &mut Problems) -> Option<Outline> {
+    let mut own = Problems {
+        in_translation: true,
+        all: Vec::new(),
+    };
+    let translation = Outline::read(text, &mut own).filter(|it| {
+        let shape = |section: &Section| -> Vec<usize> {
+            section.questions.iter().map(|it| it.answers.len()).collect()
+        };
+        let (theirs, ours) = (it.sections.len(), outline.sections.len());
+        let pairs = std::iter::once((&it.top, &outline.top));
+        let mut pairs = pairs.chain(it.sections.iter().zip(&outline.sections));
+        if theirs != ours {
+            own.warn(1, text!(
+                "The translation is not used: it has {theirs} ## headings, and the lesson has {ours}.",
+                "译文未被采用：它有 {theirs} 个 ## 标题，而课程有 {ours} 个。"; theirs, ours
+            ));
+        } else if let Some((section, original)) = pairs.find(|(a, b)| shape(a) != shape(b)) {
+            own.warn(section.line.max(1), text!(
+                "The translation is not used: this chapter needs as many questions and answers as the one on line {line} of the lesson.",
+                "译文未被采用：这一章的问题和选项数量，必须与课程第 {line} 行的那一章相同。"; line = original.line.max(1)
+            ));
+        } else {
+            return true;
+        }
+        false
+    });
+    problems.all.extend(own.all);
+    translation
+}
+
+impl Assembly {
+    /// The two versions in the order of [`Lang`], each with its language. What was not translated stays as it is.
+    fn both<T, U: Default + PartialEq>(
+        &self,
+        (own, other): Pair<T>,
+        of: impl Fn(&T) -> U,
+    ) -> [(Lang, U); 2] {
+        let translated = other.map(&of).filter(|it| *it != U::default());
+        let translated =
+            translated.map_or_else(|| (self.lang, of(own)), |it| (self.lang.other(), it));
+        match self.lang {
+            Lang::En => [(self.lang, of(own)), translated],
+            Lang::Zh => [translated, (self.lang, of(own))],
+        }
+    }
+
+    fn text<T>(&self, pair: Pair<T>, of: impl Fn(&T) -> String) -> Text {
+        let [(_, en), (_, zh)] = self.both(pair, of);
+        Text::new(en, zh)
+    }
+
+    fn add_sections(&mut self, (outline, other): Pair<Outline>) {
+        let sections = outline.sections.iter().enumerate();
+        let sections = sections.map(|(at, it)| (it, other.map(|other| &other.sections[at])));
+        let (tasks, chapters): (Vec<_>, Vec<_>) = sections.partition(|(it, _)| it.task.is_some());
+        let top = (&outline.top, other.map(|it| &it.top));
+        let mut scripts = std::iter::once(top.0).chain(&outline.sections);
+        if !scripts.any(|it| it.script.has_commands()) {
+            self.problems.error(1, text!(
+                "This file has no script. Put the commands into a code block that begins with ```zab.",
+                "这个文件里没有脚本。请把命令写在以 ```zab 开头的代码块中。"
+            ));
+        }
+        // The reader does not watch the set-up, so he needs a stop behind it from which to watch the first chapter.
+        let is_watched = chapters
+            .first()
+            .is_none_or(|(it, _)| it.script.has_commands());
+        if is_watched || !outline.top.questions.is_empty() {
+            let id = self.free_id(OPENING);
+            self.add_chapter(top, id, text!("Start", "开始"), chapters.is_empty());
+        }
+        for (at, pair) in chapters.iter().enumerate() {
+            let id = self.chapter_id(pair.0, at + 1);
+            self.script
+                .lines
+                .extend(pair.0.script.lines.iter().cloned());
+            let name = self.text(*pair, |it| it.heading.clone());
+            self.add_chapter(*pair, id, name, at + 1 == chapters.len());
+        }
+        for claims in &self.claims {
+            if !self.lesson.chapters.contains_key(&claims.chapter) {
+                let what = no_chapter(&claims.chapter, &self.lesson);
+                self.problems.warn(claims.chapter_line, what);
+            }
+        }
+        for (at, task) in tasks.into_iter().enumerate() {
+            self.add_task(task, at == 0);
+        }
+    }
+
+    fn chapter_id(&mut self, section: &Section, number: usize) -> String {
+        match &section.id {
+            Some(id) if is_name(id) && !self.lesson.chapters.contains_key(id) => return id.clone(),
+            Some(id) => self.problems.warn(section.line, text!(
+                "“{id}” cannot name this chapter. An id is used once, begins with a letter, and has at most 40 letters, digits, - and _.",
+                "“{id}”不能用作这一章的 id。id 不能重复，须以字母开头，最多 40 个字母、数字、- 或 _。"; id
+            )),
+            None => {}
+        }
+        let heading = section.heading.to_ascii_lowercase();
+        let words = heading.split(|it: char| !it.is_ascii_alphanumeric());
+        let slug = words
+            .filter(|it| !it.is_empty())
+            .collect::<Vec<_>>()
+            .join("-");
+        let is_good = is_name(&slug) && !heading.contains(is_chinese) && self.is_free(&slug);
+        self.free_id(&if is_good {
+            slug
+        } else {
+            format!("chapter-{number}")
+        })
+    }
+
+    fn is_free(&self, id: &str) -> bool {
+        !self.reserved.contains(id) && !self.lesson.chapters.contains_key(id)
+    }
+
+    fn free_id(&self, wanted: &str) -> String {
+        if self.is_free(wanted) {
+            return wanted.to_owned();
+        }
+        // The number must fit into the 40 letters of a name.
+        let stem: String = wanted.chars().take(32).collect();
+        let numbered = (self.lesson.chapters.len() + 1..).map(|n| format!("{stem}-{n}"));
+        { numbered }.find(|it| self.is_free(it)).unwrap_or_default()
+    }
+
+    /// A stop has one question, so each further question of a chapter gets a stop of its own at the same moment.
+    fn add_chapter(&mut self, pair: Pair<Section>, mut id: String, name: Text, is_last: bool) {
+        let section = pair.0;
+        let pace = section.settings.get("pace");
+        let goes_by_moves = pace.is_some_and(|it| it.value.eq_ignore_ascii_case("move"));
+        if let Some(pace) = pace.filter(|_| !goes_by_moves) {
+            let what = text!(
+                "Write “pace: move”, or leave this line out.",
+                "请写“pace: move”，或删掉这一行。"
+            );
+            self.problems.warn(pace.line, what);
+        }
+        let button = self.text(pair, |it| it.settings.value("button"));
+        if let Some(previous) = self
+            .previous
+            .as_ref()
+            .and_then(|it| self.lesson.chapters.get_mut(it))
+        {
+            previous.next = button;
+        }
+        let prose = Prose::new(self.both(pair, |it| with_takeaway(&it.prose, is_last)));
+        let mut chapter = Beat {
+            name,
+            caption: prose.plain(),
+            prose,
+            spotlight: section
+                .settings
+                .value("show")
+                .replace([',', '，', '、'], " "),
+            goes_by_moves,
+            next: Text::default(),
+        };
+        for at in 0..section.questions.len().max(1) {
+            if at > 0 {
+                id = self.free_id(self.previous.as_deref().unwrap_or_default());
+                // The text has been read, and repeating it for every question would multiply the lesson's size.
+                (chapter.prose, chapter.caption) = Default::default();
+            }
+            self.script
+                .lines
+                .push((section.line.max(1), format!("beat {id}")));
+            self.lesson.chapters.insert(id.clone(), chapter.clone());
+            if let Some(question) = section.questions.get(at) {
+                self.add_question((question, pair.1.map(|it| &it.questions[at])), &id);
+            }
+            self.previous = Some(id.clone());
+        }
+    }
+
+    fn add_question(&mut self, pair: Pair<outline::Question>, chapter: &str) {
+        let (question, count) = (pair.0, pair.0.answers.len());
+        let right = question.answers.iter().filter(|it| it.is_right).count();
+        if right != 1 {
+            return self.problems.error(
+                question.line,
+                text!(
+                    "This question has {right} right answers. Mark exactly one with [x].",
+                    "这个问题有 {right} 个正确选项。请用 [x] 标出唯一的一个。"; right
+                ),
+            );
+        }
+        if count > ANSWERS_MAX {
+            return self.problems.error(
+                question.line,
+                text!(
+                    "This question has {count} answers. Keep at most {most}.",
+                    "这个问题有 {count} 个选项，最多只能有 {most} 个。"; count, most = ANSWERS_MAX
+                ),
+            );
+        }
+        let checked_at = question.settings.get("checked-at");
+        let mut answers = Vec::new();
+        for (at, answer) in question.answers.iter().enumerate() {
+            let reply =
+                |it: &outline::Question| [&it.answers[at].reply[..], &it.explanation].concat();
+            let reply = Prose::new(self.both(pair, reply));
+            answers.push(Choice {
+                text: self.text(pair, |it| it.answers[at].text.clone()),
+                why: reply.plain(),
+                reply,
+                right: answer.is_right,
+            });
+            if !answer.claims.is_empty() {
+                self.claims.push(AnswerClaims {
+                    line: answer.line,
+                    is_right: answer.is_right,
+                    claims: answer.claims.clone(),
+                    chapter: checked_at.map_or(chapter, chapter_named).to_owned(),
+                    chapter_line: checked_at.map_or(answer.line, |it| it.line),
+                });
+            }
+        }
+        let right = answers.iter().find(|it| it.right).map(|it| it.text.clone());
+        self.guide.questions.push(Question {
+            at: chapter.to_owned(),
+            stem: self.text(pair, |it| it.stem.clone()),
+            hint: self.text(pair, |it| it.settings.value("hint")),
+            then: String::new(),
+            quiet: false,
+            answers,
+            head: text!("The answer: {right}", "答案：{right}"; right = right.unwrap_or_default()),
+            joins: Vec::new(),
+            joined: Text::default(),
+        });
+    }
+
+    /// A task is offered as free play from its chapter; its goal is not judged.
+    fn add_task(&mut self, pair: Pair<Section>, is_first: bool) {
+        let section = pair.0;
+        if !is_first {
+            let what = text!(
+                "A lesson has one task, so this one is ignored.",
+                "一节课只能有一个任务，这个任务被忽略了。"
+            );
+            return self.problems.warn(section.line, what);
+        }
+        if section.script.has_commands() || !section.questions.is_empty() {
+            self.problems.warn(section.line, text!(
+                "The zab blocks and questions of a task are ignored. Move them into a chapter, or write “zab solution”.",
+                "任务中的 zab 代码块和问题会被忽略。请把它们移到某一章，或改写成“zab solution”。"
+            ));
+        }
+        self.guide.challenge = Some(self.text(pair, |it| match it.prose.is_empty() {
+            true => it.heading.clone(),
+            false => plain(&it.prose),
+        }));
+        let Some(from) = section.task.as_ref().and_then(|it| it.get("from")) else {
+            return;
+        };
+        let id = chapter_named(from);
+        match self.lesson.chapters.contains_key(id) {
+            true => self.guide.from = Some(id.to_owned()),
+            false => self.problems.warn(from.line, no_chapter(id, &self.lesson)),
+        }
+    }
+
+    fn add_top(&mut self, pair: Pair<Section>, program: Option<&Program>) {
+        let settings = &pair.0.settings;
+        self.lesson.title = self.text(pair, |it| it.heading.clone());
+        if pair.0.heading.is_empty() {
+            self.lesson.title = text!("Untitled lesson", "未命名课程");
+            let what = text!(
+                "The lesson has no title. Begin it with “# Your title”.",
+                "课程没有标题。请以“# 标题”开头。"
+            );
+            self.problems.warn(pair.0.line.max(1), what);
+        }
+        if let Some(format) = settings.get("format").filter(|it| it.value != "1") {
+            self.problems.warn(
+                format.line,
+                text!(
+                    "This version of ZabLab knows format 1 only, and reads the lesson as that.",
+                    "这个版本的 ZabLab 只认识格式 1，将按格式 1 读取。"
+                ),
+            );
+        }
+        let Some(program) = program else {
+            return;
+        };
+        if let Some(beside) = settings.get("beside") {
+            let rules = beside.value.clone();
+            let name = |key: &str, usual: Text| {
+                let name = self.text(pair, |it| it.settings.value(key));
+                if name.is_empty() { usual } else { name }
+            };
+            let names = [
+                name("here", text!("This run", "本次运行")),
+                name("there", Text::same(&*rules)),
+            ];
+            match with_rules(&program.config(), &rules) {
+                Ok(_) => self.lesson.beside = Some(OtherRules { rules, names }),
+                Err(error) => self.problems.warn(beside.line, error.problem.text()),
+            }
+        }
+        self.add_names(pair, program);
+    }
+
+    fn add_names(&mut self, pair: Pair<Section>, program: &Program) {
+        let clients = program.actions().filter_map(|action| match action {
+            Action::Perform(command) => match &**command {
+                Command::Client { name, .. } => Some(name.as_str()),
+                _ => None,
+            },
+            _ => None,
+        });
+        let clients: BTreeSet<&str> = clients.collect();
+        match pair.0.settings.get("you") {
+            Some(you) if clients.contains(you.value.as_str()) => {
+                self.guide.people.push((you.value.clone(), Text::default()));
+            }
+            Some(you) => self.problems.warn(
+                you.line,
+                text!(
+                    "The script has no client “{name}”. Use a name from one of its client lines.",
+                    "脚本中没有客户端“{name}”。请使用 client 命令中的名称。"; name = you.value
+                ),
+            ),
+            None => {}
+        }
+        let names = self.both(pair, |it| {
+            let all = it.settings.all("name");
+            all.map(|it| (it.subject.clone(), it.value.clone()))
+                .collect::<std::collections::BTreeMap<_, _>>()
+        });
+        for setting in pair.0.settings.all("name") {
+            let id = &setting.subject;
+            let [en, zh] = [0, 1].map(|at| names[at].1.get(id).unwrap_or(&setting.value));
+            // A backup policy makes up the names of its backups, so the script need not contain them.
+            let list = match id {
+                id if id.starts_with('/') => &mut self.guide.znodes,
+                id if clients.contains(id.as_str()) => &mut self.guide.people,
+                _ => &mut self.guide.backups,
+            };
+            list.push((id.clone(), Text::new(en, zh)));
+        }
+    }
+}
+
+/// People copy an id with the `#` that it has behind its heading.
+fn chapter_named(setting: &Setting) -> &str {
+    setting.value.trim_start_matches('#')
+}
+
+fn no_chapter(id: &str, lesson: &Lesson) -> Text {
+    let ids = Text::list(lesson.chapters.keys().take(20));
+    text!("There is no chapter “{id}”. The chapters are: {ids}.", "没有“{id}”这一章。现有章节：{ids}。"; id, ids)
+}
+
+/// Marks the sentence to take away: a paragraph that begins with a bold "Remember:", or a bold one in the last chapter.
+fn with_takeaway(nodes: &[Node], is_last: bool) -> Vec<Node> {
+    let is_takeaway = |inner: &[Node]| match inner {
+        [Node::Element(Element::Strong, _)] if is_last => true,
+        [Node::Element(Element::Strong, bold), ..] => {
+            let word = plain(bold).to_lowercase();
+            matches!(word.trim_end_matches([':', '：']), "remember" | "记住")
+        }
+        _ => false,
+    };
+    let marked = |node: &Node| match node {
+        Node::Element(Element::Paragraph, inner) if is_takeaway(inner) => {
+            Node::Element(Element::Takeaway, inner.clone())
+        }
+        other => other.clone(),
+    };
+    nodes.iter().map(marked).collect()
+}

@@ -1,0 +1,178 @@
+//! Plays a Markdown lesson and judges its claims: with its own seed, and with others to see whether it was only lucky.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use super::problem::{Problem, Problems};
+use super::script::Script;
+use super::{Lesson, Source};
+use zablab_script::scenario::{Action, Options, Program, Progress, Runner, ScriptError};
+use zablab_store::base::Text;
+
+/// How many other seeds a lesson is played with.
+pub const OTHER_SEEDS: u64 = 20;
+
+/// The `expect` spans of one answer. All of them hold if it is right, and one fails if it is wrong.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct AnswerClaims {
+    pub(super) line: u32,
+    pub(super) is_right: bool,
+    pub(super) claims: Vec<String>,
+    /// The chapter at which they are judged, and the line that says so.
+    pub(super) chapter: String,
+    pub(super) chapter_line: u32,
+}
+
+/// What playing a lesson has shown.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Checked {
+    /// The problems of the run and the warnings of the reader, in the order of their lines.
+    pub problems: Vec<Problem>,
+    /// The script ran to its end with its own seed, and all that the lesson claims was true.
+    pub holds: bool,
+}
+
+/// What went wrong in one run, by the lines of the file.
+#[derive(Default)]
+struct Failures {
+    claims: BTreeMap<u32, Text>,
+    /// The line at which the script could not go on.
+    stop: Option<(u32, Text)>,
+}
+
+impl Lesson {
+    /// The script with its `zab check` lines. Positions in it are those of the Markdown file.
+    ///
+    /// # Errors
+    /// Never for a lesson that [`Self::read`] has accepted.
+    pub fn program(&self) -> Result<Program, ScriptError> {
+        let Some(source) = &self.source else {
+            return zablab_script::scenario::parse(&self.script);
+        };
+        let lines = [&source.script.lines[..], &source.checks.lines].concat();
+        Script { lines }.program()
+    }
+
+    /// Plays a Markdown lesson once, and if all is well again with [`OTHER_SEEDS`] other seeds.
+    pub fn check(&self) -> Checked {
+        let mut problems = Problems::default();
+        problems.all.extend_from_slice(self.warnings());
+        let holds = self
+            .source
+            .as_ref()
+            .is_none_or(|it| check(it, &mut problems));
+        Checked {
+            problems: problems.sorted(),
+            holds,
+        }
+    }
+}
+
+fn check(source: &Source, problems: &mut Problems) -> bool {
+    let (mut script, answers) = with_claims(source);
+    let mut unread = Problems::default();
+    let program = script.parse_leniently(&mut unread);
+    // The script itself has been read before, so these lines are the claims of answers.
+    let are_read = unread.all.is_empty();
+    for problem in unread.all {
+        problems.warn(problem.line, problem.what);
+    }
+    let Some(program) = program else {
+        return false;
+    };
+    let play = |program: Program| failures(program, &script, &answers);
+    let own = play(program.clone());
+    let is_placed = |it: &AnswerClaims| answers.values().any(|placed| std::ptr::eq(*placed, it));
+    let holds = are_read
+        && own.claims.is_empty()
+        && own.stop.is_none()
+        && source.claims.iter().all(is_placed);
+    for (line, what) in own.claims {
+        problems.warn(line, what);
+    }
+    if let Some((line, what)) = own.stop {
+        problems.error(line, what);
+    }
+    if !holds {
+        return false;
+    }
+    let mut unlucky: BTreeMap<u32, (u64, u64, Text)> = BTreeMap::new();
+    for seed in (1..=OTHER_SEEDS).map(|n| program.config().seed.wrapping_add(n)) {
+        let run = play(reseeded(&program, seed));
+        // What fails later in the same run usually follows from the first failure.
+        if let Some((line, what)) = run.claims.into_iter().chain(run.stop).min_by_key(|it| it.0) {
+            unlucky.entry(line).or_insert((0, seed, what)).0 += 1;
+        }
+    }
+    for (line, (count, seed, what)) in unlucky {
+        problems.warn(line, text!(
+            "This depends on luck: it fails with {count} of {all} other seeds. Wait with “until” for what you need, or fix the delays with latency= and fsync=. With seed={seed}: {what}",
+            "这里靠的是运气：换 {all} 个种子，有 {count} 个不成立。请用 until 等待需要的条件，或用 latency= 和 fsync= 固定延迟。seed={seed} 时：{what}";
+            count, all = OTHER_SEEDS, seed, what
+        ));
+    }
+    true
+}
+
+/// The script with the claims of the answers before their chapters' `beat` lines, and the answer of each such line.
+fn with_claims(source: &Source) -> (Script, BTreeMap<u32, &AnswerClaims>) {
+    let (mut script, mut answers) = (Script::default(), BTreeMap::new());
+    for line in source.script.lines.iter().chain(&source.checks.lines) {
+        if let Some(chapter) = line.1.strip_prefix("beat ") {
+            for answer in source.claims.iter().filter(|it| it.chapter == chapter) {
+                for claim in &answer.claims {
+                    script.lines.push((answer.line, claim.clone()));
+                    answers.insert(script.lines.len() as u32, answer);
+                }
+            }
+        }
+        script.lines.push(line.clone());
+    }
+    (script, answers)
+}
+
+fn failures(program: Program, script: &Script, answers: &BTreeMap<u32, &AnswerClaims>) -> Failures {
+    let mut runner = Runner::new(Arc::new(program), Options::default()).without_causes();
+    let mut failures = Failures::default();
+    if let Progress::Failed(error) = runner.finish_with(&mut ()) {
+        failures.stop = Some((script.line_in_file(error.at.line), error.problem.text()));
+    }
+    let mut wrong_answers_hold = BTreeMap::new();
+    for check in runner.checks() {
+        let line = script.line_in_file(check.at.line);
+        let (claim, saw) = (&check.text, check.saw.as_deref().unwrap_or("-"));
+        let what = match answers.get(&check.at.line) {
+            Some(answer) if !answer.is_right => {
+                *wrong_answers_hold.entry(line).or_insert(true) &= check.ok;
+                continue;
+            }
+            _ if check.ok => continue,
+            Some(_) => text!(
+                "This answer is marked right, but “{claim}” fails: {saw}. If it comes true later, name that chapter with checked-at.",
+                "这个选项被标为正确，但“{claim}”不成立：{saw}。如果它稍后才成立，请用 checked-at 指明那一章。"; claim, saw
+            ),
+            None => text!("“{claim}” fails: {saw}.", "“{claim}”不成立：{saw}。"; claim, saw),
+        };
+        failures.claims.entry(line).or_insert(what);
+    }
+    for (line, _) in wrong_answers_hold.into_iter().filter(|(_, holds)| *holds) {
+        let what = text!(
+            "This answer is marked wrong, but it is what happens.",
+            "这个选项被标为错误，但实际发生的正是它。"
+        );
+        failures.claims.insert(line, what);
+    }
+    failures
+}
+
+fn reseeded(program: &Program, seed: u64) -> Program {
+    let mut config = program.config();
+    Arc::make_mut(&mut config).seed = seed;
+    let mut reseeded = Program::of([Action::Ensemble(config)]);
+    let others = program
+        .lines
+        .iter()
+        .filter(|it| !matches!(it.action, Action::Ensemble(_)));
+    reseeded.lines.extend(others.cloned());
+    reseeded
+}

@@ -1,0 +1,232 @@
+//! Markdown as the blocks that a lesson is made of, each with its line.
+
+use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag};
+
+use super::problem::Problems;
+use super::prose::{Element, Node, plain};
+
+/// Formatting that is nested deeper is flattened, so that no file can overflow the stack.
+const DEPTH_MAX: usize = 12;
+
+pub(super) enum Block {
+    /// Its level, from 1, and its words.
+    Heading(usize, String),
+    /// A `zab`, `lesson` or `task` block: the words behind the fence in lower case, and the text.
+    Fence(String, String),
+    Answers(Vec<Answer>),
+    Prose(Node),
+}
+
+/// An item of a task list.
+#[derive(Debug)]
+pub(super) struct Answer {
+    pub(super) line: u32,
+    pub(super) is_right: bool,
+    pub(super) text: String,
+    /// Its code spans that begin with `expect`.
+    pub(super) claims: Vec<String>,
+    pub(super) reply: Vec<Node>,
+}
+
+/// An element whose end has not been read yet.
+struct Open<'a> {
+    tag: Tag<'a>,
+    line: u32,
+    nodes: Vec<Node>,
+    /// For an item, whether its box is ticked.
+    tick: Option<bool>,
+    /// For a list, the line and the tick of each item.
+    items: Vec<(u32, Option<bool>)>,
+}
+
+/// The blocks of a text whose lines end in `\n`.
+pub(super) fn blocks(text: &str, problems: &mut Problems) -> Vec<(u32, Block)> {
+    let ends: Vec<usize> = text.match_indices('\n').map(|(at, _)| at).collect();
+    let line_of = |offset| ends.partition_point(|end| *end < offset) as u32 + 1;
+    let (mut blocks, mut stack, mut too_deep) = (Vec::new(), Vec::<Open>::new(), 0);
+    let options = Options::ENABLE_TABLES | Options::ENABLE_TASKLISTS;
+    for (event, range) in Parser::new_ext(text, options).into_offset_iter() {
+        let is_full = stack.len() == DEPTH_MAX;
+        match (event, stack.last_mut()) {
+            (Event::Start(_), _) if is_full => too_deep += 1,
+            (Event::Start(tag), _) => stack.push(Open {
+                tag,
+                line: line_of(range.start),
+                nodes: Vec::new(),
+                tick: None,
+                items: Vec::new(),
+            }),
+            (Event::End(_), _) if too_deep > 0 => too_deep -= 1,
+            (Event::End(_), _) => match (stack.pop(), stack.last_mut()) {
+                (Some(open), Some(outer)) => {
+                    outer.items.push((open.line, open.tick));
+                    for node in nodes(open, problems) {
+                        push(&mut outer.nodes, node);
+                    }
+                }
+                (Some(open), None) => {
+                    let line = open.line;
+                    blocks.extend(block(open, problems).map(|it| (line, it)));
+                }
+                (None, _) => {}
+            },
+            (Event::TaskListMarker(tick), _) => {
+                if let Some(item) = stack.iter_mut().rfind(|it| it.tag == Tag::Item) {
+                    item.tick = Some(tick);
+                }
+            }
+            (Event::InlineHtml(html), _) if is_comment(&html) => {}
+            (Event::Text(it) | Event::Html(it) | Event::InlineHtml(it), Some(open)) => {
+                push(&mut open.nodes, Node::Text(it.into_string()));
+            }
+            (Event::Code(code), Some(open)) => open.nodes.push(Node::Code(code.into_string())),
+            // Chinese has no spaces, so a line that was only wrapped must not bring one in.
+            (Event::SoftBreak, _) if text[..range.start].trim_end().ends_with(is_chinese) => {}
+            (Event::SoftBreak, Some(open)) => push(&mut open.nodes, Node::Text(" ".to_owned())),
+            (Event::HardBreak, Some(open)) => open.nodes.push(Node::Break),
+            _ => {}
+        }
+    }
+    blocks
+}
+
+/// Is it a Chinese character, or one of the full-width signs that go with them?
+pub(super) const fn is_chinese(sign: char) -> bool {
+    matches!(sign, '\u{3000}'..='\u{9fff}' | '\u{ff00}'..='\u{ffef}')
+}
+
+fn is_comment(html: &str) -> bool {
+    let inner = html.trim().strip_prefix("<!--");
+    inner.is_some_and(|it| {
+        it.split_once("-->")
+            .is_some_and(|(_, rest)| rest.is_empty())
+    })
+}
+
+/// The parser cuts text at every special sign. Joined again, its words can be recognised.
+fn push(nodes: &mut Vec<Node>, node: Node) {
+    match (nodes.last_mut(), node) {
+        (Some(Node::Text(before)), Node::Text(text)) => before.push_str(&text),
+        (_, node) => nodes.push(node),
+    }
+}
+
+fn raw_text(nodes: Vec<Node>) -> String {
+    match nodes.into_iter().next() {
+        Some(Node::Text(text)) => text,
+        _ => String::new(),
+    }
+}
+
+/// The words behind a fence, if the block is for us and not for the reader.
+fn our_fence(tag: &Tag) -> Option<String> {
+    let Tag::CodeBlock(CodeBlockKind::Fenced(info)) = tag else {
+        return None;
+    };
+    let info = info.to_lowercase();
+    let words: Vec<&str> = info.split_whitespace().collect();
+    matches!(words.first(), Some(&("zab" | "lesson" | "task"))).then(|| words.join(" "))
+}
+
+fn block(open: Open, problems: &mut Problems) -> Option<Block> {
+    if let Some(info) = our_fence(&open.tag) {
+        return Some(Block::Fence(info, raw_text(open.nodes)));
+    }
+    match open.tag {
+        Tag::Heading { level, .. } => Some(Block::Heading(level as usize, plain(&open.nodes))),
+        Tag::List(_) if open.items.iter().any(|(_, tick)| tick.is_some()) => {
+            let items = open.items.into_iter().zip(open.nodes);
+            let answers = items.map(|((line, tick), item)| {
+                if tick.is_none() {
+                    problems.warn(line, text!(
+                        "This answer has no box and counts as wrong. Begin it with “- [ ]” or “- [x]”.",
+                        "这个选项没有方框，按错误选项处理。请以“- [ ]”或“- [x]”开头。"
+                    ));
+                }
+                answer(line, tick == Some(true), item)
+            });
+            Some(Block::Answers(answers.collect()))
+        }
+        _ => nodes(open, problems).pop().map(Block::Prose),
+    }
+}
+
+fn answer(line: u32, is_right: bool, item: Node) -> Answer {
+    fn take(node: Node, answer: &mut Answer, words: &mut Vec<Node>) {
+        match node {
+            Node::Element(Element::Quote, inner) => answer.reply.extend(inner),
+            Node::Element(Element::Item | Element::Paragraph, inner) => {
+                inner.into_iter().for_each(|it| take(it, answer, words));
+                words.push(Node::Break);
+            }
+            Node::Code(code) if code.trim_start().to_lowercase().starts_with("expect ") => {
+                answer.claims.push(code);
+            }
+            other => words.push(other),
+        }
+    }
+    let mut answer = Answer {
+        line,
+        is_right,
+        text: String::new(),
+        claims: Vec::new(),
+        reply: Vec::new(),
+    };
+    let mut words = Vec::new();
+    take(item, &mut answer, &mut words);
+    answer.text = plain(&words);
+    answer
+}
+
+/// What an element becomes in the text. One that we do not show leaves its content behind.
+fn nodes(open: Open, problems: &mut Problems) -> Vec<Node> {
+    if our_fence(&open.tag).is_some() {
+        problems.warn(open.line, text!(
+            "This block is inside a list or a quote, so it is only shown. Move it to the left margin.",
+            "这个代码块位于列表或引用之内，只会显示，不会生效。请把它顶格写。"
+        ));
+    }
+    let kind = match open.tag {
+        Tag::CodeBlock(_) => {
+            return vec![Node::CodeBlock(raw_text(open.nodes).trim_end().to_owned())];
+        }
+        Tag::HtmlBlock if is_comment(&plain(&open.nodes)) => return Vec::new(),
+        Tag::Paragraph | Tag::HtmlBlock | Tag::Heading { .. } => Element::Paragraph,
+        Tag::Emphasis => Element::Emphasis,
+        Tag::Strong => Element::Strong,
+        Tag::BlockQuote(_) => Element::Quote,
+        Tag::List(first) => Element::List(first),
+        Tag::Item => Element::Item,
+        Tag::Table(_) => Element::Table,
+        Tag::TableHead => Element::HeadRow,
+        Tag::TableRow => Element::Row,
+        Tag::TableCell => Element::Cell,
+        Tag::Link { dest_url, .. } if is_safe(&dest_url) => Element::Link(dest_url.into_string()),
+        Tag::Link { .. } => {
+            problems.warn(open.line, text!(
+                "This link is shown as text. An address must be relative, or begin with http:// or https://.",
+                "这个链接只显示为文字。地址必须是相对地址，或以 http://、https:// 开头。"
+            ));
+            return open.nodes;
+        }
+        Tag::Image { .. } => {
+            problems.warn(
+                open.line,
+                text!(
+                    "A lesson shows no images, only their description. Link to the image instead.",
+                    "课程不显示图片，只显示图片的说明文字。可以改用链接。"
+                ),
+            );
+            return open.nodes;
+        }
+        _ => return open.nodes,
+    };
+    vec![Node::Element(kind, open.nodes)]
+}
+
+/// Browsers ignore spaces and control characters in a scheme, so any colon before the path counts as one.
+fn is_safe(address: &str) -> bool {
+    let start = address.split(['/', '?', '#']).next().unwrap_or_default();
+    let is_web = ["http:", "https:"].map(|it| start.eq_ignore_ascii_case(it));
+    !start.contains(':') || is_web.contains(&true)
+}

@@ -1,0 +1,133 @@
+//! A lesson: a script with its chapters, texts and questions, whichever file it was read from.
+//!
+//! ```text
+//!   NAME.md ──► markdown ──► outline ──► assemble ──┐
+//!               blocks       sections    + NAME.zh.md ├──► Lesson ──► a Lab plays it
+//!   scenario.zab, scenario.toml ──► bundled ─────────┘        └─────► check: do its claims hold?
+//! ```
+
+mod assemble;
+mod bundled;
+mod check;
+pub(crate) mod guide;
+mod markdown;
+mod outline;
+mod problem;
+mod prose;
+mod script;
+mod settings;
+#[cfg(test)]
+mod tests;
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use crate::gallery::Group;
+use crate::scenarios::Beat;
+pub use check::{Checked, OTHER_SEEDS};
+use guide::Guide;
+pub use problem::Problem;
+pub use prose::{Element, Node, Prose};
+use zablab_store::base::Text;
+use zablab_view::Lang;
+
+/// The most that a lesson file may hold. It is some thirty times the longest of our own lessons.
+pub const LESSON_BYTES_MAX: usize = 256 * 1024;
+
+/// The Markdown of a lesson, as its author saved it.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct LessonFiles {
+    /// `NAME.md`, with the script.
+    pub lesson: String,
+    /// `NAME.zh.md`, with the same words in the other language.
+    pub translation: Option<String>,
+}
+
+/// A lesson that can be played.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Lesson {
+    /// Only a bundled lesson has an id, by which links name it.
+    pub(crate) id: Option<&'static str>,
+    pub(crate) title: Text,
+    pub(crate) script: Arc<str>,
+    pub(crate) group: Option<Group>,
+    /// The chapter at which a view without questions opens it.
+    pub(crate) start: Option<String>,
+    /// The picture leaves out trees and counts, for a reader who has not met them yet.
+    pub(crate) is_bare: bool,
+    /// The chapters by their names in the script.
+    pub(crate) chapters: BTreeMap<String, Beat>,
+    /// Its English texts in lower case. The picture shows epochs and snapshots if these speak of them.
+    pub(crate) wording: String,
+    pub(crate) beside: Option<OtherRules>,
+    /// The id of a bundled lesson with the same chapters and without the defect.
+    pub(crate) corrected: Option<String>,
+    pub(crate) guide: Option<Guide>,
+    source: Option<Source>,
+}
+
+/// A second run of the same script, beside the first.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct OtherRules {
+    /// The settings of `ensemble` that differ.
+    pub(crate) rules: String,
+    /// The names of the first run and of the second.
+    pub(crate) names: [Text; 2],
+}
+
+/// What a Markdown lesson keeps of its files, to be shared and checked.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Source {
+    files: LessonFiles,
+    lang: Option<Lang>,
+    script: script::Script,
+    /// The lines of `zab check` blocks.
+    checks: script::Script,
+    claims: Vec<check::AnswerClaims>,
+    warnings: Vec<Problem>,
+}
+
+impl Lesson {
+    /// Reads a Markdown lesson without playing it. What does not keep it from being shown is in [`Self::warnings`].
+    ///
+    /// # Errors
+    /// All its errors and warnings, in the order of their lines, if there is an error among them.
+    pub fn read(files: LessonFiles) -> Result<Self, Vec<Problem>> {
+        assemble::lesson(files)
+    }
+
+    /// Its title; the same in both languages if it has only one.
+    pub const fn title(&self) -> &Text {
+        &self.title
+    }
+
+    /// Its `zab` blocks as one script, with a `beat` for each chapter.
+    pub fn script(&self) -> &str {
+        &self.script
+    }
+
+    /// The files that it was read from; none for a bundled lesson.
+    pub fn files(&self) -> Option<&LessonFiles> {
+        self.source.as_ref().map(|it| &it.files)
+    }
+
+    /// Its language, if it has only one.
+    pub fn lang(&self) -> Option<Lang> {
+        self.source.as_ref()?.lang
+    }
+
+    /// What looked wrong when it was read.
+    pub fn warnings(&self) -> &[Problem] {
+        self.source.as_ref().map_or(&[], |it| &it.warnings)
+    }
+
+    /// The line of the Markdown file on which a line of [`Self::script`] stands.
+    pub fn line_in_file(&self, line: u32) -> Option<u32> {
+        Some(self.source.as_ref()?.script.line_in_file(line))
+    }
+
+    /// Is it about one write of the reader's, which the picture follows?
+    pub(crate) fn has_write(&self) -> bool {
+        self.guide.as_ref().is_some_and(Guide::has_write)
+    }
+}

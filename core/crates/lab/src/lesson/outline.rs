@@ -1,0 +1,203 @@
+//! One Markdown file sorted into its title, sections and questions. A lesson and its translation both have this form.
+
+use super::LESSON_BYTES_MAX;
+use super::markdown::{self, Answer, Block};
+use super::problem::Problems;
+use super::prose::{Element, Node};
+use super::script::Script;
+use super::settings::{Place, Settings};
+
+#[derive(Debug, Default)]
+pub(super) struct Outline {
+    /// What stands before the first `##`. Its heading is the title, and its script is the set-up.
+    pub(super) top: Section,
+    pub(super) sections: Vec<Section>,
+    /// The lines of `zab check` blocks.
+    pub(super) checks: Script,
+}
+
+/// A chapter or a task.
+#[derive(Debug, Default)]
+pub(super) struct Section {
+    pub(super) line: u32,
+    pub(super) heading: String,
+    /// What `{#id}` behind the heading says.
+    pub(super) id: Option<String>,
+    pub(super) settings: Settings,
+    pub(super) script: Script,
+    pub(super) prose: Vec<Node>,
+    pub(super) questions: Vec<Question>,
+    /// The keys of its `task` block, if it has one.
+    pub(super) task: Option<Settings>,
+}
+
+#[derive(Debug, Default)]
+pub(super) struct Question {
+    pub(super) line: u32,
+    pub(super) stem: String,
+    pub(super) settings: Settings,
+    pub(super) answers: Vec<Answer>,
+    /// The text below the answers. It may give the answer away, so it is shown with the reply.
+    pub(super) explanation: Vec<Node>,
+}
+
+impl Outline {
+    pub(super) fn read(text: &str, problems: &mut Problems) -> Option<Self> {
+        if text.len() > LESSON_BYTES_MAX {
+            let most = LESSON_BYTES_MAX / 1024;
+            problems.error(
+                1,
+                text!(
+                    "This file is larger than {most} KiB. Split it into several lessons.",
+                    "文件超过了 {most} KiB，请拆成几节课。"; most
+                ),
+            );
+            return None;
+        }
+        let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
+        let mut outline = Self::default();
+        let text = outline.take_front_matter(text.replace('\r', "\n"));
+        let blocks = markdown::blocks(&text, problems);
+        for (asks, block) in answers_follow(&blocks).into_iter().zip(blocks) {
+            outline.add(block, asks, problems);
+        }
+        Some(outline)
+    }
+
+    /// Site generators put YAML before the text. Its title and our own keys count; the other keys are theirs.
+    /// Returns the text with empty lines in its place.
+    fn take_front_matter(&mut self, text: String) -> String {
+        let lines: Vec<&str> = text.split('\n').collect();
+        let is_end = |line: &&str| matches!(line.trim_end(), "---" | "...");
+        let end = lines.iter().skip(1).position(is_end);
+        let Some(end) = end.filter(|_| lines[0].trim_end() == "---") else {
+            return text;
+        };
+        let yaml = &lines[1..=end];
+        let title = yaml.iter().find_map(|it| it.strip_prefix("title:"));
+        let title = title.unwrap_or_default().trim().trim_matches(['"', '\'']);
+        title.clone_into(&mut self.top.heading);
+        // `format` and `name` mean something else to those generators.
+        let is_ours = |it: &str| ["lang:", "minutes:"].iter().any(|key| it.starts_with(key));
+        let ours: Vec<&str> = yaml
+            .iter()
+            .map(|it| if is_ours(it) { *it } else { "" })
+            .collect();
+        let (settings, unheard) = (&mut self.top.settings, &mut Problems::default());
+        settings.read(&ours.join("\n"), 1, Place::Top, unheard);
+        "\n".repeat(end + 2) + &lines[end + 2..].join("\n")
+    }
+
+    /// `asks` says of a minor heading that answers follow it.
+    fn add(&mut self, (line, block): (u32, Block), asks: bool, problems: &mut Problems) {
+        let is_top = self.sections.is_empty();
+        let section = self.sections.last_mut().unwrap_or(&mut self.top);
+        match block {
+            Block::Heading(1, title) if is_top && section.line == 0 => {
+                (section.line, section.heading) = (line, split_id(&title).0);
+            }
+            Block::Heading(1 | 2, heading) => {
+                let (heading, id) = split_id(&heading);
+                self.sections.push(Section {
+                    line,
+                    heading,
+                    id,
+                    ..Section::default()
+                });
+            }
+            Block::Heading(_, stem) if asks => section.questions.push(Question {
+                line,
+                stem: split_id(&stem).0,
+                ..Question::default()
+            }),
+            Block::Heading(_, heading) => {
+                if heading.ends_with(['?', '？']) {
+                    problems.warn(line, text!(
+                        "This question has no answers, so it is only shown. List them as “- [ ] wrong” and “- [x] right”.",
+                        "这个问题没有选项，只会显示为文字。请用“- [ ] 错误”“- [x] 正确”列出选项。"
+                    ));
+                }
+                let bold = Node::Element(Element::Strong, vec![Node::Text(heading)]);
+                section.add_prose(Node::Element(Element::Paragraph, vec![bold]));
+            }
+            Block::Fence(info, text) => match (info.as_str(), section.questions.last_mut()) {
+                ("zab check", _) => self.checks.add_block(line, &text),
+                ("zab solution", _) => {}
+                ("task", _) => {
+                    let task = section.task.get_or_insert_default();
+                    task.read(&text, line, Place::Task, problems);
+                }
+                ("lesson", Some(question)) => {
+                    question.settings.read(&text, line, Place::Question, problems);
+                }
+                ("lesson", None) => {
+                    let place = if is_top { Place::Top } else { Place::Chapter };
+                    section.settings.read(&text, line, place, problems);
+                }
+                ("zab", _) => section.script.add_block(line, &text),
+                _ => problems.warn(line, text!(
+                    "This block is ignored. Write zab, zab check, zab solution, lesson or task behind its fence.",
+                    "这个代码块被忽略了。它的类型应为 zab、zab check、zab solution、lesson 或 task。"
+                )),
+            },
+            Block::Answers(answers) => {
+                if section.questions.is_empty() {
+                    problems.warn(line, text!(
+                        "These answers have no question. Write it above them as a ### heading.",
+                        "这些选项没有对应的问题。请在上方用 ### 标题写出问题。"
+                    ));
+                    section.questions.push(Question {
+                        line,
+                        ..Question::default()
+                    });
+                }
+                if let Some(question) = section.questions.last_mut() {
+                    question.answers.extend(answers);
+                }
+            }
+            Block::Prose(node) => section.add_prose(node),
+        }
+    }
+}
+
+impl Section {
+    fn add_prose(&mut self, node: Node) {
+        let Some(question) = self.questions.last_mut() else {
+            return self.prose.push(node);
+        };
+        let is_next_to_answer = question.explanation.is_empty();
+        match (question.answers.last_mut(), node) {
+            (None, node) => self.prose.push(node),
+            // A reply that was not indented has ended the list, but still belongs to its answer.
+            (Some(answer), Node::Element(Element::Quote, reply))
+                if answer.reply.is_empty() && is_next_to_answer =>
+            {
+                answer.reply = reply;
+            }
+            (Some(_), node) => question.explanation.push(node),
+        }
+    }
+}
+
+/// For each block, whether answers come before the next heading.
+fn answers_follow(blocks: &[(u32, Block)]) -> Vec<bool> {
+    let (mut all, mut follow) = (vec![false; blocks.len()], false);
+    for (at, (_, block)) in blocks.iter().enumerate().rev() {
+        all[at] = follow;
+        match block {
+            Block::Answers(_) => follow = true,
+            Block::Heading(..) => follow = false,
+            _ => {}
+        }
+    }
+    all
+}
+
+/// Other braces stay in the heading, as in `Quorum {S1, S2}`.
+fn split_id(heading: &str) -> (String, Option<String>) {
+    let found = heading.strip_suffix('}').and_then(|it| it.rsplit_once('{'));
+    match found.and_then(|(words, id)| Some((words, id.trim().strip_prefix('#')?))) {
+        Some((words, id)) => (words.trim_end().to_owned(), Some(id.to_owned())),
+        None => (heading.to_owned(), None),
+    }
+}

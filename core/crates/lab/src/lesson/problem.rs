@@ -1,0 +1,57 @@
+//! What is wrong with a lesson file, and on which line.
+
+use zablab_store::base::{Order, Text};
+
+/// A file with more problems than this is no lesson, and the first ones say so well enough.
+const PROBLEMS_MAX: usize = 100;
+
+/// An error or a warning.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Problem {
+    /// The line is one of the translation, not of the lesson itself.
+    pub in_translation: bool,
+    /// Counted from 1.
+    pub line: u32,
+    /// An error keeps the lesson from being shown; a warning never does.
+    pub is_error: bool,
+    /// What is wrong, and what to do about it.
+    pub what: Text,
+}
+
+/// Collects the problems of one file.
+#[derive(Debug, Default)]
+pub(super) struct Problems {
+    pub(super) in_translation: bool,
+    pub(super) all: Vec<Problem>,
+}
+
+impl Problems {
+    pub(super) fn error(&mut self, line: u32, what: Text) {
+        self.add(line, true, what);
+    }
+
+    pub(super) fn warn(&mut self, line: u32, what: Text) {
+        self.add(line, false, what);
+    }
+
+    fn add(&mut self, line: u32, is_error: bool, what: Text) {
+        // Warnings must not crowd out an error, which decides whether the lesson opens.
+        if self.all.len() < PROBLEMS_MAX * (1 + usize::from(is_error)) {
+            self.all.push(Problem {
+                in_translation: self.in_translation,
+                line,
+                is_error,
+                what,
+            });
+        }
+    }
+
+    pub(super) fn has_error(&self) -> bool {
+        self.all.iter().any(|it| it.is_error)
+    }
+
+    pub(super) fn sorted(mut self) -> Vec<Problem> {
+        self.all.order_by_key(|it| (it.in_translation, it.line));
+        self.all
+    }
+}

@@ -1,0 +1,180 @@
+//! Formatted text as a tree. A lesson is untrusted, so the page builds elements from this and never inserts HTML.
+
+use std::collections::BTreeSet;
+use std::sync::Arc;
+
+use crate::glossary::TERMS;
+use zablab_store::base::Text;
+use zablab_view::Lang;
+
+/// The formatted text of a chapter or a reply, in both languages.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Prose(Option<[Arc<[Node]>; 2]>);
+
+/// A piece of formatted text.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Node {
+    /// Plain text, also where the author wrote HTML.
+    Text(String),
+    /// Code within a line.
+    Code(String),
+    /// Commands for the reader to copy. They are never run.
+    CodeBlock(String),
+    /// The name of a server, such as `S2`.
+    Server(String),
+    /// A word of the glossary, where it first occurs.
+    Term {
+        /// The word as the author wrote it.
+        word: String,
+        /// Its explanation.
+        line: &'static str,
+    },
+    /// A line break that the author asked for.
+    Break,
+    /// Formatting around other nodes.
+    Element(Element, Vec<Node>),
+}
+
+/// A kind of formatting.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[allow(missing_docs, reason = "most are named as in Markdown")]
+pub enum Element {
+    Paragraph,
+    /// The paragraph with the sentence to take away.
+    Takeaway,
+    Emphasis,
+    Strong,
+    /// The address is relative, or begins with `http://` or `https://`.
+    Link(String),
+    Quote,
+    /// A numbered list has the number of its first item.
+    List(Option<u64>),
+    Item,
+    Table,
+    HeadRow,
+    Row,
+    Cell,
+}
+
+impl Prose {
+    /// Each text comes with the language that it is written in, which for a lesson of one language is the same twice.
+    pub(super) fn new(texts: [(Lang, Vec<Node>); 2]) -> Self {
+        let has_text = texts.iter().any(|(_, nodes)| !nodes.is_empty());
+        let marked = |(lang, nodes)| recognise(nodes, lang, &mut BTreeSet::new()).into();
+        Self(has_text.then(|| texts.map(marked)))
+    }
+
+    /// Is there no formatted text, so that the plain one is to be shown?
+    pub const fn is_empty(&self) -> bool {
+        self.0.is_none()
+    }
+
+    /// The blocks for a reader of that language.
+    pub fn get(&self, lang: Lang) -> &[Node] {
+        self.0.as_ref().map_or(&[], |both| &both[lang as usize])
+    }
+
+    /// The words alone, for a screen reader and the caption of a figure.
+    pub(super) fn plain(&self) -> Text {
+        Text::new(plain(self.get(Lang::En)), plain(self.get(Lang::Zh)))
+    }
+}
+
+/// The words of these nodes on one line.
+pub(super) fn plain(nodes: &[Node]) -> String {
+    fn write(nodes: &[Node], out: &mut String) {
+        for node in nodes {
+            match node {
+                Node::Text(text)
+                | Node::Code(text)
+                | Node::Server(text)
+                | Node::Term { word: text, .. } => out.push_str(text),
+                Node::CodeBlock(text) => out.extend([" ", text, " "]),
+                Node::Break => out.push(' '),
+                Node::Element(Element::Emphasis | Element::Strong | Element::Link(_), inner) => {
+                    write(inner, out);
+                }
+                Node::Element(_, inner) => {
+                    out.push(' ');
+                    write(inner, out);
+                    out.push(' ');
+                }
+            }
+        }
+    }
+    let mut out = String::new();
+    write(nodes, &mut out);
+    out.split_whitespace().collect::<Vec<_>>().join(" ")
+}
+
+/// Marks the names of servers, and each word of the glossary once.
+fn recognise(nodes: Vec<Node>, lang: Lang, explained: &mut BTreeSet<&'static str>) -> Vec<Node> {
+    let mut out = Vec::new();
+    for node in nodes {
+        match node {
+            Node::Text(text) => split(&text, lang, explained, &mut out),
+            // A word of the glossary is a button, which cannot stand inside a link.
+            Node::Element(kind, inner) if !matches!(kind, Element::Link(_)) => {
+                out.push(Node::Element(kind, recognise(inner, lang, explained)));
+            }
+            other => out.push(other),
+        }
+    }
+    out
+}
+
+fn split(text: &str, lang: Lang, explained: &mut BTreeSet<&'static str>, out: &mut Vec<Node>) {
+    let mut done = 0;
+    for (at, first) in text.char_indices() {
+        if at < done || !first.is_alphabetic() || continues_word(text, at) {
+            continue;
+        }
+        let rest = &text[at..];
+        let found = match server_at(rest) {
+            Some(name) => Some((name.len(), Node::Server(name.to_owned()))),
+            None => term_at(rest, lang)
+                .filter(|(_, line)| explained.insert(line))
+                .map(|(len, line)| {
+                    let word = rest[..len].to_owned();
+                    (len, Node::Term { word, line })
+                }),
+        };
+        if let Some((len, node)) = found {
+            out.extend((done < at).then(|| Node::Text(text[done..at].to_owned())));
+            out.push(node);
+            done = at + len;
+        }
+    }
+    out.extend((done < text.len()).then(|| Node::Text(text[done..].to_owned())));
+}
+
+/// Is this place in the middle of a Latin word or of a path? Chinese has no such boundaries.
+fn continues_word(text: &str, at: usize) -> bool {
+    let is_part = |c: char| c.is_ascii_alphanumeric() || "/_".contains(c);
+    text[..at].ends_with(is_part) && text[at..].starts_with(is_part)
+}
+
+fn server_at(text: &str) -> Option<&str> {
+    let digits = text
+        .strip_prefix('S')?
+        .bytes()
+        .take_while(u8::is_ascii_digit);
+    let len = 1 + digits.count();
+    ((2..=3).contains(&len) && !continues_word(text, len)).then(|| &text[..len])
+}
+
+/// The length of the longest word of the glossary with which the text begins, and its explanation.
+fn term_at(text: &str, lang: Lang) -> Option<(usize, &'static str)> {
+    let is_here = |form: &&str| {
+        // `SNAP` is a message, and "snap" is not.
+        let fits = |it: &str| it == *form || it.to_ascii_lowercase() == *form;
+        text.as_bytes()[0].eq_ignore_ascii_case(&form.as_bytes()[0])
+            && text.get(..form.len()).is_some_and(fits)
+            && !continues_word(text, form.len())
+    };
+    let found = TERMS.iter().flat_map(|term| {
+        let forms = term.words[lang as usize].split('|').filter(is_here);
+        forms.map(move |form| (form.len(), term.line[lang as usize]))
+    });
+    found.max()
+}

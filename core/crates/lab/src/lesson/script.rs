@@ -1,0 +1,68 @@
+//! The script of a Markdown lesson. Each of its lines remembers where it stands in the file.
+
+use super::problem::Problems;
+use zablab_script::scenario::{Program, ScriptError, parse};
+
+/// The parser stops at its first error, so each further one costs another pass.
+const ERRORS_MAX: usize = 20;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Script {
+    pub(super) lines: Vec<(u32, String)>,
+}
+
+impl Script {
+    /// Adds the lines of a block whose fence is on line `fence`.
+    pub(super) fn add_block(&mut self, fence: u32, text: &str) {
+        let lines = text.lines().map(str::to_owned);
+        self.lines.extend((fence + 1..).zip(lines));
+    }
+
+    pub(super) fn has_commands(&self) -> bool {
+        let mut lines = self.lines.iter().map(|(_, text)| text.trim_start());
+        lines.any(|it| !it.is_empty() && !it.starts_with('#'))
+    }
+
+    pub(super) fn text(&self) -> String {
+        let lines = self.lines.iter();
+        lines.flat_map(|(_, text)| [text, "\n"]).collect()
+    }
+
+    pub(super) fn line_in_file(&self, line: u32) -> u32 {
+        let found = self.lines.get((line as usize).saturating_sub(1));
+        found.or(self.lines.last()).map_or(1, |(line, _)| *line)
+    }
+
+    /// The program, with the lines of the file in its positions and in its error.
+    pub(super) fn program(&self) -> Result<Program, ScriptError> {
+        let mut program = parse(&self.text()).map_err(|mut error| {
+            error.at.line = self.line_in_file(error.at.line);
+            error
+        })?;
+        for line in &mut program.lines {
+            line.at.line = self.line_in_file(line.at.line);
+        }
+        Ok(program)
+    }
+
+    /// Reports every line that cannot be read, and empties it. Returns the program of the others, if they make one.
+    pub(super) fn parse_leniently(&mut self, problems: &mut Problems) -> Option<Program> {
+        for _ in 0..ERRORS_MAX {
+            let error = match parse(&self.text()) {
+                Ok(program) => return Some(program),
+                Err(error) => error,
+            };
+            problems.error(self.line_in_file(error.at.line), error.problem.text());
+            let at = (error.at.line as usize).saturating_sub(1);
+            let (_, text) = self.lines.get_mut(at)?;
+            let is_limit = matches!(
+                error.problem,
+                zablab_script::scenario::Problem::Limit { .. }
+            );
+            if std::mem::take(text).is_empty() || is_limit {
+                return None;
+            }
+        }
+        None
+    }
+}

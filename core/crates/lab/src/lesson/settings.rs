@@ -1,0 +1,114 @@
+//! The `key: value` lines of `lesson` and `task` blocks.
+
+use super::problem::Problems;
+use zablab_script::scenario::error::nearest;
+use zablab_store::base::Text;
+
+/// Where a block stands, which decides the keys that it may have.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Place {
+    Top,
+    Chapter,
+    Question,
+    Task,
+}
+
+impl Place {
+    const ALL: [Self; 4] = [Self::Top, Self::Chapter, Self::Question, Self::Task];
+
+    const fn keys(self) -> &'static [&'static str] {
+        match self {
+            Self::Top => &[
+                "format", "lang", "minutes", "words", "you", "name", "beside", "here", "there",
+            ],
+            Self::Chapter => &["button", "pace", "show"],
+            Self::Question => &["hint", "checked-at"],
+            Self::Task => &["from", "goal", "faults", "allow", "hint", "vary"],
+        }
+    }
+
+    fn description(self) -> Text {
+        match self {
+            Self::Top => text!("before the first chapter", "第一章之前"),
+            Self::Chapter => text!("below a ## heading", "## 标题之下"),
+            Self::Question => text!("below a ### question", "### 问题之下"),
+            Self::Task => text!("in a task block", "task 代码块中"),
+        }
+    }
+}
+
+#[derive(Debug)]
+pub(super) struct Setting {
+    pub(super) line: u32,
+    key: String,
+    /// What stands between the key and the colon: `b` in `name b: Colleague`.
+    pub(super) subject: String,
+    pub(super) value: String,
+}
+
+#[derive(Debug, Default)]
+pub(super) struct Settings(Vec<Setting>);
+
+impl Settings {
+    /// Adds the lines of a block whose fence is on line `fence`.
+    pub(super) fn read(&mut self, text: &str, fence: u32, place: Place, problems: &mut Problems) {
+        for (line, text) in (fence + 1..).zip(text.lines().map(str::trim)) {
+            if text.is_empty() || text.starts_with('#') {
+                continue;
+            }
+            let Some((head, value)) = text.split_once([':', '：']) else {
+                let what = text!(
+                    "This line is ignored. Write it as “key: value”.",
+                    "这一行被忽略了。请写成“键: 值”。"
+                );
+                problems.warn(line, what);
+                continue;
+            };
+            let (key, subject) = head.split_once(char::is_whitespace).unwrap_or((head, ""));
+            let key = key.to_lowercase();
+            if !place.keys().contains(&key.as_str()) {
+                problems.warn(line, unknown(&key, place));
+                continue;
+            }
+            let value = value.trim();
+            let unquoted = value.strip_prefix('"').and_then(|it| it.strip_suffix('"'));
+            self.0.push(Setting {
+                line,
+                key,
+                subject: subject.trim().to_owned(),
+                value: unquoted
+                    .filter(|it| !it.contains('"'))
+                    .unwrap_or(value)
+                    .to_owned(),
+            });
+        }
+    }
+
+    pub(super) fn all<'a>(&'a self, key: &'a str) -> impl Iterator<Item = &'a Setting> {
+        self.0.iter().filter(move |it| it.key == key)
+    }
+
+    pub(super) fn get<'a>(&'a self, key: &'a str) -> Option<&'a Setting> {
+        self.all(key).last()
+    }
+
+    /// The value of a key; empty if it is not set.
+    pub(super) fn value(&self, key: &str) -> String {
+        self.get(key).map(|it| it.value.clone()).unwrap_or_default()
+    }
+}
+
+fn unknown(key: &str, place: Place) -> Text {
+    if let Some(other) = Place::ALL.into_iter().find(|it| it.keys().contains(&key)) {
+        let place = other.description();
+        return text!("“{key}” is ignored here. It belongs {place}.", "“{key}”在这里无效，应写在{place}。"; key, place);
+    }
+    match nearest(key, place.keys().iter().copied()) {
+        Some(meant) => {
+            text!("There is no key “{key}”. Did you mean “{meant}”?", "没有“{key}”这个键，是不是“{meant}”？"; key, meant)
+        }
+        None => {
+            text!("There is no key “{key}”. Here you can use: {keys}.", "没有“{key}”这个键。这里可以用：{keys}。"; key, keys = Text::list(place.keys()))
+        }
+    }
+}

@@ -1,0 +1,95 @@
+//! A Markdown lesson on the command line: its files are read, and its problems are printed with their places.
+
+use std::fs::File;
+use std::io::Read;
+use std::path::{Path, PathBuf};
+
+use zablab_core::lab::lesson::{LESSON_BYTES_MAX, Lesson, LessonFiles, Problem};
+use zablab_core::scenario::decode;
+
+use super::output::Failure;
+
+/// Is it named like a Markdown file?
+pub fn is_markdown(path: &Path) -> bool {
+    let ending = path.extension().unwrap_or_default();
+    ["md", "markdown"]
+        .iter()
+        .any(|it| ending.eq_ignore_ascii_case(it))
+}
+
+/// A lesson file and the translation beside it.
+pub struct LessonPaths {
+    lesson: PathBuf,
+    translation: Option<PathBuf>,
+}
+
+impl LessonPaths {
+    /// Either file may be named, because `*.md` names both.
+    pub fn of(path: &Path) -> Self {
+        let (stem, ending) = (
+            path.with_extension(""),
+            path.extension().unwrap_or_default(),
+        );
+        let beside = |stem: &Path, middle: &str| {
+            let mut name = stem.as_os_str().to_owned();
+            name.push(middle);
+            name.push(ending);
+            Some(PathBuf::from(name)).filter(|it| it.is_file())
+        };
+        let is_translation = stem.extension().is_some_and(|it| it == "zh" || it == "en");
+        match beside(&stem.with_extension(""), ".").filter(|_| is_translation) {
+            Some(lesson) => Self {
+                lesson,
+                translation: Some(path.to_owned()),
+            },
+            None => Self {
+                lesson: path.to_owned(),
+                translation: beside(&stem, ".zh.").or_else(|| beside(&stem, ".en.")),
+            },
+        }
+    }
+
+    /// The file with the script.
+    pub fn lesson(&self) -> &Path {
+        &self.lesson
+    }
+
+    /// The texts of both files.
+    pub fn files(&self) -> Result<LessonFiles, Failure> {
+        Ok(LessonFiles {
+            lesson: text_of(&self.lesson)?,
+            translation: self.translation.as_deref().map(text_of).transpose()?,
+        })
+    }
+
+    /// The lesson, or all its problems as one failure.
+    pub fn read(&self) -> Result<Lesson, Failure> {
+        Lesson::read(self.files()?).map_err(|problems| {
+            let lines: Vec<String> = problems.iter().map(|it| self.describe(it)).collect();
+            Failure::Input(lines.join("\n"))
+        })
+    }
+
+    /// A problem as compilers print it, so that an editor can jump to its line.
+    pub fn describe(&self, problem: &Problem) -> String {
+        let translation = self.translation.as_ref().filter(|_| problem.in_translation);
+        let file = translation.unwrap_or(&self.lesson).display();
+        let kind = if problem.is_error { "error" } else { "warning" };
+        format!("{file}:{}: {kind}: {}", problem.line, problem.what.en)
+    }
+}
+
+fn text_of(path: &Path) -> Result<String, Failure> {
+    let failed = |what: String| Failure::Input(format!("{}: {what}", path.display()));
+    // UTF-16 takes twice the room, and two bytes for its byte order mark.
+    let (mut bytes, most) = (Vec::new(), 2 * LESSON_BYTES_MAX + 2);
+    let read = File::open(path).and_then(|it| it.take(most as u64 + 1).read_to_end(&mut bytes));
+    if read.map_err(|error| failed(error.to_string()))? > most {
+        let most = LESSON_BYTES_MAX / 1024;
+        return Err(failed(format!(
+            "this file is larger than {most} KiB; split it into several lessons"
+        )));
+    }
+    let text = decode(&bytes).map(|text| text.to_string());
+    text.ok_or_else(|| failed("this is no UTF-8 text; save it as UTF-8".to_owned()))
+}
