@@ -5,6 +5,7 @@ mod backup;
 mod datadirs;
 mod figure;
 mod layouts;
+mod lesson;
 mod oracle;
 mod program;
 mod real_servers;

@@ -12,6 +12,7 @@ mod seeds;
 
 use std::collections::BTreeMap;
 
+use zablab_core::lab::lesson::{Lesson, LessonFiles};
 use zablab_core::lab::{Anchor, Shared};
 use zablab_core::model::Zxid;
 use zablab_core::scenario::parse_bytes;
@@ -39,7 +40,7 @@ pub struct Parser {
 }
 
 /// All of them.
-pub const PARSERS: [Parser; 11] = [
+pub const PARSERS: [Parser; 12] = [
     Parser {
         name: "txn",
         run: |bytes| drop(decode_txn(bytes)),
@@ -101,6 +102,12 @@ pub const PARSERS: [Parser; 11] = [
         builds_trees: false,
     },
     Parser {
+        name: "lesson",
+        run: lesson,
+        repair: |_| {},
+        builds_trees: true,
+    },
+    Parser {
         name: "link",
         run: link,
         repair: |_| {},
@@ -123,6 +130,20 @@ pub fn memory_max(parser: &Parser, input: usize) -> usize {
 
 /// Windows onto a file, the state of gzip, and what every tree has.
 const WINDOW: usize = 512 << 10;
+
+/// A NUL parts the lesson from its translation.
+fn lesson(bytes: &[u8]) {
+    let text = String::from_utf8_lossy(bytes);
+    let mut files = text.splitn(2, '\0').map(str::to_owned);
+    let read = Lesson::read(LessonFiles {
+        lesson: files.next().unwrap_or_default(),
+        translation: files.next(),
+    });
+    match read {
+        Ok(lesson) => assert!(lesson.program().is_ok(), "an accepted script must parse"),
+        Err(problems) => assert!(problems.iter().any(|it| it.is_error)),
+    }
+}
 
 /// What stands behind `#` in an address: a run, and the name of a moment.
 fn link(bytes: &[u8]) {

@@ -36,6 +36,8 @@ b delete /a
 until quiet within=60s
 "#;
 
+const LESSON: &str = include_str!("../../../static/examples/two-disks.md");
+
 /// Inputs that a parser reads to the end.
 pub fn seeds(parser: &str) -> Vec<Vec<u8>> {
     let (disk, db) = run();
@@ -56,6 +58,7 @@ pub fn seeds(parser: &str) -> Vec<Vec<u8>> {
         "snapshot" => named("snapshot."),
         "snapshot-gz" => named("snapshot.").iter().map(|s| gzip(s)).collect(),
         "snapshot-snappy" => named("snapshot.").iter().map(|s| snappy(s)).collect(),
+        "lesson" => vec![LESSON.into(), format!("{LESSON}\0{LESSON}").into()],
         "stream" => vec![snapshot::stream(&db)],
         "epochs" => vec![
             b"11".to_vec(),
