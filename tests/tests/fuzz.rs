@@ -18,12 +18,18 @@ mod native {
         for parser in PARSERS {
             let mut mutator = Mutator::new(7, seeds(parser.name));
             let mut worst = 0;
-            for n in 0..INPUTS {
+            // A lesson goes through Markdown and several passes of the script parser, and takes far longer than the others.
+            let inputs = if parser.name == "lesson" {
+                INPUTS / 20
+            } else {
+                INPUTS
+            };
+            for n in 0..inputs {
                 let input = mutator.next_input(parser.repair);
                 worst = worst.max(one(&parser, n, &input));
             }
             println!(
-                "{}: {INPUTS} inputs, at most {worst} bytes over the input",
+                "{}: {inputs} inputs, at most {worst} bytes over the input",
                 parser.name
             );
         }
