@@ -4,7 +4,8 @@ use serde_json::json;
 use zablab_tests::browser::{View, in_browser};
 use zablab_tests::released::Release;
 
-use super::{branches, open_at, step};
+use super::story::without_motion;
+use super::{assert_sound, branches, open_at, step, wait_for_state};
 
 const IDLE: &str = "document.querySelector('[data-kind=progress]') === null";
 
@@ -41,5 +42,26 @@ fn a_released_saved_run_comes_back_after_a_reload() {
         page.wait_until(IDLE).await;
         assert_eq!(branches(&page).await, 2);
         page.assert_console_clean().await;
+    });
+}
+
+#[test]
+fn one_press_cuts_or_restores_the_power_in_the_sandbox_and_in_free_play() {
+    in_browser(async |site, browser| {
+        for (query, hash, view) in [
+            ("s=sandbox-5&ui=story", "", View::sized(390, 664)),
+            ("s=happy-path&ui=story", "at=beat:end", View::default()),
+        ] {
+            let view = without_motion(view);
+            let page = browser.open(&site.page(), query, hash, &view).await;
+            if hash == "at=beat:end" {
+                page.press("next", "story").await;
+            }
+            for state in ["down", "following"] {
+                page.press("power", "S1").await;
+                wait_for_state(&page, "S1", state).await;
+            }
+            assert_sound(&page, &site).await;
+        }
     });
 }

@@ -8,10 +8,12 @@ use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, Node};
 use yew::prelude::*;
-use zablab_lab::{Action, Lab};
+use zablab_lab::{Action, Lab, ServerId, ToolButton};
+use zablab_view::inspect::Operation;
 use zablab_view::stage::{Animation, Area, Pressable};
 use zablab_view::{Lang, Target};
 
+use super::XHTML;
 use super::menu::{Choice, StageMenu};
 use crate::desk::use_desk;
 use crate::focus::focus;
@@ -32,6 +34,7 @@ crate::words::words! {
 #[derive(PartialEq)]
 pub(super) struct Layout {
     things: Vec<Pressable>,
+    power_buttons: Vec<(ServerId, (f32, f32))>,
     is_small: bool,
 }
 
@@ -53,8 +56,13 @@ impl Layout {
             };
             it.knob = it.knob.map(|(x, y)| (x * zoom, y * zoom));
         }
+        let mut power_buttons = animation.power_buttons();
+        for (_, (x, y)) in &mut power_buttons {
+            (*x, *y) = (*x * zoom, *y * zoom);
+        }
         Self {
             things,
+            power_buttons,
             is_small: width < 900 || height < 440,
         }
     }
@@ -65,6 +73,8 @@ impl Layout {
 pub(super) struct Props {
     pub(super) lab: LabHandle<u64>,
     pub(super) layout: Rc<Layout>,
+    /// The power buttons, which need no menu.
+    pub(super) tools: Vec<ToolButton>,
 }
 
 /// A menu that is open.
@@ -205,12 +215,30 @@ pub(super) fn Hands(props: &Props) -> Html {
             </g>
         }
     };
+    let power = |(server, (x, y)): &(ServerId, (f32, f32))| {
+        let tool = props.tools.iter().find(|it| it.server == *server)?;
+        let operation = Operation::Do(tool.command.clone());
+        let onclick = desk.act.reform(move |_| Action::Act {
+            operation: operation.clone(),
+            watch,
+        });
+        let size = if props.layout.is_small { LEAST } else { 32.0 };
+        let label = tool.label.get(desk.lang);
+        // It is no Tab stop, because the first line of the server's menu does the same.
+        Some(html! {
+            <foreignObject key={server.0} x={whole(x - size / 2.0)} y={whole(y - size / 2.0)} width={whole(size)} height={whole(size)}>
+                <button xmlns={XHTML} type="button" class="power-knob" tabindex="-1" {onclick} title={label.to_owned()} aria-label={format!("{label} {server}")}
+                    data-kind={tool.tool.word()} data-id={server.to_string()}>{ Icon::Power.html() }</button>
+            </foreignObject>
+        })
+    };
     html! {
         <div class={classes!("hands", playing.then_some("in-motion"))} ref={root.clone()}>
             <svg role="toolbar" aria-label={Word::Things.get(desk.lang)} {onkeydown}>
                 <g>{ for things.iter().filter_map(reach) }</g>
                 <g>{ for things.iter().enumerate().map(button) }</g>
             </svg>
+            <svg role="none">{ for props.layout.power_buttons.iter().filter_map(power) }</svg>
             if let Some((it, menu)) = opened.zip((*menu).clone()) {
                 <StageMenu key={it.id.clone()} {menu} beside={it.area} stage={root} {on_choice} />
             }

@@ -8,6 +8,7 @@ use zablab_view::Lang;
 use zablab_view::inspect::{Menu, MenuRow, Operation, Press};
 use zablab_view::stage::Area;
 
+use super::XHTML;
 use super::hands::whole;
 use crate::desk::{Layout, use_desk, window_size};
 use crate::focus::{find_all, focus};
@@ -15,7 +16,6 @@ use crate::icon::{Icon, icon_button};
 use crate::popover::on_key;
 use crate::projector;
 
-const XHTML: &str = "http://www.w3.org/1999/xhtml";
 /// The measures of `static/hands.css`, in pixels. A menu that turns out higher scrolls.
 const WIDTH: f32 = 350.0;
 const HEAD: f32 = 76.0;

@@ -27,6 +27,8 @@ use drawing::Drawing;
 pub(crate) use drawing::Stages;
 use hands::{Hands, Layout};
 
+const XHTML: &str = "http://www.w3.org/1999/xhtml";
+
 /// Properties of [`Stage`].
 #[derive(Properties)]
 pub(crate) struct Props {
@@ -111,7 +113,7 @@ impl Component for Stage {
             <div class="stage-box" ref={self.frame.clone()}>
                 <svg class="stage" ref={self.svg.clone()} role="img" aria-label={props.label.clone()} data-kind="stage"></svg>
                 { tools::buttons(props, &self.view_box, &self.areas) }
-                if let Some((lab, layout)) = props.hands.clone().zip(self.pressables.clone()) { <Hands {lab} {layout} /> }
+                if let Some((lab, layout)) = props.hands.clone().zip(self.pressables.clone()) { <Hands {lab} {layout} tools={props.tools.clone()} /> }
                 <div class="sr">{ table(&props.shot, props.lang) }</div>
             </div>
         }

@@ -8,12 +8,10 @@ use zablab_lab::{ServerId, Tool, ToolButton};
 use zablab_view::Lang;
 use zablab_view::stage::Area;
 
-use super::Props;
+use super::{Props, XHTML};
 use crate::app::Tell;
 use crate::icon::Icon;
 use crate::words::label_width;
-
-const XHTML: &str = "http://www.w3.org/1999/xhtml";
 
 pub(super) fn buttons(props: &Props, view_box: &str, areas: &[(ServerId, Area)]) -> Html {
     if props.tools.is_empty() || areas.is_empty() {

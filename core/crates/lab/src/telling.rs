@@ -169,7 +169,7 @@ impl Lab {
             plays,
             writes: is_sandbox && serves,
             has_hands,
-            tool_buttons: if plays && !has_hands {
+            tool_buttons: if plays {
                 self.tool_buttons()
             } else {
                 Vec::new()

@@ -266,3 +266,24 @@ fn the_console_gets_its_answer_while_the_stage_is_shown() {
     let shown = format!("{:?}", lab.console());
     assert!(shown.contains("Created /typed"), "{shown}");
 }
+
+#[test]
+fn every_server_has_a_power_button_that_covers_no_knob() {
+    for id in ["sandbox-3", "sandbox-5"] {
+        let lab = Lab::open_story(Some(id));
+        let servers = lab.frame().servers.len();
+        let tools = lab.telling().tool_buttons;
+        assert_eq!(tools.len(), servers);
+        assert!(tools.iter().all(|it| it.tool == Tool::Power));
+        for (width, height) in [(1_220, 600), (696, 316), (374, 400)] {
+            let shot = lab.shot().expect("a stage");
+            let animation = shot.animation(width, height, Lang::En);
+            let buttons = animation.power_buttons();
+            assert_eq!(buttons.len(), servers);
+            for (x, y) in animation.pressables().iter().filter_map(|it| it.knob) {
+                let is_apart = |(_, at): &(_, (f32, f32))| (at.0 - x).hypot(at.1 - y) >= 24.0;
+                assert!(buttons.iter().all(is_apart), "{id} {width}: {x} {y}");
+            }
+        }
+    }
+}

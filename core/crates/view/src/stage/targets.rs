@@ -1,6 +1,7 @@
 //! What can be pressed in a picture, and where. It is read off the marks at rest and the wires.
 
 use super::animation::Animation;
+use super::columns::Column;
 use super::geometry::{Area, Point, area, point, within};
 use super::marks::Mark;
 use crate::{Lang, Target};
@@ -54,6 +55,16 @@ impl Animation {
         all
     }
 
+    /// The middle of each server's power button: opposite its knob, or on top of its disk where it is too narrow for that.
+    pub fn power_buttons(&self) -> Vec<(ServerId, (f32, f32))> {
+        let place = |column: &Column| match beside_token(column) {
+            Some((x, y)) => point(column.middle() - x, self.plan.memory_top + y),
+            None => point(column.middle(), self.plan.disk_top),
+        };
+        let columns = self.columns.servers.iter();
+        columns.map(|it| (it.id, self.inside(place(it)))).collect()
+    }
+
     fn pressable(&self, mark: &Mark) -> Option<Pressable> {
         let (own, lang) = (mark.area, self.plan.lang);
         let Some((kind, id, state)) = &mark.data else {
@@ -65,13 +76,10 @@ impl Animation {
                 let column = self.columns.server(server)?;
                 let height = self.plan.disk_bottom + self.plan.metrics.rim - own.y;
                 let whole = area(column.x, own.y, column.width, height);
-                let knob = match column.width >= own.width * 1.7 {
-                    true => point(
-                        own.right() + own.width * 0.12,
-                        own.bottom() - own.height * 0.2,
-                    ),
+                let knob = match beside_token(column) {
+                    Some((x, y)) => point(column.middle() + x, self.plan.memory_top + y),
                     // A narrow server has no room beside its token, and its role stands below it.
-                    false => point(
+                    None => point(
                         column.middle(),
                         whole.bottom() + self.plan.metrics.tag * 0.2,
                     ),
@@ -154,6 +162,11 @@ impl Animation {
             within(knob.y, edge, self.plan.height - edge),
         )
     }
+}
+
+/// How far a knob lies from the middle of a server's token, if there is room beside that.
+fn beside_token(column: &Column) -> Option<(f32, f32)> {
+    (column.width >= column.token * 1.7).then_some((column.token * 0.62, column.token * 0.3))
 }
 
 fn around_both(one: Area, other: Area) -> Area {
