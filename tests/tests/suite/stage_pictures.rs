@@ -172,3 +172,18 @@ fn a_broken_guarantee_has_one_marker_and_none_before_a_question() {
             .all(|it| it.marks("cause").count() == 0)
     );
 }
+
+#[test]
+fn the_stage_and_the_table_give_a_backup_the_same_progress() {
+    let (mut lab, mut compared) = (Lab::open_story(Some("point-in-time")), 0);
+    while super::stage::forward(&mut lab) {
+        let shot = lab.shot().expect("it tells a story");
+        let picture = shot.animation(1220, 600, Lang::En).at(u32::MAX).to_svg("");
+        for percent in lab.frame().backups.iter().filter_map(|it| it.percent) {
+            assert!(percent < 100, "{}", shot.line.en);
+            assert!(picture.contains(&format!("{percent} %")), "{}", shot.line.en);
+            compared += 1;
+        }
+    }
+    assert!(compared > 1);
+}

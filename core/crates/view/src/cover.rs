@@ -125,12 +125,14 @@ pub(super) fn backups(world: &World) -> Vec<BackupView> {
         .collect()
 }
 
+/// How many hundredths of a backup are copied. One that is not whole stays below 100, since its source may have grown.
+pub fn percent_copied(done: u64, all: u64) -> u8 {
+    (done.saturating_mul(100) / all.max(1)).min(99) as u8
+}
+
 fn percent(backup: &Backup) -> Option<u8> {
     match backup.manifest.state {
-        State::Taking { done, all } => {
-            let part = (done * 100).checked_div(all.max(done)).unwrap_or(0);
-            Some(u8::try_from(part).unwrap_or(100))
-        }
+        State::Taking { done, all } => Some(percent_copied(done, all)),
         State::Whole | State::Broken(_) => None,
     }
 }

@@ -3,6 +3,7 @@
 use zablab_lab::ServerId;
 use zablab_lab::drill::{Outcome, Plan, Standing, TreeChange, Variation};
 use zablab_view::Lang;
+use zablab_view::cover::percent_copied;
 use zablab_view::frame::{GapView, Role, Zx};
 use zablab_view::vault::{
     BackupKind, PolicyView, RecoveryView, RestoringView, ShipView, VaultBackup, VaultView,
@@ -362,9 +363,10 @@ pub(super) fn extent(lang: Lang, backup: &VaultBackup) -> String {
 
 /// `12,288 of 41,890 B`.
 pub(super) fn copied(lang: Lang, done: u64, all: u64) -> String {
-    let Some(percent) = (done * 100).checked_div(all) else {
+    if all == 0 {
         return lang.pick("starting", "正在开始").to_owned();
-    };
+    }
+    let percent = percent_copied(done, all);
     let (done, all) = (grouped(done), grouped(all));
     say!(lang, "{done} of {all} B, {percent} %", "{done}/{all} B，{percent} %"; done, all, percent)
 }

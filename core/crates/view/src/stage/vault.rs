@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use crate::cover::percent_copied;
 use crate::writes::{WriteId, Writes};
 use zablab_sim::world::vault::{self, BackupKind, Declared, Work};
 use zablab_sim::world::{Cause, Command, Outcome, Step, VaultEvent};
@@ -38,8 +39,8 @@ pub(super) struct Backup {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Status {
     /// So many percent are copied.
-    Copying(u64),
-    Stopped(u64),
+    Copying(u8),
+    Stopped(u8),
     /// It will never be complete.
     Broken,
     Complete,
@@ -224,13 +225,12 @@ fn events(steps: &[Step]) -> impl Iterator<Item = &VaultEvent> {
 
 /// How a backup stands by itself.
 fn status(backup: &vault::Backup) -> Status {
-    let percent = |done: u64, all: u64| (done.saturating_mul(100) / all.max(1)).min(99);
     match (&backup.manifest.state, &backup.work) {
         (State::Broken(_), _) => Status::Broken,
-        (State::Taking { .. }, Work::Running(job)) => {
-            Status::Copying(percent(job.progress().0, job.progress().1))
+        (State::Taking { done, all }, Work::Running(_)) => {
+            Status::Copying(percent_copied(*done, *all))
         }
-        (State::Taking { done, all }, _) => Status::Stopped(percent(*done, *all)),
+        (State::Taking { done, all }, _) => Status::Stopped(percent_copied(*done, *all)),
         (State::Whole, _) if backup.judged.is_some() && backup.counts() => Status::Verified,
         (State::Whole, _) => Status::Complete,
     }
