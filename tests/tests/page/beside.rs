@@ -156,3 +156,25 @@ fn two_tables_leave_room_for_the_time_diagram_and_one_guarantee_is_red() {
         assert_sound(&page, &site).await;
     });
 }
+
+#[test]
+fn a_small_phone_shows_one_run_at_a_time_in_type_that_can_be_read() {
+    in_browser(async |site, browser| {
+        let view = View::sized(390, 664);
+        let page = browser
+            .open(&site.page(), "s=all-must-agree", "", &view)
+            .await;
+        for (shown, hidden) in [("there", "here"), ("here", "there")] {
+            page.press("show-half", shown).await;
+            let stage =
+                |id| format!("document.querySelector('[data-kind=half][data-id={id}] .stage')");
+            let (shown, hidden) = (stage(shown), stage(hidden));
+            page.wait_until(&format!(
+                "{hidden}.clientWidth === 0 && {shown}.querySelector('text') !== null
+                    && {shown}.clientWidth >= {shown}.viewBox.baseVal.width"
+            ))
+            .await;
+        }
+        page.assert_accessible().await;
+    });
+}

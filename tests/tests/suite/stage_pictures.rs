@@ -187,3 +187,21 @@ fn the_stage_and_the_table_give_a_backup_the_same_progress() {
     }
     assert!(compared > 1);
 }
+
+#[test]
+fn a_write_that_one_log_skips_keeps_its_row_in_a_low_box() {
+    let mut lab = Lab::open_story(Some("queue-writes-on"));
+    while !lab.is_asking() {
+        assert!(super::stage::forward(&mut lab));
+    }
+    let shot = lab.shot().expect("it tells a story");
+    for (width, height) in [(378, 220), (344, 280)] {
+        let picture = shot.animation(width, height, Lang::En).at(u32::MAX);
+        let own = picture.groups.iter().filter(|it| it.key.starts_with("S2/"));
+        let drawn: String = own.map(|it| &*it.content).collect();
+        assert!(
+            drawn.contains(">e1·4<") && drawn.contains(">e2·1<"),
+            "{drawn}"
+        );
+    }
+}

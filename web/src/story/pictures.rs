@@ -39,19 +39,45 @@ pub(crate) fn pictures(
     let Some(beside) = beside else {
         return html! { <div class="pictures">{ here }</div> };
     };
+    let names = [&beside.here, &beside.there].map(|it| it.get(lang).to_owned());
+    let parting = beside
+        .parting
+        .map(|it| say::first_difference(lang, &seconds(it.after_us)));
+    let there = stage(beside.shot.clone(), Vec::new(), None);
+    html! { <Halves {names} {parting} {here} {there} /> }
+}
+
+#[derive(PartialEq, Properties)]
+struct HalvesProps {
+    names: [String; 2],
+    /// When the runs first differ.
+    parting: Option<String>,
+    here: Html,
+    there: Html,
+}
+
+/// Two stages. Where only one can be read at a time, the style sheet shows a switch and hides the other.
+#[component]
+fn Halves(props: &HalvesProps) -> Html {
+    let chosen = use_state_eq(|| "here");
+    let [here, there] = &props.names;
+    let choice = |id: &'static str, name: &String| {
+        let onclick = callback!([chosen], move |_: MouseEvent| chosen.set(id));
+        html! { <button type="button" aria-pressed={(*chosen == id).to_string()} {onclick} data-kind="show-half" data-id={id}>{ name }</button> }
+    };
+    let class = |id: &str| classes!("half", (*chosen != id).then_some("unchosen"));
     html! {
         <div class="pictures side-by-side">
-            <div class="half" data-kind="half" data-id="here">
-                <div class="half-name"><h2>{ beside.here.get(lang) }</h2></div>
-                { here }
+            <div class="conf half-switch">{ choice("here", here) }{ choice("there", there) }</div>
+            <div class={class("here")} data-kind="half" data-id="here">
+                <div class="half-name"><h2>{ here }</h2></div>
+                { props.here.clone() }
             </div>
-            <div class="half" data-kind="half" data-id="there">
-                <div class="half-name"><h2>{ beside.there.get(lang) }</h2>
-                    if let Some(parting) = beside.parting {
-                        <b class="parting" data-kind="parting">{ say::first_difference(lang, &seconds(parting.after_us)) }</b>
-                    }
+            <div class={class("there")} data-kind="half" data-id="there">
+                <div class="half-name"><h2>{ there }</h2>
+                    if let Some(parting) = &props.parting { <b class="parting" data-kind="parting">{ parting }</b> }
                 </div>
-                { stage(beside.shot.clone(), Vec::new(), None) }
+                { props.there.clone() }
             </div>
         </div>
     }

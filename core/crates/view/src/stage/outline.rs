@@ -36,6 +36,8 @@ pub(crate) struct Outline {
     /// Records up to this one were old when the story began.
     pub(super) settled: Zxid,
     pub(super) rows: usize,
+    /// The rows that even the lowest box keeps. A gap in a log shows only between two others.
+    pub(super) least_rows: usize,
     pub(super) lanes: usize,
     pub(super) has_snapshots: bool,
     pub(super) has_epochs: bool,
@@ -118,7 +120,8 @@ impl Outline {
             criteria: Criterion::order(config.switches),
             patience: config.tick.times(u64::from(config.sync_limit)),
             settled: settled(&scenes[0]),
-            rows: 1,
+            rows: 2,
+            least_rows: 2,
             lanes: scenes
                 .iter()
                 .map(|it| lanes_needed(&it.sends, &order))
@@ -160,16 +163,20 @@ impl Outline {
             own.any(|it| it.server.is_some_and(|server| Some(&server) != nearest))
         };
         outline.has_far_clients = outline.clients.iter().any(is_far);
-        let rows = scenes
-            .iter()
-            .map(|it| Rows::of(it, &outline, ROWS_MAX).len());
-        outline.rows = rows.fold(2, usize::max);
+        for scene in scenes {
+            let rows = Rows::of(scene, &outline, ROWS_MAX);
+            outline.rows = outline.rows.max(rows.len());
+            if rows.has_gap {
+                outline.least_rows = 3;
+            }
+        }
         outline
     }
 
     /// Makes room for whatever another run needs, so that the rows of both are level.
     pub(super) fn make_room_for(&mut self, other: &Self) {
         (self.rows, self.lanes) = (self.rows.max(other.rows), self.lanes.max(other.lanes));
+        self.least_rows = self.least_rows.max(other.least_rows);
         self.has_snapshots |= other.has_snapshots;
         self.has_epochs |= other.has_epochs;
         self.has_comparisons |= other.has_comparisons;

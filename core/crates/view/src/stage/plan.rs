@@ -240,7 +240,7 @@ impl Plan {
                 () if own_lane > 0 => own_lane = 0,
                 () if lanes > 1 => lanes = 1,
                 () if memory > least_memory => memory = least_memory,
-                () if rows > 2 => rows -= 1,
+                () if rows > outline.least_rows => rows -= 1,
                 () => break,
             }
         }

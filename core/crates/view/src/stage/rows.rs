@@ -37,6 +37,8 @@ pub(super) struct Rows {
     rows: Vec<Row>,
     /// The row of each write that the story names, where it has one.
     pub(super) named: Vec<Option<usize>>,
+    /// Some log skips one of those writes and goes on above it.
+    pub(super) has_gap: bool,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -60,6 +62,7 @@ impl Rows {
             heights: heights(scene, &logs, outline),
             rows: Vec::new(),
             named: Vec::new(),
+            has_gap: false,
         };
         let top = rows
             .heights
@@ -72,6 +75,7 @@ impl Rows {
             rows.weigh(scene, outline, (server, log), 1 << place);
         }
         let named = rows.place_named(scene, outline);
+        rows.has_gap = named.iter().flatten().any(|it| rows.is_skipped(*it));
         rows.join(most);
         rows.named = named.into_iter().map(|it| Some(rows.row_at(it?))).collect();
         rows
@@ -125,6 +129,12 @@ impl Rows {
 
     fn row_at(&self, height: usize) -> usize {
         self.rows.partition_point(|row| row.top < height)
+    }
+
+    /// This holds only before rows are joined.
+    fn is_skipped(&self, height: usize) -> bool {
+        let holders = |at: usize| self.rows.get(at).map_or(0, |it| it.holders.0);
+        height > 0 && holders(height - 1) & holders(height + 1) & !holders(height) != 0
     }
 
     fn weigh(
