@@ -205,3 +205,23 @@ fn a_write_that_one_log_skips_keeps_its_row_in_a_low_box() {
         );
     }
 }
+
+#[test]
+fn a_wipe_is_blamed_only_until_the_disk_gets_a_backup() {
+    let shipped = scenario("admin-restore-shipped");
+    let wiped = "A guarantee broke because this disk was wiped";
+    assert!(!shipped.iter().any(|it| it.says("cause", wiped)));
+    let inexact = "No longer guaranteed: “a restore is exact”";
+    assert!(shipped.last().is_some_and(|it| it.says("cause", inexact)));
+    let end = scenario("admin-restore-corrected")
+        .pop()
+        .expect("it has moves");
+    assert_eq!(end.states("cause"), ["cause earlier"]);
+    let elsewhere = scenario("restored-elsewhere");
+    let left_out = "A guarantee broke because the restore left this disk empty";
+    assert!(elsewhere.iter().any(|it| it.says("cause", left_out)));
+    assert_ne!(
+        elsewhere[elsewhere.len() - 1].states("cause"),
+        ["cause broken"]
+    );
+}

@@ -2,19 +2,22 @@
 //!
 //! One fault usually breaks several properties, one after the other. The picture marks the disk that the checker blames, or
 //! else the server that broke the first property. It does so only once one of the six guarantees is broken: to empty a damaged
-//! disk lowers its epoch, which breaks an inner invariant, and is the right repair all the same.
+//! disk lowers its epoch, which breaks an inner invariant, and is the right repair all the same. A wiped disk is marked only
+//! until a backup is put on it; then the next broken guarantee takes its place.
 
 use crate::{Text, guarantee};
 use zablab_sim::check::assumption::{BrokenAssumption, Damage, DamageKind};
-use zablab_sim::check::verdict::{LAMPS, Violation};
+use zablab_sim::check::verdict::{LAMPS, Property, Violation};
 use zablab_sim::history::Timeline;
-use zablab_sim::world::Actor;
-use zablab_store::base::ServerId;
+use zablab_sim::world::{Actor, Command};
+use zablab_store::base::{Order, ServerId};
 
 #[derive(Clone, Debug)]
 pub(super) struct Cause {
     /// It is shown once the run has made so many steps.
     pub(super) steps: u64,
+    /// The step that puts a backup on the wiped disk that is blamed.
+    refilled: Option<u64>,
     /// The server whose disk is blamed, or else the one that broke the first property.
     pub(super) server: Option<ServerId>,
     pub(super) is_disk: bool,
@@ -23,12 +26,59 @@ pub(super) struct Cause {
 }
 
 impl Cause {
-    pub(super) fn of(timeline: &Timeline) -> Option<Self> {
-        let violations = || timeline.monitor().verdicts().violations();
-        let is_promised = |it: &&Violation| LAMPS.iter().any(|(_, own)| *own == it.property);
-        let broken = violations().filter(is_promised).min_by_key(|it| it.at)?;
+    /// One for each guarantee that breaks, in that order.
+    pub(super) fn all(timeline: &Timeline) -> Vec<Self> {
+        let mut violations: Vec<_> = timeline.monitor().verdicts().violations().collect();
+        violations.order_by_key(|it| it.at);
+        let mut causes = Vec::new();
+        for broken in &violations {
+            let is_promised = LAMPS.iter().any(|(_, it)| *it == broken.property);
+            match causes.is_empty() {
+                true if is_promised => causes.push(Self::of(timeline, broken, violations[0])),
+                // A restore that fails to repair the damage is a cause of its own.
+                false if is_promised || broken.property == Property::S20 => {
+                    causes.push(Self::of(timeline, broken, broken));
+                }
+                _ => {}
+            }
+        }
+        causes
+    }
+
+    /// The first cause that still holds after so many steps, or else the first of all.
+    pub(super) fn shown(all: &[Self], steps: u64) -> Option<&Self> {
+        let mut begun = all.iter().filter(|it| it.steps <= steps);
+        let first = begun.clone().next();
+        begun.find(|it| !it.is_past(steps)).or(first)
+    }
+
+    pub(super) fn is_past(&self, steps: u64) -> bool {
+        self.refilled.is_some_and(|it| it < steps)
+    }
+
+    /// Without a disk to blame, it points to the server that caused `first`.
+    fn of(timeline: &Timeline, broken: &Violation, first: &Violation) -> Self {
         let damage = broken.assumption.as_ref().and_then(damage);
-        let texts = match damage.map(|it| happened(it.kind)) {
+        let wipe = damage.filter(|it| it.kind == DamageKind::Wiped);
+        let restores = || {
+            let commands = timeline.recording().commands.iter();
+            let later = commands.filter(|it| wipe.is_some_and(|wipe| wipe.at.0 < it.at_step));
+            later.filter_map(|it| match &*it.command {
+                Command::Copy { to, .. } | Command::AdminRestore { to, .. } => {
+                    Some((it.at_step, wipe?.server == *to))
+                }
+                _ => None,
+            })
+        };
+        let refilled = restores().find(|(_, is_here)| *is_here).map(|(at, _)| at);
+        let what = match restores().any(|(at, _)| at < broken.at.0) {
+            true => Some(text!(
+                "the restore left this disk empty",
+                "还原时漏掉了这块空磁盘"
+            )),
+            false => damage.map(|it| happened(it.kind)),
+        };
+        let texts = match what {
             Some(what) => vec![
                 text!("A guarantee broke because {what}", "保证被破坏，因为{what}"; what),
                 text!("Cause: {what}", "原因：{what}"; what),
@@ -41,17 +91,17 @@ impl Cause {
                 ]
             }
         };
-        let first = violations().min_by_key(|it| it.at)?;
         let actor = match timeline.index(first.at.0).map(|it| it.actor) {
             Some(Actor::Server(id)) => Some(id),
             _ => None,
         };
-        Some(Self {
+        Self {
             steps: broken.at.0 + 1,
+            refilled,
             server: damage.map(|it| it.server).or(actor),
             is_disk: damage.is_some(),
             texts,
-        })
+        }
     }
 }
 

@@ -51,7 +51,7 @@ pub(crate) struct Outline {
     pub(super) has_store: bool,
     /// A leader ends a session for its silence.
     pub(super) has_expiry: bool,
-    pub(super) cause: Option<Cause>,
+    pub(super) causes: Vec<Cause>,
     /// Something needs the room below the disks: files that travel, or the flag of a cause.
     pub(super) has_footer: bool,
     /// Some client uses a server that does not stand next to it.
@@ -106,8 +106,8 @@ impl Outline {
         let recovers = activities().any(|it| it.disk_work == Some(DiskWork::EndsRecovery));
         let backups = states().map(|it| it.vault.backups.len()).max();
         let backups = backups.filter(|it| *it > 0 || story.shows_vault);
-        let cause = (!story.is_bare).then(|| Cause::of(timeline)).flatten();
-        let cause = cause.filter(|it| it.steps <= span.end);
+        let mut causes = Cause::all(timeline);
+        causes.retain(|it| !story.is_bare && it.steps <= span.end);
         let mut outline = Self {
             clients: clients(
                 scenes,
@@ -141,8 +141,8 @@ impl Outline {
             backups,
             has_store: states().any(|it| it.store.is_some()),
             has_expiry: activities().any(|it| !it.expires.is_empty()),
-            has_footer: backups.is_some() || cause.is_some(),
-            cause,
+            has_footer: backups.is_some() || !causes.is_empty(),
+            causes,
             has_far_clients: false,
             only_epoch: first_epoch.filter(|first| epochs.all(|it| it == *first)),
             order,

@@ -16,8 +16,7 @@ impl Sheet<'_> {
         if overlay.bracket.is_some() || self.plan.buttons > 0.0 {
             return false;
         }
-        let is_shown =
-            |it: &&Cause| it.steps <= self.scene.steps && !overlay.asks && !overlay.asks_later;
+        let cause = Cause::shown(&self.outline.causes, self.scene.steps);
         let (first, last) = self.columns.extent();
         if !self.scene.transfers.is_empty() {
             self.transfers();
@@ -28,7 +27,7 @@ impl Sheet<'_> {
                 false => ("hue-copy", "running"),
             };
             self.flag(("restore", state), (first + last) / 2.0, &texts, hue);
-        } else if let Some(cause) = self.outline.cause.as_ref().filter(is_shown) {
+        } else if let Some(cause) = cause.filter(|_| !overlay.asks && !overlay.asks_later) {
             self.cause(cause);
         } else {
             return false;
@@ -58,20 +57,33 @@ impl Sheet<'_> {
     fn cause(&mut self, cause: &Cause) {
         let (plan, m) = (self.plan, self.plan.metrics);
         let (first, last) = self.columns.extent();
-        if self.overlay.is_safe_again {
-            let texts = [
-                plan.lang.pick(
-                    "Committed writes were in danger, and are safe again",
-                    "已提交的写入曾有危险，现在又安全了",
-                ),
-                plan.lang.pick("Safe again", "又安全了"),
-            ];
-            return self.flag(
-                ("cause", "over"),
-                (first + last) / 2.0,
-                &texts.map(str::to_owned),
-                "hue-slate",
-            );
+        let lang = plan.lang;
+        let over = match () {
+            () if self.overlay.is_safe_again => Some((
+                "over",
+                [
+                    lang.pick(
+                        "Committed writes were in danger, and are safe again",
+                        "已提交的写入曾有危险，现在又安全了",
+                    ),
+                    lang.pick("Safe again", "又安全了"),
+                ],
+            )),
+            () if cause.is_past(self.scene.steps) => Some((
+                "earlier",
+                [
+                    lang.pick(
+                        "A guarantee broke before this restore",
+                        "保证在这次还原之前就已被破坏",
+                    ),
+                    lang.pick("Broken earlier", "此前已被破坏"),
+                ],
+            )),
+            () => None,
+        };
+        if let Some((state, texts)) = over {
+            let texts = texts.map(str::to_owned);
+            return self.flag(("cause", state), (first + last) / 2.0, &texts, "hue-slate");
         }
         let column = cause.server.and_then(|it| self.columns.server(it));
         if let Some(column) = column {
