@@ -138,15 +138,20 @@ fn the_second_run_shows_its_own_messages() {
 #[test]
 fn two_tables_leave_room_for_the_time_diagram_and_one_guarantee_is_red() {
     in_browser(async |site, browser| {
-        let (query, view) = ("s=queued-history&ui=full", View::sized(1440, 900));
-        let page = browser
-            .switch(&site.page(), query, "at=beat:back", &view)
+        let open = async |width, height| {
+            let (query, view) = ("s=queued-history&ui=full", View::sized(width, height));
+            let page = browser
+                .switch(&site.page(), query, "at=beat:back", &view)
+                .await;
+            page.wait_until(
+                "document.querySelector('.time')?.getBoundingClientRect().bottom
+                    <= document.querySelector('.transport').getBoundingClientRect().top + 1",
+            )
             .await;
-        page.wait_until(
-            "document.querySelector('.time')?.getBoundingClientRect().bottom
-                <= document.querySelector('.transport').getBoundingClientRect().top + 1",
-        )
-        .await;
+            page
+        };
+        open(1280, 800).await;
+        let page = open(1440, 900).await;
         let broken = "[data-kind=lamp][data-state=bad]";
         assert_eq!(page.count(broken).await, 3);
         page.press("popover", "guarantees").await;

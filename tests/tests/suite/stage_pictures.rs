@@ -181,7 +181,11 @@ fn the_stage_and_the_table_give_a_backup_the_same_progress() {
         let picture = shot.animation(1220, 600, Lang::En).at(u32::MAX).to_svg("");
         for percent in lab.frame().backups.iter().filter_map(|it| it.percent) {
             assert!(percent < 100, "{}", shot.line.en);
-            assert!(picture.contains(&format!("{percent} %")), "{}", shot.line.en);
+            assert!(
+                picture.contains(&format!("{percent} %")),
+                "{}",
+                shot.line.en
+            );
             compared += 1;
         }
     }
