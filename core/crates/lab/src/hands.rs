@@ -107,6 +107,8 @@ impl Lab {
 
     fn go_on_to(&mut self, from: Position, end: u64, watch: bool) {
         if watch && self.staging.is_some() {
+            // What the last action came to would hide the lines of this one.
+            self.consequence = None;
             self.play_moves(from, end);
         } else {
             self.playing = false;

@@ -287,3 +287,14 @@ fn every_server_has_a_power_button_that_covers_no_knob() {
         }
     }
 }
+
+#[test]
+fn the_result_of_one_action_is_not_said_while_the_next_one_plays() {
+    let mut lab = sandbox();
+    for verb in ["crash-power", "restart"] {
+        choose(&mut lab, &Target::Server(ServerId(1)), &[verb]);
+        assert_eq!(lab.telling().consequence, None, "{verb}");
+        watch(&mut lab);
+        assert!(lab.telling().consequence.is_some(), "{verb}");
+    }
+}
