@@ -13,6 +13,7 @@ mod keyboard;
 mod looks;
 mod screen;
 mod story_state;
+mod teachers_lesson;
 mod time;
 
 use std::cell::RefCell;
@@ -30,6 +31,7 @@ use zablab_view::{Frame, Lang, Target};
 use self::looks::Looks;
 use self::story_state::StoryState;
 pub use self::story_state::Tell;
+use self::teachers_lesson::TeachersLesson;
 use self::time::Time;
 use crate::bench::Definitions;
 use crate::desk::{Desk, Layout, window_size};
@@ -37,13 +39,14 @@ use crate::figure::Figures;
 use crate::gallery::note_done;
 use crate::host::{self, Asked};
 use crate::lab_handle::LabHandle;
+use crate::lesson_source::Outcome;
 use crate::listen::listeners;
 use crate::motion::is_still;
 use crate::panels::{Panel, sentences};
 use crate::place::{self, Complaint, Picture, Place, Ui};
 use crate::progress;
 use crate::saved_run;
-use crate::share::{self, Wanted};
+use crate::share;
 use crate::upload::{self, Picked};
 
 /// From this height a window without room for the cockpit shows the events below the caption.
@@ -89,12 +92,24 @@ pub enum Msg {
     Dragged(bool),
     /// Files were dropped or picked.
     Take(Picked),
-    /// Some more of them was read.
+    /// Files were picked as a lesson.
+    TakeLesson(Picked),
+    /// The files of a lesson were read.
+    Lesson(Outcome),
+    /// Some more of the disks was read.
     Brought,
     /// The page that shows this one in a frame asks for something.
     Host(Asked),
     /// Something in the story.
     Tell(Tell),
+}
+
+/// Properties of [`App`].
+#[derive(Default, PartialEq, Properties)]
+pub struct Props {
+    /// The teacher's lesson that the address names.
+    #[prop_or_default]
+    pub(crate) lesson: Option<Outcome>,
 }
 
 /// The whole page.
@@ -105,6 +120,7 @@ pub struct App {
     room: Room,
     looks: Looks,
     story: StoryState,
+    lesson: TeachersLesson,
     /// What the page that shows this one in a frame was told.
     host: RefCell<host::Told>,
     notes: Notes,
@@ -185,14 +201,13 @@ struct Callbacks {
     understood: Callback<MouseEvent>,
     files: Callback<MouseEvent>,
     take: Callback<Picked>,
+    take_lesson: Callback<Picked>,
     brought: Callback<()>,
     tell: Callback<Tell>,
-    address: Callback<Wanted, String>,
 }
 
 impl Callbacks {
-    fn new(link: &Scope<App>, lab: &Rc<RefCell<Lab>>) -> Self {
-        let lab = Rc::clone(lab);
+    fn new(link: &Scope<App>) -> Self {
         Self {
             act: link.callback(Msg::Act),
             select: link.callback(Msg::Select),
@@ -205,16 +220,16 @@ impl Callbacks {
             understood: link.callback(|_| Msg::Understood),
             files: link.callback(|_| Msg::Show(Panel::Files)),
             take: link.callback(Msg::Take),
+            take_lesson: link.callback(Msg::TakeLesson),
             brought: link.callback(|()| Msg::Brought),
             tell: link.callback(Msg::Tell),
-            address: Callback::from(move |wanted| share::address(&lab.borrow(), wanted)),
         }
     }
 }
 
 impl Component for App {
     type Message = Msg;
-    type Properties = ();
+    type Properties = Props;
 
     fn create(ctx: &Context<Self>) -> Self {
         let (place, complaints) = Place::read();
@@ -224,8 +239,18 @@ impl Component for App {
             "story" => Lab::open_story(scenario),
             _ => Lab::open(scenario),
         };
-        let carried = share::carried(place.scenario.clone());
-        let kept = saved_run::read().filter(|_| carried.is_none());
+        let lesson = ctx.props().lesson.clone();
+        let carried = share::carried(place.scenario.clone()).filter(|_| lesson.is_none());
+        // A run in an earlier version of the lesson would hide what its author has changed since.
+        let is_current = |kept: &String| match &lesson {
+            Some(Ok(found)) => found
+                .lesson
+                .files()
+                .is_some_and(|it| kept.contains(&it.saved())),
+            Some(Err(_)) => false,
+            None => carried.is_none(),
+        };
+        let kept = saved_run::read().filter(is_current);
         let comes_back = kept.is_some();
         // A run with disks comes back once they are there.
         let with_disks = kept.as_deref().and_then(saved_run::place_of_disks);
@@ -238,7 +263,7 @@ impl Component for App {
         let edition = lab.edition();
         let lab = Rc::new(RefCell::new(lab));
         let mut app = Self {
-            callbacks: Callbacks::new(ctx.link(), &lab),
+            callbacks: Callbacks::new(ctx.link()),
             time: Time::new(ctx, &lab),
             _listeners: listeners(ctx.link()),
             kept: Kept {
@@ -249,6 +274,7 @@ impl Component for App {
             room: Room::measure(place.ui),
             looks: Looks::default(),
             story: StoryState::remembered(),
+            lesson: TeachersLesson::default(),
             host: RefCell::default(),
             notes: Notes {
                 complaints,
@@ -258,7 +284,10 @@ impl Component for App {
             place,
         };
         app.lab.borrow_mut().show_stage(app.shows_stage());
-        if let Some(carried) = carried {
+        app.lesson.home = lesson.clone().and_then(Result::ok);
+        if let Some(lesson) = lesson.filter(|_| !comes_back) {
+            app.open_lesson(lesson);
+        } else if let Some(carried) = carried {
             app.follow(carried);
         } else if let Some(kept) = kept.filter(|_| with_disks.is_some()) {
             upload::bring_back(&app.lab, kept, app.callbacks.brought.clone());
@@ -267,6 +296,9 @@ impl Component for App {
             app.begin_work();
         } else if let Some(at) = app.place.at.clone() {
             app.go_to(at);
+        }
+        if app.lesson.home.is_some() {
+            app.finish_first_work();
         }
         app
     }
@@ -314,15 +346,22 @@ impl Component for App {
             Msg::Moved => {
                 self.notes.complaints.clear();
                 let scenario = self.lab.borrow().scenario();
-                if let Some(carried) = share::carried(scenario) {
+                // Following the address may rewrite it.
+                self.place.follow_looks();
+                if let Some(lesson) = self.lesson_of_new_fragment() {
+                    self.open_brought_lesson(lesson);
+                } else if let Some(carried) = share::carried(scenario) {
                     self.follow(carried);
                 } else if let Some(at) = place::read_at() {
                     // Whoever is sent to a moment wants to see it, not what comes behind it.
                     self.lab.borrow_mut().dispatch(Action::Pause);
                     self.place.at = Some(at.clone());
                     self.go_to(at);
+                    if self.lab.borrow().lesson_files().is_some() {
+                        // The moment has taken the place of the lesson behind `#`.
+                        self.write_address();
+                    }
                 }
-                self.place.follow_looks();
             }
             Msg::Host(asked) => return self.obey(asked),
             Msg::Leaves => {
@@ -336,6 +375,13 @@ impl Component for App {
             Msg::Dragged(dragged) => {
                 return std::mem::replace(&mut self.notes.dragged, dragged) != dragged;
             }
+            // What stands in a frame is its host's choice.
+            Msg::Take(picked) if picked.is_markdown() && self.place.ui != Ui::Embed => {
+                self.notes.dragged = false;
+                Self::read_lesson(ctx, picked);
+            }
+            Msg::TakeLesson(picked) => Self::read_lesson(ctx, picked),
+            Msg::Lesson(outcome) => self.open_brought_lesson(outcome),
             Msg::Take(picked) => {
                 self.notes.dragged = false;
                 self.looks.panel = Panel::Files;
@@ -362,6 +408,7 @@ impl Component for App {
             select: self.callbacks.select.clone(),
             inspected: self.looks.inspected.clone(),
             inspect: self.callbacks.inspect.clone(),
+            take_lesson: self.callbacks.take_lesson.clone(),
         };
         let inside = match self.place.ui {
             Ui::Story | Ui::Present | Ui::Embed => self.tale(&lab, &frame),
@@ -371,6 +418,7 @@ impl Component for App {
             <ContextProvider<Desk> context={desk}>
                 <Definitions />
                 <Figures lab={LabHandle::new(&self.lab, |_| ())}>{ inside }</Figures>
+                { self.lesson.problem_sheet() }
             </ContextProvider<Desk>>
         }
     }
@@ -468,7 +516,7 @@ impl App {
             return;
         }
         self.kept.edition = lab.edition();
-        place::write_address(lab.scenario().as_deref(), self.place.ui);
+        self.write_address();
         let saved = lab.saved();
         saved_run::write(saved.as_deref());
         let disks = saved.as_deref().and_then(saved_run::place_of_disks);
@@ -519,7 +567,7 @@ impl App {
 /// What is said at this moment: first the author of the scenario, then the engine.
 fn spoken(lab: &Lab, frame: &Frame, lang: Lang) -> String {
     let lesson = lab.telling();
-    if lesson.lesson {
+    if lesson.lesson || lab.lesson_files().is_some() {
         return lesson.plain().get(lang).to_owned();
     }
     let told = lab

@@ -5,6 +5,7 @@ use zablab_lab::{Action, ServerId};
 use zablab_view::{Lang, Target};
 
 use crate::place::Ui;
+use crate::upload::Picked;
 use crate::words::Word;
 
 /// How the page is laid out.
@@ -63,6 +64,8 @@ pub(crate) struct Desk {
     pub(crate) inspected: Option<Target>,
     /// Looks at something closely, or at nothing any more.
     pub(crate) inspect: Callback<Option<Target>>,
+    /// Opens these files as a lesson.
+    pub(crate) take_lesson: Callback<Picked>,
 }
 
 impl Desk {

@@ -22,7 +22,7 @@
 //! still      the story as plain HTML           single     the page as one file
 //! scorm      that file for a learning platform     callback   closures with clones of what they use
 //! own_files  the served files that go into it     stage      the picture of a story, mounted
-//! figure     that picture as a file, or on paper
+//! figure     that picture as a file, or on paper   lesson_source  a teacher's lesson comes in
 //! ```
 
 #[macro_use]
@@ -45,6 +45,7 @@ mod icon;
 mod inspect;
 mod lab_handle;
 mod lamps;
+mod lesson_source;
 mod listen;
 mod lists;
 mod live_region;
@@ -110,6 +111,17 @@ pub async fn restart() {
     mount();
 }
 
+/// The lesson of an address is read first. Until then the document keeps saying that it loads.
 fn mount() {
-    MOUNTED.set(Some(yew::Renderer::<App>::new().render()));
+    let render = |lesson| {
+        let renderer = yew::Renderer::<App>::with_props(app::Props { lesson });
+        MOUNTED.set(Some(renderer.render()));
+    };
+    if lesson_source::is_in_address() {
+        wasm_bindgen_futures::spawn_local(
+            async move { render(lesson_source::from_address().await) },
+        );
+    } else {
+        render(None);
+    }
 }

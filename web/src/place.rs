@@ -4,6 +4,7 @@
 //! `?picture=` stage or table, in the full view ·
 //! `?beside=on` the corrected run beside one with a defect · `#at=` a moment by its name:
 //! `beat:quorum`, `commit:1.3`, `crash:S1#1`, `14`, `3.2s` · `#run=` a whole run, see [`zablab_lab::Shared`].
+//! `?lesson=` and `#lesson=` name or carry a teacher's lesson, see [`crate::lesson_source`].
 //! Unknown keys are ignored; a bad value falls back and is a [`Complaint`]. Memory is optional: in a
 //! sandboxed frame it throws, and the page goes on without.
 
@@ -173,9 +174,10 @@ impl Place {
         let ui = asked("ui", Ui::from_word, Complaint::Ui, &mut wrong);
         let at = read_at();
         let hash = hash();
+        let is_lesson = carries_lesson() || lesson_files().is_some();
         let bare = scenario.is_none() && at.is_none() && hash.len() < 2;
         // An address that names the full view or a moment in it may have been written when there was only the table.
-        let is_of_table = ui == Some(Ui::Full) || at.is_some() || hash.len() > 1;
+        let is_of_table = !is_lesson && (ui == Some(Ui::Full) || at.is_some() || hash.len() > 1);
         let picture = asked(
             "picture",
             Picture::from_word,
@@ -189,6 +191,7 @@ impl Place {
             Picture::Stage
         });
         let ui = ui.unwrap_or_else(|| match &scenario {
+            _ if is_lesson => Ui::Story,
             // A link to a moment of a sandbox was made in the full view.
             Some(id) if is_sandbox(id) && (at.is_some() || hash.len() > 1) => Ui::Full,
             Some(id) => Ui::usual_for(id),
@@ -197,8 +200,8 @@ impl Place {
         });
         let first = Lab::lessons().into_iter().next();
         let place = Self {
-            scenario: scenario
-                .or(first.filter(|_| bare && (value("ui").is_none() || ui.view() == "story"))),
+            scenario: scenario.or(first
+                .filter(|_| is_lesson || bare && (value("ui").is_none() || ui.view() == "story"))),
             lang: lang
                 .or_else(|| Lang::from_tag(&remembered("lang")?))
                 .or_else(system_lang)
@@ -272,8 +275,39 @@ fn search() -> String {
 pub(crate) fn hash() -> String {
     let own = gloo_utils::window().location().hash();
     let own = own.ok().filter(|hash| hash.len() > 1);
-    own.or_else(|| Some(format!("#{}", saved()?.split_once('#')?.1)))
-        .unwrap_or_default()
+    let saved = saved().and_then(|it| Some(format!("#{}", it.split_once('#')?.1)));
+    let Some(lesson) = saved.as_deref().and_then(lesson_part) else {
+        return own.or(saved).unwrap_or_default();
+    };
+    // The lesson of a saved file stays when the address names only a moment in it.
+    let has_scenario = value("s").is_some();
+    match own {
+        Some(own) if has_scenario || own.contains("run=") || lesson_part(&own).is_some() => own,
+        Some(own) => format!("{own}&{lesson}"),
+        None if has_scenario => String::new(),
+        None => saved.unwrap_or_default(),
+    }
+}
+
+/// The end of a fragment, from `lesson=` on.
+fn lesson_part(hash: &str) -> Option<&str> {
+    let at = hash.find("#lesson=").or_else(|| hash.find("&lesson="))?;
+    Some(&hash[at + 1..])
+}
+
+/// Does the address carry a lesson behind `#`?
+pub(crate) fn carries_lesson() -> bool {
+    lesson_part(&hash()).is_some()
+}
+
+/// The addresses of a lesson and its translation that stand behind `?`.
+pub(crate) fn lesson_files() -> Option<(String, Option<String>)> {
+    Some((value("lesson")?, value("translation")))
+}
+
+/// Does a web server deliver the page, with the files that lie beside it?
+pub(crate) fn is_served() -> bool {
+    saved().is_none()
 }
 
 /// A value behind `?`.
@@ -308,7 +342,7 @@ pub(crate) fn wants_beside() -> bool {
 
 /// Does the address name a scenario or a moment? Then somebody was sent here for it.
 pub(crate) fn names_a_moment() -> bool {
-    read_at().is_some() || value("s").is_some()
+    read_at().is_some() || value("s").is_some() || carries_lesson() || lesson_files().is_some()
 }
 
 /// What a value behind `?` means; when it means nothing, that is noted.
@@ -326,8 +360,28 @@ fn asked<T>(
     meant
 }
 
-/// Writes scenario and view into the address, so that a reload shows them again; a frame may forbid it.
-pub(crate) fn write_address(id: Option<&str>, ui: Ui) {
+/// What the page shows, as far as its address tells.
+pub(crate) enum Shown {
+    Scenario(String),
+    /// The lesson that `?lesson=` names.
+    ServedLesson,
+    /// Any other lesson of a teacher, as the fragment that carries it.
+    CarriedLesson(String),
+    /// A script of the reader's own.
+    Script,
+}
+
+/// Writes what is shown and the view into the address, so that a reload shows them again; a frame may forbid it.
+pub(crate) fn write_address(shown: &Shown, ui: Ui) {
+    let (id, usual_ui, fragment) = match shown {
+        Shown::Scenario(id) => (Some(id.as_str()), Some(Ui::usual_for(id)), ""),
+        Shown::ServedLesson => (None, Some(Ui::Story), ""),
+        Shown::CarriedLesson(it) if saved().is_some_and(|saved| saved.ends_with(it)) => {
+            (None, Some(Ui::Story), "")
+        }
+        Shown::CarriedLesson(it) => (None, Some(Ui::Story), it.as_str()),
+        Shown::Script => (None, None, ""),
+    };
     let window = gloo_utils::window();
     let search = window.location().search().unwrap_or_default();
     let (Some(query), Ok(history)) = (params(&search), window.history()) else {
@@ -340,18 +394,22 @@ pub(crate) fn write_address(id: Option<&str>, ui: Ui) {
         Some(id) => query.set("s", id),
         None => query.delete("s"),
     }
+    if !matches!(shown, Shown::ServedLesson) {
+        query.delete("lesson");
+        query.delete("translation");
+    }
     match ui {
         // A host has chosen.
         Ui::Embed | Ui::Min => {}
-        ui if id.is_some_and(|id| Ui::usual_for(id) == ui) => query.delete("ui"),
+        ui if usual_ui == Some(ui) => query.delete("ui"),
         ui => query.set("ui", ui.word()),
     }
     let query = query.to_string().as_string().unwrap_or_default();
     let path = window.location().pathname().unwrap_or_default();
-    let address = path.clone() + &behind("?", &query);
+    let address = path.clone() + &behind("?", &query) + &behind("#", fragment);
     // A browser takes milliseconds to replace an address by itself.
     let hash = window.location().hash().unwrap_or_default();
-    if hash.is_empty() && address.strip_prefix(&path) == Some(&search) {
+    if address == path + &search + &hash {
         return;
     }
     let _ = history.replace_state_with_url(&wasm_bindgen::JsValue::NULL, "", Some(&address));
@@ -365,13 +423,13 @@ fn system_lang() -> Option<Lang> {
     Lang::from_tag(&gloo_utils::window().navigator().language()?)
 }
 
-/// An address of this page: a scenario, a language unless it is the reader's, for a frame or not, and what stands
-/// behind `#`.
-pub(crate) fn link(scenario: Option<&str>, lang: Option<Lang>, embed: bool, hash: &str) -> String {
+/// An address of this page: the keys that say what to show, a language unless it is the reader's, for a frame or not,
+/// and what stands behind `#`.
+pub(crate) fn link(shown: Option<String>, lang: Option<Lang>, embed: bool, hash: &str) -> String {
     let page = gloo_utils::window().location().href().unwrap_or_default();
     let page = page.split(['?', '#']).next().unwrap_or_default();
     let parts = [
-        scenario.map(|id| format!("s={id}")),
+        shown,
         lang.map(|lang| format!("lang={}", lang.tag())),
         embed.then(|| "ui=embed".to_owned()),
     ];

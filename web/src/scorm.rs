@@ -48,7 +48,7 @@ pub(crate) fn package(saved: &Saved, page: &str) -> Result<Vec<u8>, Box<dyn Erro
     Ok(zip.finish()?)
 }
 
-/// The id of the scenario in the address; empty for a script of the teacher's own.
+/// The id of the scenario in the address; empty for a script or a lesson of the teacher's own.
 fn scenario(saved: &Saved) -> &str {
     let id = saved.asked().strip_prefix("?s=").unwrap_or_default();
     id.split(['&', '#']).next().unwrap_or_default()

@@ -1,10 +1,11 @@
 //! Links that carry a run, and the clipboard.
 //!
 //! A scenario as it comes needs no more than its id and a step. A run that was edited goes into the
-//! link whole, as long as the link stays short enough for every program that passes links on.
+//! link whole, as long as the link stays short enough for every program that passes links on. A teacher's lesson
+//! goes in whole as well, unless the page's own site serves it.
 
 use wasm_bindgen_futures::JsFuture;
-use zablab_lab::{Action, LINK_MAX, Lab, Shared};
+use zablab_lab::{Action, LESSON_LINK_MAX, LINK_MAX, Lab, Shared};
 use zablab_view::Lang;
 
 use crate::place;
@@ -16,10 +17,36 @@ pub(crate) fn link(lab: &Lab, lang: Lang) -> Result<String, usize> {
         ..Wanted::default()
     };
     let link = address(lab, wanted);
-    if lab.saved().is_some() && link.len() > LINK_MAX {
+    if (lab.saved().is_some() || lab.lesson_files().is_some()) && link.len() > length_max(lab) {
         return Err(link.len());
     }
     Ok(link)
+}
+
+/// Characters that a link to what is shown may have.
+pub(crate) fn length_max(lab: &Lab) -> usize {
+    lab.lesson_files().map_or(LINK_MAX, |_| LESSON_LINK_MAX)
+}
+
+/// The address below a printed page. It names scenario and moment, and carries nothing, since nobody would type that.
+pub(crate) fn printed(lab: &Lab, lang: Lang) -> String {
+    let shown = lab
+        .scenario()
+        .map(|id| format!("s={id}"))
+        .or_else(served_lesson);
+    place::link(shown, Some(lang), false, &place::moment(&lab.anchor()))
+}
+
+/// The keys of the address that name the lesson. They are there only while that lesson is shown.
+fn served_lesson() -> Option<String> {
+    let (lesson, translation) = place::lesson_files()?;
+    let encoded = |name: &str| String::from(js_sys::encode_uri_component(name)).replace("%2F", "/");
+    let translation = translation.map(|name| format!("&translation={}", encoded(&name)));
+    Some(format!(
+        "lesson={}{}",
+        encoded(&lesson),
+        translation.unwrap_or_default()
+    ))
 }
 
 /// Which address is wanted.
@@ -31,6 +58,8 @@ pub(crate) struct Wanted {
     pub(crate) lang: Option<Lang>,
     /// For a frame in another page.
     pub(crate) embed: bool,
+    /// For a saved file, which cannot fetch a lesson.
+    pub(crate) offline: bool,
 }
 
 /// An address of what is shown. A run that was edited goes along whole, from wherever it is to start. None can carry the
@@ -39,7 +68,7 @@ pub(crate) fn address(lab: &Lab, wanted: Wanted) -> String {
     if lab.has_disks() {
         return String::new();
     }
-    let hash = match lab.saved() {
+    let mut hash = match lab.saved() {
         _ if wanted.begin => lab.fragment_from_beginning(),
         Some(_) => lab.shared().fragment(),
         None => place::moment(&lab.anchor()),
@@ -49,8 +78,15 @@ pub(crate) fn address(lab: &Lab, wanted: Wanted) -> String {
         Some(true) => "&beside=on",
         _ => "",
     };
-    let scenario = lab.scenario().map(|id| id + beside);
-    place::link(scenario.as_deref(), wanted.lang, wanted.embed, &hash)
+    let mut shown = lab.scenario().map(|id| format!("s={id}{beside}"));
+    if let Some(files) = lab.lesson_files() {
+        shown = served_lesson().filter(|_| !wanted.offline);
+        if shown.is_none() {
+            let between = if hash.is_empty() { "" } else { "&" };
+            hash = format!("{hash}{between}{}", files.fragment());
+        }
+    }
+    place::link(shown, wanted.lang, wanted.embed, &hash)
 }
 
 /// What shows the run that the address carries, if it carries one; an error when that cannot be read.

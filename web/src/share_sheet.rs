@@ -3,7 +3,7 @@
 use gloo_events::EventListener;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
-use web_sys::HtmlInputElement;
+use web_sys::{HtmlInputElement, Url};
 use yew::prelude::*;
 use zablab_lab::LINK_MAX;
 use zablab_view::{Lang, Text};
@@ -12,7 +12,9 @@ use crate::desk::{set_to, use_desk};
 use crate::download;
 use crate::figure::Chooser;
 use crate::icon::Icon;
+use crate::lab_handle::LabHandle;
 use crate::own_files::Failure;
+use crate::place;
 use crate::scorm;
 use crate::share::{self, Wanted};
 use crate::sheet::{Sheet, use_sheet};
@@ -40,8 +42,14 @@ crate::words::words! {
     AboutPicture: "this moment, a sequence chart or an animation, for slides and papers", "此刻的画面、时序图或动画，用于幻灯片和论文";
     Choose: "Choose…", "选择……";
     TooLong: "This run is too long for a link. Save it as a file.", "这次运行太长，放不进链接。请保存为文件。";
-    NotServed: "You opened this page from a file, so a link would not work for others. Send a file instead.",
-        "这个页面是从本地文件打开的，链接对别人无效。请改为发送文件。";
+    MayBeCut: "The whole lesson is in the link. Some chat programs cut a link of this length; send the HTML file there.",
+        "整个课程都在链接里。有些聊天软件会截断这么长的链接，这时请改发 HTML 文件。";
+    Site: "Where will students find ZabLab?", "学生从哪个网址打开 ZabLab？";
+    AboutSite: "You opened it from a file. Links need its web address; the files below do not.",
+        "你是从本地文件打开的。生成链接需要网址，下面的文件不需要。";
+    UseSite: "Use", "确定";
+    Slide: "Slide", "幻灯片";
+    AboutSlide: "for reveal.js; the clicker goes through the chapters", "用于 reveal.js，翻页笔可逐章前进、后退";
     Copy: "Copy", "复制";
     Copied: "Copied", "已复制";
     Selected: "Selected: press Ctrl+C", "已选中，请按 Ctrl+C";
@@ -81,8 +89,7 @@ impl Outcome {
 pub(crate) struct Props {
     /// What is shared, by name.
     pub(crate) title: Text,
-    /// Makes an address.
-    pub(crate) address: Callback<Wanted, String>,
+    pub(crate) lab: LabHandle<()>,
 }
 
 /// The button, and the sheet that it opens.
@@ -95,6 +102,8 @@ pub(crate) fn Share(props: &Props) -> Html {
     let wanted = use_state(Wanted::default);
     let done = use_state(|| None::<Outcome>);
     let is_picture = use_state(|| false);
+    let site = use_state(|| place::remembered("site"));
+    let was_teachers = use_mut_ref(|| false);
     // An animation must not play on, or be recorded, in a sheet that is closed.
     use_effect_with((node.clone(), is_picture.setter()), |(node, is_picture)| {
         let is_picture = is_picture.clone();
@@ -104,7 +113,15 @@ pub(crate) fn Share(props: &Props) -> Html {
             .map(|it| EventListener::new(&it, "close", closed));
         move || drop(listener)
     });
-    let onclick = callback!([opened, done], move |_: MouseEvent| {
+    let onclick = callback!([opened, done, wanted, props.lab], move |_: MouseEvent| {
+        // A teacher who has tried his lesson stands at its end, which is not where his students should begin.
+        let is_teachers = lab.ask(|lab| lab.lesson_files().is_some());
+        if was_teachers.replace(is_teachers) != is_teachers {
+            wanted.set(Wanted {
+                begin: is_teachers,
+                ..*wanted
+            });
+        }
         done.set(None);
         opened.set(*opened + 1);
     });
@@ -123,8 +140,12 @@ pub(crate) fn Share(props: &Props) -> Html {
         return sheet(html! { <Chooser lang={wanted.lang.unwrap_or(lang)} /> });
     }
     let title = props.title.get(lang);
-    let link = props.address.emit(*wanted);
-    let framed = props.address.emit(Wanted {
+    let address = |wanted: Wanted| {
+        let here = props.lab.ask(|lab| share::address(lab, wanted));
+        on_site(here, site.as_deref())
+    };
+    let link = address(*wanted);
+    let framed = address(Wanted {
         embed: true,
         ..*wanted
     });
@@ -133,6 +154,11 @@ pub(crate) fn Share(props: &Props) -> Html {
         single::escaped(title)
     );
     let notebook = format!("IFrame(\"{framed}\", \"100%\", 450)");
+    let slide = slide(
+        &framed,
+        title,
+        &props.lab.ask(|lab| lab.moments_from(wanted.begin)),
+    );
     let choice = |id: &'static str, label: &'static str, to: Wanted| {
         let on = *wanted == to;
         let (wanted, done) = (wanted.clone(), done.clone());
@@ -171,7 +197,10 @@ pub(crate) fn Share(props: &Props) -> Html {
     let file = |id: &'static str, head: Word, about: Word, wanted: Wanted| {
         let saved = Saved {
             title: title.to_owned(),
-            address: props.address.emit(wanted),
+            address: address(Wanted {
+                offline: true,
+                ..wanted
+            }),
             lang: wanted.lang.unwrap_or(lang),
             // A picture of what is shown stands in the file only where that is what the file begins with.
             still: !wanted.begin && wanted.lang.is_none_or(|spoken| spoken == lang),
@@ -200,14 +229,15 @@ pub(crate) fn Share(props: &Props) -> Html {
             ]) }
         </div>
         <ul class="shlist">
-            if !link.starts_with("http") {
-                <li>{ Word::NotServed.get(lang) }</li>
-            } else if link.len() <= LINK_MAX {
+            if !is_on_web() { { site_row(lang, &site) } }
+            if link.len() > props.lab.ask(share::length_max) {
+                <li>{ Word::TooLong.get(lang) }</li>
+            } else if link.starts_with("http") {
                 { text("link", Word::Link, Word::AboutLink, link.clone()) }
+                if link.len() > LINK_MAX { <li><span>{ Word::MayBeCut.get(lang) }</span></li> }
                 { text("article", Word::Article, Word::AboutArticle, article) }
                 { text("notebook", Word::Notebook, Word::AboutNotebook, notebook) }
-            } else {
-                <li>{ Word::TooLong.get(lang) }</li>
+                { text("slide", Word::Slide, Word::AboutSlide, slide) }
             }
             { picture }
             { file("file", Word::OneFile, Word::AboutFile, *wanted) }
@@ -215,6 +245,57 @@ pub(crate) fn Share(props: &Props) -> Html {
         </ul>
         <p class={classes!("soft", reason.map(|_| "failed"))} role="status">{ reason.unwrap_or(word.get(lang)) }</p>
     </>})
+}
+
+fn is_on_web() -> bool {
+    let protocol = gloo_utils::window().location().protocol();
+    protocol.is_ok_and(|it| it.starts_with("http"))
+}
+
+/// An address of a page that was opened from a file, moved to the site where students find ZabLab.
+fn on_site(address: String, site: Option<&str>) -> String {
+    let Some(site) = site.filter(|_| !address.is_empty() && !is_on_web()) else {
+        return address;
+    };
+    let asked = address.find(['?', '#']).map_or("", |at| &address[at..]);
+    format!("{site}{asked}")
+}
+
+/// Asks for that site, and remembers it. The browser says what is wrong with an address.
+fn site_row(lang: Lang, site: &UseStateHandle<Option<String>>) -> Html {
+    let onsubmit = callback!([site], move |event: SubmitEvent| {
+        event.prevent_default();
+        let field = gloo_utils::document().get_element_by_id("share-site");
+        let typed = field.map(|it| it.unchecked_into::<HtmlInputElement>().value());
+        if let Ok(url) = Url::new(&typed.unwrap_or_default()) {
+            let page = url.origin() + &url.pathname();
+            place::remember("site", &page);
+            site.set(Some(page));
+        }
+    });
+    html! {
+        <li><div><b>{ Word::Site.get(lang) }</b><span>{ Word::AboutSite.get(lang) }</span>
+            <form id="share-site-form" {onsubmit}>
+                <input id="share-site" type="url" required=true pattern="https?://.+" placeholder="https://…/zablab/" value={(**site).clone()}
+                    aria-label={Word::Site.get(lang)} data-kind="field" data-id="site" /></form></div>
+            <button type="submit" form="share-site-form" class="btn" data-kind="share" data-id="site">{ Word::UseSite.get(lang) }</button></li>
+    }
+}
+
+/// A slide for reveal.js, with a fragment for each moment but the first. Its size fits the default of 960 by 700.
+fn slide(framed: &str, title: &str, moments: &[String]) -> String {
+    /// Shows the moment of the last visible fragment, so that it works in both directions.
+    const SCRIPT: &str = "(s => ['fragmentshown', 'fragmenthidden'].forEach(name => document.addEventListener(name, e => \
+        s.contains(e.fragment) && s.querySelector('iframe').contentWindow.postMessage({ zablab: { at: \
+        ([...s.querySelectorAll('.fragment.visible')].pop() || s).dataset.at } }, '*'))))(document.currentScript.parentNode)";
+    let at = |moment: &String| format!("data-at=\"{}\"", single::escaped(moment));
+    let first = moments.first().map(at).unwrap_or_default();
+    let fragment = |moment| format!("<i class=\"fragment\" {}></i>", at(moment));
+    let fragments: String = moments.iter().skip(1).map(fragment).collect();
+    format!(
+        "<section {first}><iframe src=\"{framed}\" title=\"{}\" width=\"960\" height=\"600\" style=\"max-width: 100%\"></iframe>{fragments}<script>{SCRIPT}</script></section>",
+        single::escaped(title)
+    )
 }
 
 /// A button in a row of choices: its id, its label, whether it is chosen, and what a press does.
@@ -278,5 +359,8 @@ async fn write(saved: &Saved, name: &str, zipped: bool) -> Result<(), Failure> {
 pub(crate) fn file_name(title: &str) -> String {
     let words = title.split(|sign: char| !sign.is_alphanumeric());
     let words: Vec<&str> = words.filter(|word| !word.is_empty()).collect();
-    words.join("-")
+    match words.is_empty() {
+        true => "lesson".to_owned(),
+        false => words.join("-"),
+    }
 }

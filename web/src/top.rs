@@ -8,9 +8,9 @@ use crate::desk::{Layout, use_desk};
 use crate::gallery::Gallery;
 use crate::help::Help;
 use crate::icon::{Icon, icon_button};
+use crate::lab_handle::LabHandle;
 use crate::lamps::lamps;
 use crate::place::Ui;
-use crate::share::Wanted;
 use crate::share_sheet::Share;
 use crate::story::Word as Story;
 use crate::words::Word;
@@ -23,9 +23,9 @@ pub(crate) struct Props {
     pub(crate) scenario: Option<String>,
     /// Help opens whenever this becomes another number than 0.
     pub(crate) help: u32,
-    /// What is shown, by name, and addresses of it: for "Share".
+    /// What is shown, by name.
     pub(crate) title: Text,
-    pub(crate) address: Callback<Wanted, String>,
+    pub(crate) lab: LabHandle<()>,
     pub(crate) on_files: Callback<MouseEvent>,
     pub(crate) on_lang: Callback<MouseEvent>,
     pub(crate) on_theme: Callback<MouseEvent>,
@@ -39,18 +39,20 @@ pub(crate) fn Top(props: &Props) -> Html {
     let tool = |icon: Icon, name: &'static str, id: &'static str, onclick: Callback<MouseEvent>| {
         icon_button("tool i", icon.html(), name, "tool", id, onclick)
     };
+    let is_teachers = props.lab.ask(|lab| lab.lesson_files().is_some());
+    let lesson = is_teachers.then(|| props.title.clone());
     let roomy = desk.layout == Layout::Cockpit;
     html! {
         <header class="top">
             if roomy {
                 <span class="brand">{ logo() }<span>{ "ZabLab" }</span></span>
             }
-            <Gallery scenario={props.scenario.clone()} />
+            <Gallery scenario={props.scenario.clone()} {lesson} />
             { lamps(&desk, &props.lamps) }
             <div class="tools">
                 if roomy {
                     { tool(Icon::Disks, desk.word(Word::OpenDisks), "files", props.on_files.clone()) }
-                    <Share title={props.title.clone()} address={props.address.clone()} />
+                    <Share title={props.title.clone()} lab={props.lab.clone()} />
                 }
                 <button type="button" class="tool" onclick={props.on_lang.clone()} lang={desk.lang.other().tag()}
                     data-kind="tool" data-id="lang">{ desk.word(Word::OtherLanguage) }</button>

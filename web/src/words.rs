@@ -150,8 +150,8 @@ words! {
     Inspect: "Details", "详情";
     OpenDisks: "Import disks of real servers", "导入真实服务器的磁盘";
     DropHere: "Drop them here", "拖放到这里";
-    DropWhat: "A version-2 directory, a .tar.gz of one, single files or a run file. Nothing is uploaded.",
-        "version-2 目录、它的 .tar.gz、单个文件或运行文件。不会上传任何内容。";
+    DropWhat: "A lesson (.md), a version-2 directory, a .tar.gz of one, single files or a run file. Nothing is uploaded.",
+        "课程文件（.md）、version-2 目录、它的 .tar.gz、单个文件或运行文件。不会上传任何内容。";
     LinkCopied: "The link is copied.", "链接已复制。";
     LinkNotCopied: "The browser does not allow copying here. Copy the link yourself:", "浏览器不允许在这里复制，请手动复制链接：";
     LinkWithoutDisks: "A link has no room for the disks of this run. Download the run file in the Files panel instead.",

@@ -33,6 +33,7 @@ mod space_time;
 mod stage;
 mod story;
 mod story_fit;
+mod teachers_lesson;
 mod time;
 mod transport;
 mod vault;

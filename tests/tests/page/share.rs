@@ -40,7 +40,7 @@ fn folder(name: &str) -> PathBuf {
     folder
 }
 
-fn address(file: &Path) -> String {
+pub(super) fn address(file: &Path) -> String {
     format!("file://{}", file.display())
 }
 
@@ -162,7 +162,7 @@ fn the_page_as_one_file_opens_without_a_network_at_its_own_moment() {
 
 /// A copy of the built page with three style sheets, as `trunk serve` links many. Returns the names of the files that a
 /// saved page is made of.
-fn deploy(folder: &Path) -> Vec<String> {
+pub(super) fn deploy(folder: &Path) -> Vec<String> {
     let dist = std::env::var_os("ZABLAB_DIST").expect("there is a built page");
     let mut parts = Vec::new();
     for entry in fs::read_dir(dist).expect("it is a folder").flatten() {

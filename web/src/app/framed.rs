@@ -32,6 +32,9 @@ impl App {
 
     /// Shows what the page was opened with, as if nothing had been done.
     pub(super) fn go_home(&mut self) {
+        if let Some(home) = self.lesson.home.clone() {
+            return self.open_lesson(Ok(home));
+        }
         // The reader may have gone on to the next lesson.
         let scenario = self.place.scenario.clone();
         if let Some(carried) = share::carried(scenario.clone()) {

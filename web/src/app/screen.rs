@@ -22,8 +22,9 @@ use crate::panels::{
     Actions, BreachCard, ConsolePanel, DiskPanel, Events, FilesPanel, Panel, ScriptBox, Tabs,
     TreePanel, VaultPanel, WritesPanel, caption, sentences,
 };
-use crate::place::{self, Picture, Ui};
+use crate::place::{Picture, Ui};
 use crate::progress::progress;
+use crate::share;
 use crate::space_time::{Run, SpaceTimeView};
 use crate::story::{self, LessonCard};
 use crate::toast::{toast, veil};
@@ -42,7 +43,7 @@ impl App {
         let to_ask = LabHandle::new(&self.lab, Lab::version);
         html! {
             <div class={classes!("app", self.room.layout.class(), lab.is_asking().then_some("asking"))} ref={self.root.clone()}>
-                <Top on_files={self.callbacks.files.clone()} lamps={lab.lamps()} help={self.notes.help} scenario={lab.scenario()} title={lab.title()} address={self.callbacks.address.clone()}
+                <Top on_files={self.callbacks.files.clone()} lamps={lab.lamps()} help={self.notes.help} scenario={lab.scenario()} title={lab.title()} lab={LabHandle::new(&self.lab, |_| ())}
                     on_lang={self.callbacks.lang.clone()} on_theme={self.callbacks.theme.clone()} on_story={self.callbacks.tell.reform(|_: MouseEvent| Tell::View(Ui::Story))} />
                 { body }
                 { self.notice(lab) }
@@ -211,7 +212,7 @@ impl App {
     /// What just happened, or what the lesson says.
     fn caption(&self, desk: &Desk, lab: &Lab, frame: &Frame) -> Html {
         let told = lab.telling();
-        if !told.lesson {
+        if !told.lesson && lab.lesson_files().is_none() {
             return caption(desk, lab, frame, &told);
         }
         let chosen = self.story.chosen();
@@ -285,12 +286,7 @@ impl App {
         let (lab, lang) = (self.lab.borrow(), self.place.lang);
         let servers = u8::try_from(frame.servers.len()).unwrap_or(u8::MAX);
         let sentence = sentences(&frame.caption, lang, 1);
-        let address = place::link(
-            lab.scenario().as_deref(),
-            Some(lang),
-            false,
-            &place::moment(&lab.anchor()),
-        );
+        let address = share::printed(&lab, lang);
         html! {<>
             <TransportBar {transport} lab={to_ask} {sentence} {servers} summons={self.notes.summons} on_link={self.callbacks.link.clone()} />
             <p class="printed" aria-hidden="true">{ address }</p>

@@ -17,6 +17,7 @@ use crate::place::{self, Ui};
 use crate::progress::now_ms;
 use crate::share::{self, Wanted};
 use crate::story::{self, Present, Size, Stops, Story, Top, asks, is_on_the_way};
+use crate::toast::veil;
 
 /// A press this soon after the story has stopped by itself was meant for the move before, in milliseconds.
 const LATE_PRESS_MS: f64 = 400.0;
@@ -105,6 +106,10 @@ impl StoryState {
         (self.chosen, self.sure)
     }
 
+    pub(super) const fn forget_choice(&mut self) {
+        (self.chosen, self.sure) = (None, None);
+    }
+
     fn show_timeline(&mut self, shown: bool) {
         self.timeline = shown;
         place::remember("more", if shown { "timeline" } else { "nothing" });
@@ -177,7 +182,7 @@ impl App {
                 self.time.clock.catch_up();
                 self.lab.borrow_mut().ask_questions(ui.view() == "story");
                 place::remember("view", ui.view());
-                place::write_address(self.lab.borrow().scenario().as_deref(), ui);
+                self.write_address();
                 self.fit_room();
                 if self.shows_stage() {
                     // The address names the full view now, which without this would mean the table.
@@ -211,7 +216,7 @@ impl App {
         ) {
             self.story.refocus.set(true);
         }
-        (self.story.chosen, self.story.sure) = (None, None);
+        self.story.forget_choice();
         self.story.moved = true;
         self.story.arrived_ms = None;
         self.act(action);
@@ -270,14 +275,15 @@ impl App {
             };
             share::address(lab, wanted)
         });
-        let footer = html! { <Stops told={told.clone()} timeline={shows_timeline} home={embedded.then_some(self.story.moved)} tell={tell.clone()} /> };
+        let footer = html! { <Stops told={told.clone()} is_lesson={told.lesson || lab.lesson_files().is_some()} timeline={shows_timeline} home={embedded.then_some(self.story.moved)} tell={tell.clone()} /> };
         html! {
             <div class={classes!(class, embedded.then_some("reader"))} ref={self.root.clone()}>
-                if !embedded { <Top scenario={lab.scenario()} {size} help={self.notes.help} title={told.title.clone()} address={self.callbacks.address.clone()}
+                if !embedded { <Top scenario={lab.scenario()} {size} help={self.notes.help} title={told.title.clone()} lab={LabHandle::new(&self.lab, |_| ())}
                     on_lang={self.callbacks.lang.clone()} on_theme={self.callbacks.theme.clone()}
                     on_present={tell.reform(|_: MouseEvent| Tell::View(Ui::Present))} /> }
                 <Story {told} {size} {chosen} {playing} {tell} {pictures} {timeline} {footer} {whole} />
                 { self.notice(lab) }
+                if self.notes.dragged && !embedded { { veil(lang) } }
                 { spoken }
             </div>
         }
@@ -292,7 +298,17 @@ fn action(
     watch: bool,
     playing: bool,
 ) -> Option<Action> {
-    let step = |chapter: usize| told.chapters.get(chapter)?.step;
+    // Several chapters of a teacher's lesson can stand at one step, so the step does not say which is meant.
+    let seek = |at: usize| {
+        let chapter = told.chapters.get(at)?;
+        let step = chapter.step?;
+        let namesakes = told.chapters.iter().filter(|it| it.id == chapter.id);
+        // A script may use one name twice.
+        Some(match namesakes.count() {
+            1 => Action::SeekBeat(chapter.id.clone()),
+            _ => Action::Seek(step),
+        })
+    };
     Some(match tell {
         Tell::Next => Action::Next { watch },
         Tell::Finish => Action::NextChapter,
@@ -303,13 +319,13 @@ fn action(
         },
         Tell::PlayOrPause if playing => Action::Pause,
         Tell::PlayOrPause if is_on_the_way(told) => Action::Play,
-        Tell::PlayOrPause if !asks(told) && told.challenge.is_none() => Action::Next { watch },
+        Tell::PlayOrPause if !asks(told) && !told.is_end => Action::Next { watch },
         Tell::Again => Action::Again { watch },
         Tell::Back => {
             let passed = if told.here { 2 } else { 1 };
-            Action::Seek(step(told.number.checked_sub(passed)?)?)
+            seek(told.number.checked_sub(passed)?)?
         }
-        Tell::Chapter(number) => Action::Seek(step(number.checked_sub(1)?)?),
+        Tell::Chapter(number) => seek(number.checked_sub(1)?)?,
         Tell::Answer if asks(told) => Action::Give(Given::Answer(chosen?)),
         Tell::Skip if asks(told) => Action::Give(Given::Skipped),
         Tell::FreePlay => Action::FreePlay,

@@ -20,7 +20,7 @@ pub(super) fn show(lab: &Lab, lang: Lang) {
     let wanted = Wanted {
         begin: parts.len() > 1,
         lang: Some(lang),
-        embed: false,
+        ..Wanted::default()
     };
     // The address of a run of the reader's own holds its whole script, which nobody types.
     let address = Some(share::address(lab, wanted)).filter(|it| it.len() < 200);

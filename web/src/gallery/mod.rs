@@ -5,6 +5,7 @@
 
 mod gallery_words;
 mod group;
+mod lesson_file;
 mod lessons;
 mod list;
 mod sandbox;
@@ -14,7 +15,7 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 use zablab_lab::{Action, Card, Lab, Search};
-use zablab_view::Lang;
+use zablab_view::{Lang, Text};
 
 use crate::desk::{Layout, use_desk};
 use crate::focus::{find_all, focus};
@@ -30,6 +31,9 @@ use list::list;
 pub(crate) struct Props {
     /// The scenario that is shown; none for a script of one's own.
     pub(crate) scenario: Option<String>,
+    /// The title of the teacher's lesson that is shown.
+    #[prop_or_default]
+    pub(crate) lesson: Option<Text>,
     /// What the button says in place of the title.
     #[prop_or_default]
     pub(crate) label: Option<AttrValue>,
@@ -53,7 +57,10 @@ pub(crate) fn Gallery(props: &Props) -> Html {
         close.emit(());
         act.emit(Action::Open(id));
     });
-    let title = title(&cards, props.scenario.as_deref(), lang);
+    let title = match &props.lesson {
+        Some(title) => title.get(lang).to_owned(),
+        None => title(&cards, props.scenario.as_deref(), lang),
+    };
     // Where keys are drawn on the glass, they would cover half of the list. Before it opens, nothing asks for the focus.
     let shown = *opened > 0;
     let calm = shown && desk.layout == Layout::Phone;

@@ -4,6 +4,7 @@ use yew::prelude::*;
 use zablab_lab::{Action, Group, sandbox};
 
 use super::gallery_words::Word;
+use super::lesson_file::LessonFile;
 use crate::desk::use_desk;
 use crate::picker::Picker;
 
@@ -18,7 +19,7 @@ const RELEASES: [&str; 2] = ["3.9.4", "3.8.0"];
 /// Properties of [`Sandbox`].
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
-    /// A sandbox is opened.
+    /// Something is opened.
     pub(super) on_done: Callback<()>,
 }
 
@@ -75,6 +76,7 @@ pub(super) fn Sandbox(props: &Props) -> Html {
             <p>{ Word::ChallengeLine.get(lang) }</p>
             <button type="button" class="btn" onclick={open(Action::Open("sandbox-3".to_owned()))} data-kind="gallery" data-id="challenge">{ Word::Try.get(lang) }</button>
             </section>
+            <LessonFile on_done={&props.on_done} />
         </div>
     }
 }

@@ -30,6 +30,7 @@ pub(crate) use console::ConsolePanel;
 pub(crate) use disk::{DiskChoice, DiskPanel};
 pub(crate) use events::Events;
 pub(crate) use files::FilesPanel;
+pub(crate) use piece::pressing;
 pub(crate) use script::ScriptBox;
 pub(crate) use tabs::{Panel, Tabs};
 pub(crate) use tree::{TreeChoice, TreePanel};

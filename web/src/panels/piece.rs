@@ -39,7 +39,7 @@ pub(super) fn sign(class: &'static str, state: &str) -> Html {
 }
 
 /// Presses a field for files, which is hidden itself.
-pub(super) fn pressing(field: &NodeRef) -> Callback<MouseEvent> {
+pub(crate) fn pressing(field: &NodeRef) -> Callback<MouseEvent> {
     callback!([field], move |_| {
         if let Some(field) = field.cast::<HtmlElement>() {
             field.click();

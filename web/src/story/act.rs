@@ -5,7 +5,7 @@ use zablab_lab::{Question, Telling};
 use zablab_view::Lang;
 
 use super::story_words::{self as say, Word};
-use super::{asks, is_first_screen, is_on_the_way};
+use super::{asks, is_first_screen, is_on_the_way, many};
 use crate::app::Tell;
 use crate::desk::{set_to, toggle, use_desk};
 use crate::icon::Icon;
@@ -40,7 +40,7 @@ impl Controls<'_> {
                 </label>
             }
         };
-        html! { <div class="answers" role="radiogroup" aria-labelledby="stem">{ for (0..question.answers.len()).map(option) }</div> }
+        html! { <div class={classes!("answers", many(question))} role="radiogroup" aria-labelledby="stem">{ for (0..question.answers.len()).map(option) }</div> }
     }
 
     /// The main button is the same element at every moment, so that it keeps the focus.
@@ -93,7 +93,7 @@ impl Controls<'_> {
                 "challenge",
                 Tell::Challenge,
             )
-        } else if told.challenge.is_some() {
+        } else if told.is_end {
             plain(Word::BreakIt, "story", Tell::FreePlay)
         } else if told.has_hands && told.own && self.by_moves {
             plain(Word::LetTimePass, "story", Tell::Next)
@@ -153,7 +153,7 @@ impl Controls<'_> {
                 if told.own { { self.link("story", "undo", signed(Icon::Undo, Word::UndoLast), Tell::Undo) } }
             </>};
         }
-        if told.challenge.is_some() {
+        if told.is_end {
             // Where nothing follows, the main button says this.
             return html! {
                 if told.lesson || told.then.is_some() { { self.link("next", "story", signed(Icon::Power, Word::BreakIt), Tell::FreePlay) } }

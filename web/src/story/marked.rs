@@ -15,34 +15,35 @@ pub(crate) struct Props {
 /// The text.
 #[component]
 pub(crate) fn Marked(props: &Props) -> Html {
+    let lang = use_desk().lang;
     let mut parts: Vec<Html> = Vec::new();
     let mut rest: &str = &props.text;
-    while let Some(at) = rest.find(['{', '[']) {
+    while let Some(mark) = glossary::first_mark(rest) {
+        let (at, word) = (mark.start, &rest[mark.start + 1..mark.end - 1]);
         let is_server = rest[at..].starts_with('[');
         // Signs stay with their word: a bracket must not end a line, nor a comma begin one.
         let plain = rest[..at].trim_end_matches(|c| !is_server && "(（".contains(c));
         let before = rest[plain.len()..at].to_owned();
         parts.push(with_issues(plain));
-        let Some(end) = rest[at..].find(if is_server { ']' } else { '}' }) else {
-            break;
-        };
-        let word = &rest[at + 1..at + end];
-        rest = &rest[at + end + 1..];
+        rest = &rest[mark.end..];
         if is_server {
             parts.push(html! { <span class="sref">{ word }</span> });
             continue;
         }
+        // A lesson may be in another language than the page.
+        let line =
+            glossary::explained(word, lang).or_else(|| glossary::explained(word, lang.other()));
         let after = rest.trim_start_matches(|c| "，。：；、）,.:;)".contains(c));
         let behind = rest[..rest.len() - after.len()].to_owned();
         rest = after;
-        parts.push(html! { <Explained word={word.to_owned()} {before} {behind} /> });
+        parts.push(html! { <Explained word={word.to_owned()} line={line.unwrap_or_default()} {before} {behind} /> });
     }
     parts.push(with_issues(rest));
     parts.into_iter().collect()
 }
 
 /// `ZOOKEEPER-4646` is a link.
-fn with_issues(text: &str) -> Html {
+pub(super) fn with_issues(text: &str) -> Html {
     const PROJECT: &str = "ZOOKEEPER-";
     let (mut parts, mut plain) = (Vec::new(), 0);
     for (at, _) in text.match_indices(PROJECT) {
@@ -62,26 +63,26 @@ fn with_issues(text: &str) -> Html {
 
 /// Properties of [`Explained`].
 #[derive(PartialEq, Properties)]
-struct ExplainedProps {
-    word: AttrValue,
-    before: AttrValue,
-    behind: AttrValue,
+pub(super) struct ExplainedProps {
+    pub(super) word: AttrValue,
+    /// What it means.
+    pub(super) line: &'static str,
+    #[prop_or_default]
+    pub(super) before: AttrValue,
+    #[prop_or_default]
+    pub(super) behind: AttrValue,
 }
 
 /// A word with a dotted line: pressed, it says what it means. Esc, or leaving it, closes that again.
 #[component]
-fn Explained(props: &ExplainedProps) -> Html {
-    let desk = use_desk();
+pub(super) fn Explained(props: &ExplainedProps) -> Html {
     let open = use_state(|| false);
-    let Some(line) = glossary::explained(&props.word, desk.lang) else {
-        return html! {<>{ &props.before }{ &props.word }{ &props.behind }</>};
-    };
     let onkeydown = close_on_escape(&open);
     html! {
         <span class="tw">{ &props.before }
             <button type="button" class="term" aria-expanded={open.to_string()} onclick={toggle(&open)} onblur={set_to(&open, false)} {onkeydown}
                 data-kind="term" data-id={props.word.clone()}>{ &props.word }</button>
-            <span class="tip" role="status">if *open { <span>{ line }</span> }</span>{ &props.behind }
+            <span class="tip" role="status">if *open { <span>{ props.line }</span> }</span>{ &props.behind }
         </span>
     }
 }

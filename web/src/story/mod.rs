@@ -15,6 +15,7 @@ mod act;
 mod marked;
 mod pictures;
 mod present;
+mod prose;
 mod read;
 mod size;
 mod stops;
@@ -22,7 +23,7 @@ mod story_words;
 mod top;
 
 use yew::prelude::*;
-use zablab_lab::Telling;
+use zablab_lab::{Question, Telling};
 
 use crate::app::Tell;
 use crate::desk::use_desk;
@@ -41,7 +42,7 @@ pub(crate) fn state(told: &Telling) -> &'static str {
     match (&told.question, &told.answer) {
         (Some(_), None) => "asks",
         (Some(_), Some(_)) => "explains",
-        _ if told.challenge.is_some() => "concludes",
+        _ if told.is_end => "concludes",
         _ if told.own => "plays",
         _ => "tells",
     }
@@ -67,9 +68,14 @@ const fn is_first_screen(told: &Telling) -> bool {
     told.lesson && told.number == 1 && told.here && !told.own
 }
 
+/// More answers than this stand in several columns.
+fn many(question: &Question) -> Option<&'static str> {
+    (question.answers.len() > 4).then_some("many")
+}
+
 /// The name under which the last card of a lesson is found.
 fn end(told: &Telling) -> Option<&'static str> {
-    told.challenge.as_ref().map(|_| "end")
+    told.is_end.then_some("end")
 }
 
 /// Properties of [`LessonCard`].

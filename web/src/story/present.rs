@@ -7,8 +7,9 @@ use yew::prelude::*;
 use zablab_lab::{Direction, Question, Telling};
 use zablab_view::Lang;
 
+use super::prose::{box_classes, formatted};
 use super::story_words::Word;
-use super::{Marked, asks, can_go_forward, end, is_on_the_way};
+use super::{Marked, asks, can_go_forward, end, is_on_the_way, many, read};
 use crate::app::Tell;
 use crate::desk::use_desk;
 use crate::icon::Icon;
@@ -33,10 +34,12 @@ pub(crate) fn Present(props: &Props) -> Html {
     let (head, text) = match (&told.question, &told.answer) {
         (Some(question), Some((_, given))) => (question.head.get(lang), &given.why),
         (Some(question), None) => (question.stem.get(lang), &told.text),
-        (None, _) if told.challenge.is_some() => (Word::Remember.get(lang), &told.text),
+        (None, _) if told.challenge.is_some() && told.prose.is_empty() => {
+            (Word::Remember.get(lang), &told.text)
+        }
         (None, _) => (told.title.get(lang), &told.text),
     };
-    let asks = asks(told);
+    let (asks, nodes) = (asks(told), read::nodes(lang, told));
     let does = if asks { Word::ShowAnswer } else { Word::GoOn };
     let (toggles, toggle_id) = match props.playing {
         true => (Word::HallPause, "pause"),
@@ -55,7 +58,11 @@ pub(crate) fn Present(props: &Props) -> Html {
         <main class="page hall" data-kind={end(told)}>
             <div data-kind="caption" data-id="story">
                 <h1><Marked text={head.to_owned()} /></h1>
-                <p class="hallsub"><Marked text={text.get(lang).to_owned()} /></p>
+                if nodes.is_empty() {
+                    <p class="hallsub"><Marked text={text.get(lang).to_owned()} /></p>
+                } else {
+                    <div key={read::key(told, nodes)} class={classes!("hallsub", box_classes(nodes))} tabindex="0">{ formatted(nodes) }</div>
+                }
             </div>
             { props.pictures.clone() }
             if let Some(question) = &told.question { { answers(lang, question, !asks, props) } }
@@ -88,5 +95,5 @@ fn answers(lang: Lang, question: &Question, open: bool, props: &Props) -> Html {
                 if state == Some("right") { { Icon::Tick.html() } }</button></li>
         }
     };
-    html! { <ol class="hopts">{ for (0..question.answers.len()).map(option) }</ol> }
+    html! { <ol class={classes!("hopts", many(question))}>{ for (0..question.answers.len()).map(option) }</ol> }
 }

@@ -2,8 +2,10 @@
 
 use yew::prelude::*;
 use zablab_lab::Telling;
+use zablab_lab::lesson::Node;
 use zablab_view::{Lang, Text};
 
+use super::prose::{box_classes, formatted};
 use super::story_words::Word;
 use super::{Marked, asks};
 use crate::icon::Icon;
@@ -11,14 +13,35 @@ use crate::icon::Icon;
 /// The words. If they have no room and `scrolls` is set, the keyboard can scroll them; a question stays in sight.
 pub(super) fn read(lang: Lang, told: &Telling, scrolls: bool) -> Html {
     let question = told.question.as_ref().filter(|_| asks(told));
+    let nodes = nodes(lang, told);
     html! {<>
-        <div class="prose" tabindex={scrolls.then_some("0")}>{ prose(lang, told) }</div>
+        <div key={key(told, nodes)} class={classes!("prose", box_classes(nodes))} tabindex={(scrolls || !nodes.is_empty()).then_some("0")}>{ prose(lang, told) }</div>
         if let Some(question) = question { <h2 id="stem"><Marked text={question.stem.get(lang).to_owned()} /></h2> }
     </>}
 }
 
+/// The author's formatted text for this moment; empty where a plain one is said.
+pub(super) fn nodes(lang: Lang, told: &Telling) -> &[Node] {
+    match &told.answer {
+        _ if told.consequence.is_some() || told.turn.is_some() => &[],
+        Some((_, given)) => given.reply.get(lang),
+        None => told.prose.get(lang),
+    }
+}
+
+/// Each formatted text gets a box of its own, so that it begins at its top.
+pub(super) fn key(told: &Telling, nodes: &[Node]) -> usize {
+    match nodes {
+        [] => 0,
+        _ => 2 * told.number + usize::from(told.answer.is_some()),
+    }
+}
+
 fn prose(lang: Lang, told: &Telling) -> Html {
-    let text = |text: &Text| html! { <p><Marked text={text.get(lang).to_owned()} /></p> };
+    let text = |text: &Text| match nodes(lang, told) {
+        [] => html! { <p><Marked text={text.get(lang).to_owned()} /></p> },
+        nodes => formatted(nodes),
+    };
     if let Some(it) = told.consequence.as_ref().filter(|it| it.is_success) {
         return html! { <div class="success" data-kind="success">{ Icon::Tick.at(22) }<div><h2>{ it.head.get(lang) }</h2>{ text(&it.text) }</div></div> };
     }

@@ -19,6 +19,8 @@ use crate::place::Ui;
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
     pub(crate) told: Telling,
+    /// There is a lesson to go back to from a run of the reader's own.
+    pub(crate) is_lesson: bool,
     /// Whether the timeline is shown; nothing where it has no room.
     pub(crate) timeline: Option<bool>,
     /// In a frame of another page there is no more to show; the way back to the author's moment is, once it was left.
@@ -39,8 +41,8 @@ pub(crate) fn Stops(props: &Props) -> Html {
     html! {
         <footer class="stopbar">
             if told.own {
-                <span class="own">{ if told.lesson { Word::OwnRun.get(lang) } else { Word::OwnRunAlone.get(lang) } }</span>
-                if told.lesson {
+                <span class="own">{ if props.is_lesson { Word::OwnRun.get(lang) } else { Word::OwnRunAlone.get(lang) } }</span>
+                if props.is_lesson {
                     <button type="button" class="btn" onclick={props.tell.reform(|_| Tell::Lesson)} data-kind="story" data-id="lesson">{ Word::BackToLesson.get(lang) }</button>
                 }
             } else {

@@ -40,6 +40,9 @@ crate::words::words! {
     ThinkSo: "think so", "觉得是";
     Sure: "sure", "确定";
     Answer: "Answer", "作答";
+    Copy: "Copy", "复制";
+    Copied: "Copied", "已复制";
+    CopyByHand: "Copy it by hand", "请手动复制";
     Hint: "Hint", "提示";
     Skip: "Skip", "跳过";
     Continue: "Continue", "继续";

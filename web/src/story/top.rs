@@ -9,7 +9,7 @@ use crate::desk::use_desk;
 use crate::gallery::Gallery;
 use crate::help::Help;
 use crate::icon::{Icon, icon_button};
-use crate::share::Wanted;
+use crate::lab_handle::LabHandle;
 use crate::share_sheet::Share;
 use crate::top::logo;
 use crate::words::Word as Page;
@@ -23,7 +23,7 @@ pub(crate) struct Props {
     pub(crate) title: Text,
     /// Help opens whenever this becomes another number than 0.
     pub(crate) help: u32,
-    pub(crate) address: Callback<Wanted, String>,
+    pub(crate) lab: LabHandle<()>,
     pub(crate) on_lang: Callback<MouseEvent>,
     pub(crate) on_theme: Callback<MouseEvent>,
     pub(crate) on_present: Callback<MouseEvent>,
@@ -39,7 +39,7 @@ pub(crate) fn Top(props: &Props) -> Html {
             <span class="tag">{ Word::Tag.get(desk.lang) }</span>
             <div class="tools">
                 <Gallery scenario={props.scenario.clone()} label={Word::AllLessons.get(desk.lang)} />
-                <Share title={props.title.clone()} address={props.address.clone()} />
+                <Share title={props.title.clone()} lab={props.lab.clone()} />
                 <button type="button" class="tool" onclick={props.on_lang.clone()} lang={desk.lang.other().tag()}
                     data-kind="tool" data-id="lang">{ desk.word(Page::OtherLanguage) }</button>
                 { icon_button("tool", Icon::Theme.html(), desk.word(Page::Theme), "tool", "theme", props.on_theme.clone()) }

@@ -12,6 +12,7 @@ use zablab_lab::Lab;
 
 use super::kind::is_named_like_archive;
 use super::words::{Skipped, Skips};
+use crate::lesson_source::is_markdown;
 
 /// Files and directories that are looked at.
 pub(super) const ENTRIES_MAX: usize = 10_000;
@@ -44,6 +45,20 @@ impl Picked {
             all.map(|file| (path_of(&file), file)).collect()
         };
         Self::Files(files.map(of).unwrap_or_default())
+    }
+
+    /// Is it nothing but Markdown files? One that comes with a server's files is a note about those.
+    pub(crate) fn is_markdown(&self) -> bool {
+        let names: Vec<String> = match self {
+            Self::Entries(entries) => entries.iter().map(FileSystemEntry::name).collect(),
+            Self::Files(files) => files.iter().map(|(path, _)| path.clone()).collect(),
+        };
+        !names.is_empty() && names.iter().all(|name| is_markdown(name))
+    }
+
+    /// The files, for a reader that needs no notes on what was left out.
+    pub(crate) async fn plain_files(self) -> Vec<(String, File)> {
+        self.files(&mut Skips::default()).await
     }
 
     /// Every file with its path.

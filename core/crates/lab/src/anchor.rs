@@ -234,8 +234,9 @@ impl Lab {
         if let part @ 1.. = self.position().part {
             return Anchor::Part(at, part);
         }
-        let mut beats = branch.timeline.recording().beats.iter();
-        if let Some(beat) = beats.find(|beat| beat.at_step == at) {
+        let here = self.chapters_reached_here();
+        // Only in a teacher's lesson is each of several chapters at one step a stop of its own.
+        if let Some(beat) = self.lesson_files().and(here.last()).or(here.first()) {
             return Anchor::Beat(beat.name.clone());
         }
         if let Some((server, time)) = branch.index.death_at(at) {

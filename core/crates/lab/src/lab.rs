@@ -256,13 +256,7 @@ impl Lab {
             Action::SendWrite { watch } => self.send_write(watch),
             Action::TryOut { command, watch } => self.try_out(vec![command], watch),
             Action::Act { operation, watch } => self.play_out(operation, watch),
-            Action::Go(anchor) => {
-                self.skip_to(&anchor);
-                self.go(&anchor);
-                if let Some(name) = anchor.strip_prefix("beat:") {
-                    self.turn_to(name);
-                }
-            }
+            Action::Go(anchor) => self.go_skipping(&anchor),
             Action::Seek(step) => {
                 self.chapters_turned = 0;
                 self.jump(step);
@@ -356,6 +350,15 @@ impl Lab {
             let (script, lines) = self.run.branch().script_with_places();
             self.script = script.into();
             self.lines = lines;
+        }
+    }
+
+    /// Shows the moment that an address names, also behind an open question.
+    pub(super) fn go_skipping(&mut self, anchor: &str) {
+        self.skip_to(anchor);
+        self.go(anchor);
+        if let Some(name) = anchor.strip_prefix("beat:") {
+            self.turn_to(name);
         }
     }
 

@@ -6,6 +6,8 @@
 //! ```text
 //! zablab-run 1
 //! scenario leader-power-loss        absent for a script of one's own
+//! lesson 40                         or a teacher's lesson: so many lines of its file follow
+//! translation 22                    likewise, if it has one
 //! shown 1 235                       branch and step
 //! break commit                      a breakpoint, see [`super::Condition`]
 //! bookmark main 44 the vote         branch, step, and name if it has one
@@ -16,10 +18,13 @@
 //! ```
 
 use std::collections::VecDeque;
+use std::iter::Peekable;
+use std::str::Split;
 use std::sync::Arc;
 
 use super::Lab;
 use super::breakpoints::Condition;
+use super::lesson::{Lesson, LessonFiles};
 use super::run::{BranchState, MarkedStep, RunState};
 use super::scenarios::Scenario;
 use zablab_store::base::Text;
@@ -52,7 +57,7 @@ impl Lab {
     /// comes.
     pub fn saved(&self) -> Option<String> {
         let source = &self.run.branch().whole().source;
-        let untouched = |it: &Arc<crate::lesson::Lesson>| source.as_deref() == Some(it.script());
+        let untouched = |it: &Arc<Lesson>| source.as_deref() == Some(it.script());
         let unmarked = self.run.bookmarks().is_empty() && self.breakpoints.set.is_empty();
         if self.run.branches().len() == 1 && unmarked && self.run.lesson().is_some_and(untouched) {
             return None;
@@ -68,6 +73,7 @@ impl Lab {
     fn written(&self, branches: &[Arc<BranchState>], shown: usize) -> String {
         let mut lines = vec![HEAD.to_owned()];
         lines.extend(self.scenario().map(|id| format!("scenario {id}")));
+        lines.extend(self.lesson_files().map(LessonFiles::saved));
         lines.push(format!("shown {shown} {}", self.run.at()));
         let set = self.breakpoints.set.iter();
         lines.extend(set.map(|condition| format!("break {condition}")));
@@ -84,6 +90,18 @@ impl Lab {
             lines.push(script);
         }
         lines.join("\n") + "\n"
+    }
+}
+
+impl LessonFiles {
+    /// The lines that stand for these files in [`Lab::saved`].
+    pub fn saved(&self) -> String {
+        let file = |key: &str, text: &str| format!("{key} {}\n{text}", text.split('\n').count());
+        let lesson = file("lesson", &self.lesson);
+        match &self.translation {
+            Some(translation) => format!("{lesson}\n{}", file("translation", translation)),
+            None => lesson,
+        }
     }
 }
 
@@ -109,6 +127,19 @@ impl SavedRun {
         }
         let id = lines.next_if(|line| line.starts_with("scenario "));
         let scenario = id.and_then(|line| Scenario::find(&line["scenario ".len()..]));
+        let lesson = match read_file("lesson ", &mut lines) {
+            Some(lesson) => {
+                let translation = read_file("translation ", &mut lines);
+                Some(Arc::new(
+                    Lesson::read(LessonFiles {
+                        lesson,
+                        translation,
+                    })
+                    .ok()?,
+                ))
+            }
+            None => scenario.map(Scenario::lesson),
+        };
         let (branch, at) = lines.next()?.strip_prefix("shown ")?.split_once(' ')?;
         let (branch, at): (usize, u64) = (branch.parse().ok()?, at.parse().ok()?);
         let mut breakpoints = Vec::new();
@@ -140,7 +171,7 @@ impl SavedRun {
         }
         let last = left.len().checked_sub(1)?;
         let state = RunState {
-            lesson: scenario.map(Scenario::lesson),
+            lesson,
             branches: Vec::new(),
             shown: branch.min(last),
             at,
@@ -152,6 +183,12 @@ impl SavedRun {
             left,
         })
     }
+}
+
+fn read_file(key: &str, lines: &mut Peekable<Split<'_, char>>) -> Option<String> {
+    let head = lines.next_if(|line| line.starts_with(key))?;
+    let count = head[key.len()..].parse().ok()?;
+    Some(lines.take(count).collect::<Vec<_>>().join("\n"))
 }
 
 fn read_mark(text: &str) -> Option<MarkedStep> {

@@ -8,6 +8,9 @@
 //! reader is told. It stands in the fragment, which no server ever sees. A link without a digest may name its
 //! moment in any way that [`Anchor`] reads, as in `#at=beat:start&run=…`.
 
+use std::sync::Arc;
+
+use super::lesson::{Lesson, LessonFiles};
 use super::scenarios::Scenario;
 use super::transport::NoticeKind;
 use super::{Action, Anchor, Lab};
@@ -83,7 +86,7 @@ impl Shared {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Unreadable;
 
-fn value<'a>(fragment: &'a str, key: &str) -> Option<&'a str> {
+pub(super) fn value<'a>(fragment: &'a str, key: &str) -> Option<&'a str> {
     let mut pairs = fragment.trim_start_matches('#').split('&');
     pairs.find_map(|pair| pair.strip_prefix(key)?.strip_prefix('='))
 }
@@ -138,14 +141,16 @@ impl Lab {
     }
 
     /// The fragment of a link that begins at a scenario's first chapter, or at step 0 of another script. It is empty
-    /// where the scenario opens there by itself.
+    /// where the scenario opens there by itself. A teacher's lesson begins as he wrote it, whatever he has tried in it.
     pub fn fragment_from_beginning(&self) -> String {
+        if self.lesson_files().is_some() {
+            return String::new();
+        }
         let scenario = self.run.lesson();
         let first = scenario.and(self.beats().into_iter().next());
         let at = first.map_or(Anchor::Step(0), Anchor::Beat).to_string();
-        let opens_there = |it: &std::sync::Arc<crate::lesson::Lesson>| {
-            it.has_write() || it.start.as_ref().is_none_or(|start| *start == at)
-        };
+        let opens_there =
+            |it: &Arc<Lesson>| it.has_write() || it.start.as_ref().is_none_or(|start| *start == at);
         let moment = format!("at={}", encoded(&at));
         match self.saved() {
             Some(_) => format!(
@@ -155,6 +160,60 @@ impl Lab {
             None if scenario.is_some_and(opens_there) => String::new(),
             None => moment,
         }
+    }
+
+    /// The moment at which a link begins, and the chapters after it, each by the name that `at` takes. Those behind an
+    /// open question are among them.
+    pub fn moments_from(&self, is_beginning: bool) -> Vec<String> {
+        let branch = match is_beginning && self.lesson_files().is_some() {
+            true => &self.run.branches()[0],
+            false => self.run.branch(),
+        };
+        let beats = branch.whole().timeline.recording().beats.iter();
+        let chapters = beats.map(|beat| Anchor::Beat(beat.name.clone()));
+        let (first, passed) = match is_beginning {
+            true if self.run.lesson().is_some() => (None, 0),
+            true => (Some(Anchor::Step(0)), 0),
+            false => (Some(self.anchor()), self.telling().number),
+        };
+        let all = first.into_iter().chain(chapters.skip(passed));
+        all.map(|it| it.to_string()).collect()
+    }
+
+    /// The files of the teacher's lesson that is shown.
+    pub fn lesson_files(&self) -> Option<&LessonFiles> {
+        self.run.lesson()?.files()
+    }
+
+    /// Like [`Action::OpenLesson`], at the moment and with the run that a fragment may name.
+    ///
+    /// # Errors
+    /// If the run cannot be read. The lesson then opens as its author wrote it.
+    pub fn open_lesson_at(
+        &mut self,
+        lesson: Arc<Lesson>,
+        fragment: &str,
+    ) -> Result<(), Unreadable> {
+        let of = |key: &str| value(fragment, key);
+        self.dispatch(Action::OpenLesson(Arc::clone(&lesson)));
+        let run = of("run")
+            .map(|it| decoded(it).ok_or(Unreadable))
+            .transpose()?;
+        let digest = of("digest").and_then(|it| u32::from_str_radix(it, 16).ok());
+        let at = of("at")
+            .and_then(decoded)
+            .or_else(|| run.as_ref().map(|_| "0".to_owned()));
+        let Some(at) = at.as_deref().map(str::trim) else {
+            return Ok(());
+        };
+        let step = at.strip_prefix("t=").unwrap_or(at).parse().ok();
+        let arrival = match step.zip(digest) {
+            Some((step, digest)) => Arrival::Step(step, digest),
+            None => Arrival::Named(at.to_owned()),
+        };
+        let script = run.unwrap_or_else(|| lesson.script().to_owned());
+        self.load(&script, Images::new(), Some(lesson), Some(arrival));
+        Ok(())
     }
 
     /// The upper half of the digest at the moment shown.
@@ -173,11 +232,9 @@ impl Lab {
     pub(super) fn arrive(&mut self, arrival: Arrival) {
         let (at, digest) = match arrival {
             Arrival::Step(at, digest) => (at, digest),
-            Arrival::Named(name) => {
-                self.skip_to(&name);
-                return self.go(&name);
-            }
+            Arrival::Named(name) => return self.go_skipping(&name),
         };
+        self.skip_to(&Anchor::Step(at).to_string());
         self.jump(at);
         if self.run.at() != at || self.digest_here() != digest {
             self.say(

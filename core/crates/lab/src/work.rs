@@ -199,12 +199,20 @@ impl Lab {
                 || self.work_on_drill(steps);
         };
         self.version += 1;
+        // A link may bring another script than the lesson's own, whose lines stand in no file.
+        let written = match &job {
+            Job::Script {
+                run,
+                then: Then::Show { lesson, .. },
+            } => lesson.clone().filter(|it| it.script == run.script),
+            _ => None,
+        };
         match job {
             Job::Script { run, then } => match (run.advance(steps), then) {
                 (Slice::More(run), then) => self.go_on_with(run, then),
                 (Slice::Done(branch, notice), Then::Show { lesson, link }) => {
-                    self.put(branch, notice, lesson.clone());
-                    self.name_line_in(lesson.filter(|_| link.is_none()).as_deref());
+                    self.put(branch, notice, lesson);
+                    self.name_line_in(written.as_deref());
                     if let Some(arrival) = link {
                         self.arrive(arrival);
                     }
@@ -213,9 +221,9 @@ impl Lab {
                     saved.add_branch(branch);
                     self.restore_next(saved);
                 }
-                (Slice::Failed(error), Then::Show { lesson, link }) => {
+                (Slice::Failed(error), Then::Show { .. }) => {
                     self.say_wrong_script(&error);
-                    self.name_line_in(lesson.filter(|_| link.is_none()).as_deref());
+                    self.name_line_in(written.as_deref());
                 }
                 (Slice::Failed(error), Then::Restore(_)) => match error.problem {
                     Problem::NoImage(_) => self.say_without_disks(),

@@ -1,0 +1,41 @@
+//! The way to a lesson that somebody has written: a button that asks for its file.
+
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use super::gallery_words::Word;
+use crate::desk::use_desk;
+use crate::panels::pressing;
+use crate::upload::Picked;
+
+/// Properties of [`LessonFile`].
+#[derive(PartialEq, Properties)]
+pub(super) struct Props {
+    /// A file was chosen.
+    pub(super) on_done: Callback<()>,
+}
+
+/// The section.
+#[component]
+pub(super) fn LessonFile(props: &Props) -> Html {
+    let desk = use_desk();
+    let (lang, field) = (desk.lang, use_node_ref());
+    let onchange = callback!([desk.take_lesson, props.on_done], move |event: Event| {
+        let field: HtmlInputElement = event.target_unchecked_into();
+        let picked = Picked::listed(field.files().as_ref());
+        // A teacher chooses the same file again after each change.
+        field.set_value("");
+        on_done.emit(());
+        take_lesson.emit(picked);
+    });
+    html! {
+        <section>
+            <h3>{ Word::OwnLesson.get(lang) }</h3>
+            <p>{ Word::OwnLessonLine.get(lang) }{ " " }
+                if crate::place::is_served() { <a href="examples/two-disks.md" download="two-disks.md">{ Word::ExampleFile.get(lang) }</a> }</p>
+            <input ref={&field} class="hide" type="file" multiple=true accept=".md,.markdown,.txt" {onchange}
+                aria-label={Word::OpenFile.get(lang)} tabindex="-1" data-kind="field" data-id="lesson" />
+            <button type="button" class="btn" onclick={pressing(&field)} data-kind="gallery" data-id="lesson">{ Word::OpenFile.get(lang) }</button>
+        </section>
+    }
+}

@@ -1,0 +1,86 @@
+//! What is wrong with a lesson: every problem at once, each with its file and line.
+
+use yew::prelude::*;
+use zablab_lab::lesson;
+use zablab_view::{Lang, Text};
+
+use crate::desk::use_desk;
+use crate::sheet::{Sheet, use_sheet};
+
+crate::words::words! {
+    Title: "The lesson did not open", "课程未能打开";
+    Opened: "The lesson is open, with warnings", "课程已打开，但有警告";
+    Warning: "Warning: ", "警告：";
+}
+
+/// All that is wrong with a lesson.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Problems(Vec<Problem>);
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Problem {
+    /// `week7.md:12`; empty if the problem is in no file.
+    place: String,
+    what: Text,
+    is_error: bool,
+}
+
+impl Problems {
+    pub(super) fn one(what: Text) -> Self {
+        let mut problems = Self::default();
+        problems.add(String::new(), what, true);
+        problems
+    }
+
+    /// What the reader of lessons found. The name of the lesson's file comes before that of its translation.
+    pub(super) fn in_files(all: &[lesson::Problem], names: &[&str]) -> Self {
+        let mut problems = Self::default();
+        for it in all {
+            let name = names.get(usize::from(it.in_translation)).unwrap_or(&"");
+            problems.add(format!("{name}:{}", it.line), it.what.clone(), it.is_error);
+        }
+        problems
+    }
+
+    pub(super) fn add(&mut self, place: String, what: Text, is_error: bool) {
+        self.0.push(Problem {
+            place,
+            what,
+            is_error,
+        });
+    }
+
+    pub(crate) const fn is_empty(&self) -> bool {
+        self.0.is_empty()
+    }
+}
+
+/// Properties of [`ProblemSheet`].
+#[derive(PartialEq, Properties)]
+pub(crate) struct Props {
+    pub(crate) problems: Problems,
+    /// The sheet opens whenever this changes.
+    pub(crate) attempt: u32,
+}
+
+/// The sheet.
+#[component]
+pub(crate) fn ProblemSheet(props: &Props) -> Html {
+    let lang = use_desk().lang;
+    let node = use_sheet(props.attempt);
+    let has_error = props.problems.0.iter().any(|it| it.is_error);
+    let title = if has_error { Word::Title } else { Word::Opened };
+    let line = |it: &Problem| {
+        html! {
+            <li data-kind="problem" data-id={it.place.clone()}>
+                if !it.place.is_empty() { <code>{ &it.place }</code> }
+                <span>if has_error && !it.is_error { <i>{ Word::Warning.get(lang) }</i> }{ it.what.get(lang) }</span>
+            </li>
+        }
+    };
+    html! {
+        <Sheet {node} id="problems" title={title.get(lang)}>
+            <ul tabindex="0">{ for props.problems.0.iter().map(line) }</ul>
+        </Sheet>
+    }
+}

@@ -1,0 +1,69 @@
+//! A lesson file on the page's own site. No address in a link can make the page ask another site for anything.
+
+use js_sys::{Function, Object, Promise, Reflect, Uint8Array};
+use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::JsFuture;
+use web_sys::{Response, Url};
+use zablab_lab::lesson::LESSON_BYTES_MAX;
+use zablab_view::Text;
+
+/// The file at an address, up to one byte beyond the limit.
+pub(super) async fn bytes(address: &str) -> Result<Vec<u8>, Text> {
+    let address = on_own_site(address).ok_or_else(|| {
+        text!(
+            "ZabLab fetches lessons only from the web site that serves it. Put the file there, or open it under All lessons.",
+            "ZabLab 只从它所在的网站获取课程。请把文件放到这个网站上，或者在“全部课程”里打开它。"
+        )
+    })?;
+    let no_answer = |_| {
+        text!(
+            "The server did not deliver this file. Check your connection and reload the page.",
+            "服务器没有返回这个文件。请检查网络，然后刷新页面。"
+        )
+    };
+    let response = fetch(&address).await.map_err(no_answer)?;
+    if !response.ok() {
+        return Err(text!(
+            "The server answers {status} for {address}. Check the name of the file.",
+            "服务器对 {address} 返回了 {status}，请检查文件名。";
+            status = response.status(), address
+        ));
+    }
+    let buffer = JsFuture::from(response.array_buffer().map_err(no_answer)?).await;
+    let all = Uint8Array::new(&buffer.map_err(no_answer)?);
+    let bytes = all.subarray(0, LESSON_BYTES_MAX as u32 + 1).to_vec();
+    if is_web_page(&bytes) {
+        return Err(text!(
+            "The server sent a web page instead of the lesson. Check the name of the file. If your site turns .md files into pages, let the name end in .txt.",
+            "服务器返回的是网页，不是课程文件。请检查文件名；如果网站会把 .md 文件转成网页，请把扩展名改为 .txt。"
+        ));
+    }
+    Ok(bytes)
+}
+
+fn on_own_site(address: &str) -> Option<String> {
+    let page = Url::new(&gloo_utils::window().location().href().ok()?).ok()?;
+    let file = Url::new_with_base(address, &page.href()).ok()?;
+    let is_own = file.protocol().starts_with("http") && file.origin() == page.origin();
+    is_own.then(|| file.href())
+}
+
+/// The mode stops a redirect to another site, and a teacher who has changed the file sees it at the next reload.
+async fn fetch(address: &str) -> Result<Response, JsValue> {
+    let (window, options) = (gloo_utils::window(), Object::new());
+    Reflect::set(&options, &"mode".into(), &"same-origin".into())?;
+    Reflect::set(&options, &"cache".into(), &"no-cache".into())?;
+    let fetch: Function = Reflect::get(&window, &"fetch".into())?.dyn_into()?;
+    let answer: Promise = fetch
+        .call2(&window, &address.into(), &options)?
+        .dyn_into()?;
+    JsFuture::from(answer).await?.dyn_into()
+}
+
+/// Many hosts answer with a page of their own where a file is missing. The media type does not tell, since some give
+/// `text/html` to every file that they do not know.
+fn is_web_page(bytes: &[u8]) -> bool {
+    let head = String::from_utf8_lossy(&bytes[..bytes.len().min(256)]).to_lowercase();
+    let head = head.trim_start_matches('\u{feff}').trim_start();
+    head.starts_with("<!doctype") || head.starts_with("<html")
+}

@@ -1,0 +1,113 @@
+//! The formatted text of a lesson. Its author is not trusted, so it becomes elements and text nodes, never HTML.
+
+use wasm_bindgen_futures::spawn_local;
+use yew::prelude::*;
+use zablab_lab::lesson::{Element, Node};
+
+use super::marked::{Explained, with_issues};
+use super::story_words::Word;
+use crate::desk::{set_to, use_desk};
+use crate::share;
+
+/// From so many characters on, a text is set in smaller type.
+const LONG: usize = 240;
+
+pub(super) fn formatted(nodes: &[Node]) -> Html {
+    nodes.iter().map(node).collect()
+}
+
+/// The classes of the box around a formatted text; none if there is no such text.
+pub(super) fn box_classes(nodes: &[Node]) -> Classes {
+    let is_paragraph =
+        |it: &Node| matches!(it, Node::Element(Element::Paragraph | Element::Takeaway, _));
+    let is_long = nodes.len() > 2 || !nodes.iter().all(is_paragraph) || length(nodes) > LONG;
+    classes!(
+        (!nodes.is_empty()).then_some("formatted"),
+        is_long.then_some("lengthy")
+    )
+}
+
+/// In bytes, since a Chinese character takes about the room of its three bytes in English.
+fn length(nodes: &[Node]) -> usize {
+    let of = |node: &Node| match node {
+        Node::Text(text) | Node::Code(text) | Node::CodeBlock(text) | Node::Server(text) => {
+            text.len()
+        }
+        Node::Term { word, .. } => word.len(),
+        Node::Break => LONG / 4,
+        Node::Element(_, inside) => length(inside),
+    };
+    nodes.iter().map(of).sum()
+}
+
+fn node(node: &Node) -> Html {
+    match node {
+        Node::Text(text) => with_issues(text),
+        Node::Code(code) => html! { <code>{ code }</code> },
+        Node::CodeBlock(code) => html! { <CodeBlock code={code.trim_end().to_owned()} /> },
+        Node::Server(name) => html! { <span class="sref">{ name }</span> },
+        Node::Term { word, line } => html! { <Explained word={word.clone()} line={*line} /> },
+        Node::Break => html! { <br /> },
+        Node::Element(kind, inside) => element(kind, inside),
+    }
+}
+
+fn element(kind: &Element, nodes: &[Node]) -> Html {
+    let inside = || formatted(nodes);
+    let tag = match kind {
+        Element::Takeaway => return html! { <p class="takeaway">{ inside() }</p> },
+        Element::Link(href) => {
+            return html! { <a href={href.clone()} target="_blank" rel="noopener noreferrer">{ inside() }</a> };
+        }
+        Element::List(Some(first)) => {
+            return html! { <ol start={first.to_string()}>{ inside() }</ol> };
+        }
+        Element::Table => return html! { <table><tbody>{ inside() }</tbody></table> },
+        Element::HeadRow => return html! { <tr>{ for nodes.iter().map(head_cell) }</tr> },
+        Element::Paragraph => "p",
+        Element::Emphasis => "em",
+        Element::Strong => "strong",
+        Element::Quote => "blockquote",
+        Element::List(None) => "ul",
+        Element::Item => "li",
+        Element::Row => "tr",
+        Element::Cell => "td",
+    };
+    html! { <@{tag}>{ inside() }</@> }
+}
+
+/// An empty corner heads nothing.
+fn head_cell(cell: &Node) -> Html {
+    match cell {
+        Node::Element(Element::Cell, inside) if !inside.is_empty() => {
+            html! { <th scope="col">{ formatted(inside) }</th> }
+        }
+        other => node(other),
+    }
+}
+
+/// Properties of [`CodeBlock`].
+#[derive(PartialEq, Properties)]
+struct CodeProps {
+    code: AttrValue,
+}
+
+/// Commands for the reader's own terminal, with a button that copies them.
+#[component]
+fn CodeBlock(props: &CodeProps) -> Html {
+    let lang = use_desk().lang;
+    let label = use_state(|| Word::Copy);
+    let onclick = callback!([label, props.code], move |_: MouseEvent| {
+        let (label, code) = (label.clone(), code.clone());
+        spawn_local(async move {
+            let copied = share::copy(&code).await;
+            label.set(copied.map_or(Word::CopyByHand, |()| Word::Copied));
+        });
+    });
+    html! {
+        <div class="code-block">
+            <button type="button" class="btn" {onclick} onblur={set_to(&label, Word::Copy)} data-kind="story" data-id="copy">{ label.get(lang) }</button>
+            <pre tabindex="0">{ &props.code }</pre>
+        </div>
+    }
+}
