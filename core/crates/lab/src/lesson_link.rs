@@ -172,7 +172,7 @@ mod tests {
         let mut again = Lab::open_story(None);
         again.dispatch(Action::Restore(lab.saved().expect("it was changed")));
         while again.work(u64::MAX) {}
-        assert!(again.lesson_files().is_some());
+        assert!(again.lesson_files().is_some() && again.telling().own);
         assert_eq!(again.lesson_files(), lab.lesson_files());
         assert_eq!(again.saved(), lab.saved());
     }

@@ -109,11 +109,19 @@ impl SavedRun {
     /// The branch that the next script gave.
     pub(super) fn add_branch(&mut self, branch: BranchState) {
         if let Some(line) = self.left.pop_front() {
+            // In a teacher's lesson, a branch that the reader began stays his own, with its way back to the lesson.
+            let is_teachers = self
+                .state
+                .lesson
+                .as_ref()
+                .is_some_and(|it| it.files().is_some());
+            let is_readers = is_teachers && line.parent.is_some();
             self.state.branches.push(Arc::new(BranchState {
                 name: line.name,
                 title: line.title,
                 from: line.from,
                 parent: line.parent,
+                source: branch.source.filter(|_| !is_readers),
                 ..branch
             }));
         }
