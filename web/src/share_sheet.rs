@@ -276,7 +276,7 @@ fn site_row(lang: Lang, site: &UseStateHandle<Option<String>>) -> Html {
     html! {
         <li><div><b>{ Word::Site.get(lang) }</b><span>{ Word::AboutSite.get(lang) }</span>
             <form id="share-site-form" {onsubmit}>
-                <input id="share-site" type="url" required=true pattern="https?://.+" placeholder="https://…/zablab/" value={(**site).clone()}
+                <input id="share-site" type="url" required=true pattern="https?:.+" placeholder="https://…/zablab/" value={(**site).clone()}
                     aria-label={Word::Site.get(lang)} data-kind="field" data-id="site" /></form></div>
             <button type="submit" form="share-site-form" class="btn" data-kind="share" data-id="site">{ Word::UseSite.get(lang) }</button></li>
     }
