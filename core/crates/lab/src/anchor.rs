@@ -216,6 +216,9 @@ impl Lab {
                 if let Some(Anchor::Part(steps, part)) = Anchor::parse(text) {
                     self.stage_at(Position { steps, part });
                 }
+                if let Some(Anchor::Beat(name)) = Anchor::parse(text) {
+                    self.turn_to(&name);
+                }
             }
             Err(why) => {
                 if let Some(Anchor::Step(_) | Anchor::Part(..) | Anchor::Time(_)) =

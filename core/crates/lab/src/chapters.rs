@@ -6,6 +6,12 @@ use super::Lab;
 use zablab_sim::history::Beat;
 
 impl Lab {
+    /// Is it the author's own run of a Markdown lesson, and no branch of the reader's?
+    pub(super) fn shows_markdown_lesson(&self) -> bool {
+        let is_markdown = self.run.lesson().is_some_and(|it| it.files().is_some());
+        is_markdown && self.run.branch().source.is_some()
+    }
+
     fn chapters_here(&self) -> impl Iterator<Item = &Beat> {
         let branch = self.run.branch();
         let beats = branch.whole().timeline.recording().beats.iter();
@@ -14,8 +20,7 @@ impl Lab {
 
     /// How many chapters of this step the reader has not turned to yet. Other scripts show the last one at once.
     pub(super) fn chapters_ahead_here(&self) -> usize {
-        let is_markdown = self.run.lesson().is_some_and(|it| it.files().is_some());
-        match is_markdown && self.run.branch().source.is_some() && !self.is_on_the_way() {
+        match self.shows_markdown_lesson() && !self.is_on_the_way() {
             true => self
                 .chapters_here()
                 .count()
@@ -40,7 +45,8 @@ impl Lab {
 
     /// Shows this one of the chapters at the present step. The questions of those before it count as skipped.
     pub(super) fn turn_to(&mut self, name: &str) {
-        let Some(at) = self.chapters_here().position(|it| it.name == name) else {
+        let at = self.chapters_here().position(|it| it.name == name);
+        let Some(at) = at.filter(|_| self.shows_markdown_lesson()) else {
             return;
         };
         self.chapters_turned = at;

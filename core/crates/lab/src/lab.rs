@@ -357,9 +357,6 @@ impl Lab {
     pub(super) fn go_skipping(&mut self, anchor: &str) {
         self.skip_to(anchor);
         self.go(anchor);
-        if let Some(name) = anchor.strip_prefix("beat:") {
-            self.turn_to(name);
-        }
     }
 
     /// Shows a named moment, if there is one of that name.

@@ -129,7 +129,7 @@ impl Lab {
         let number = number.saturating_sub(self.chapters_ahead_here());
         let beat = number.checked_sub(1).map(|at| &beats[at]);
         let here = beat.is_some_and(|beat| beat.at_step == self.run.at()) && !self.is_on_the_way();
-        let is_markdown = self.run.lesson().is_some_and(|it| it.files().is_some()) && !own;
+        let is_markdown = self.shows_markdown_lesson();
         let told = beat
             .and_then(|beat| self.beats.get(&beat.name))
             .filter(|_| here);

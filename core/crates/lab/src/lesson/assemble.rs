@@ -241,8 +241,8 @@ impl Assembly {
         }
         // The number must fit into the 40 letters of a name.
         let stem: String = wanted.chars().take(32).collect();
-        let numbered = (self.lesson.chapters.len() + 1..).map(|n| format!("{stem}-{n}"));
-        { numbered }.find(|it| self.is_free(it)).unwrap_or_default()
+        let mut numbered = (self.lesson.chapters.len() + 1..).map(|n| format!("{stem}-{n}"));
+        numbered.find(|it| self.is_free(it)).unwrap_or_default()
     }
 
     /// A stop has one question, so each further question of a chapter gets a stop of its own at the same moment.

@@ -204,8 +204,8 @@ fn nodes(open: Open, problems: &mut Problems) -> Vec<Node> {
         Tag::Link { dest_url, .. } if is_safe(&dest_url) => Element::Link(dest_url.into_string()),
         Tag::Link { .. } => {
             problems.warn(open.line, text!(
-                "This link is shown as text. An address must be relative, or begin with http:// or https://.",
-                "这个链接只显示为文字。地址必须是相对地址，或以 http://、https:// 开头。"
+                "This link is shown as text. An address must be relative, or begin with http: or https:.",
+                "这个链接只显示为文字。地址必须是相对地址，或以 http: 或 https: 开头。"
             ));
             return open.nodes;
         }
