@@ -57,6 +57,9 @@ crash 2 power
 crash 2 process
 crash 2 power at=after-fsync zxid=1.7
 crash 2 process at=during-sync
+crash 2 power keep=none
+crash 2 power keep=all
+crash 2 power keep=torn at=after-write
 restart 2
 pause 2
 resume 2

@@ -246,6 +246,7 @@ fn chapters_and_questions_at_one_moment_come_one_by_one() {
     let mut lab = open(&text);
     lab.dispatch(Action::Go("beat:c".to_owned()));
     assert_eq!(lab.telling().text.en, "Three.");
+    assert_eq!(lab.anchor().to_string(), "beat:c");
     lab.dispatch(Action::SeekBeat("a".to_owned()));
     assert_eq!(lab.telling().text.en, "One.");
     let handout: Vec<String> = lab
@@ -295,7 +296,7 @@ fn html_stays_text_and_only_web_links_are_links() {
         "week8.md",
         "../a?at=beat:x",
         "#at=beat:x",
-        "HTTPS://example.org/a",
+        "HTTPS://zookeeper.apache.org/doc",
     ] {
         assert!(is_link(address), "{address}");
     }
@@ -366,4 +367,38 @@ fn a_task_is_offered_as_free_play_from_its_chapter() {
     lab.dispatch(Action::FreePlay);
     assert!(lab.has_hands());
     assert_eq!(Ok(lab.transport().step), lab.place_of("beat:two-disks"));
+}
+
+#[test]
+fn keep_takes_the_luck_out_of_a_power_loss() {
+    let lesson = |keep: &str, fact: &str| {
+        let script = format!(
+            "crash 1 power at=after-write {keep}\na create /x \"1\"\nuntil crash 1\nexpect {fact} /x on=1"
+        );
+        format!("{TOP}## C\n```zab\n{script}\n```\n")
+    };
+    for (keep, fact, is_torn) in [
+        ("keep=none", "not stored", false),
+        ("keep=all", "stored", false),
+        ("keep=torn", "not stored", true),
+    ] {
+        let text = lesson(keep, fact);
+        assert_problems(&read(&text).check().problems, &[]);
+        let lab = open(&text);
+        let timeline = &lab.run.branch().timeline;
+        let mut outcomes = timeline
+            .steps(0..timeline.len())
+            .into_iter()
+            .flat_map(|it| it.outcomes.clone());
+        let torn = outcomes.find_map(|outcome| match outcome {
+            zablab_sim::world::step::Outcome::Died { lost, .. } => {
+                Some(lost?.files.iter().any(|it| it.torn))
+            }
+            _ => None,
+        });
+        assert_eq!(torn, Some(is_torn), "{keep}");
+    }
+    for fact in ["stored", "not stored"] {
+        assert_eq!(read(&lesson("", fact)).check().problems.len(), 1, "{fact}");
+    }
 }

@@ -28,7 +28,8 @@ macro_rules! faults {
 faults! {
     faults: Crash CrashAt Restart Pause Resume Clock Wipe Drop PauseClient ResumeClient Cut CutOneWay Partition Heal Slow Lose Late;
     of a disk: Full Ok Lying Slow Tear Initialize Flip Delete;
-    no faults: Client Invoke Close Recipe Stop Fencing Load Snapshot Purge Backup Copy AdminRestore Vault
+    // `PowerLoss` is a `Crash` with a chosen outcome, which only a script asks for.
+    no faults: PowerLoss Client Invoke Close Recipe Stop Fencing Load Snapshot Purge Backup Copy AdminRestore Vault
 }
 
 #[test]

@@ -10,6 +10,7 @@ use super::vault::{BackupKind, VaultOrder};
 use zablab_store::base::{Duration, ServerId};
 use zablab_store::model::{Request, Zxid};
 use zablab_store::storage::Image;
+use zablab_store::storage::Unsynced;
 
 /// One action.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -86,6 +87,15 @@ pub enum Command {
         point: CrashPoint,
         /// Only for this transaction; else the next occurrence.
         zxid: Option<Zxid>,
+    },
+    /// A crash by power loss in which the script, and not chance, says what becomes of the unsynced bytes.
+    PowerLoss {
+        /// The server that loses power.
+        server: ServerId,
+        /// What stays on its disk.
+        keep: Unsynced,
+        /// The point and the transaction that it waits for, as in [`Self::CrashAt`]; without them it happens now.
+        at: Option<(CrashPoint, Option<Zxid>)>,
     },
     /// Before a server starts for the first time, its disk is that of a real directory.
     Load {
@@ -189,6 +199,7 @@ impl Command {
         match self {
             Self::Crash { server, .. }
             | Self::CrashAt { server, .. }
+            | Self::PowerLoss { server, .. }
             | Self::Restart(server)
             | Self::Load { server, .. }
             | Self::Pause(server)

@@ -286,7 +286,7 @@ impl World {
     /// A process dies at a point where a trap was set.
     pub(super) fn spring(&mut self, trap: Sprung, outcomes: &mut Vec<Outcome>) {
         let point: Option<CrashPoint> = Some(trap.point);
-        self.die(trap.server, trap.kind, point, outcomes);
+        self.die(trap.server, trap.kind, trap.keep, point, outcomes);
     }
 }
 

@@ -16,6 +16,7 @@ use super::world::World;
 use crate::protocol::zab::Peer;
 use crate::protocol::{Input, Timer};
 use zablab_store::base::{ConnId, Duration, ServerId};
+use zablab_store::storage::Unsynced;
 use zablab_store::storage::{Disk, damage};
 
 impl World {
@@ -83,7 +84,7 @@ impl World {
             Command::Fencing(on) => self.store.set_fencing(*on),
             Command::Crash { server, kind } => {
                 self.needs_up(*server)?;
-                self.die(*server, *kind, None, &mut outcomes);
+                self.die(*server, *kind, None, None, &mut outcomes);
             }
             Command::CrashAt {
                 server,
@@ -95,9 +96,24 @@ impl World {
                 self.traps.set_crash(CrashTrap {
                     server: *server,
                     kind: *kind,
+                    keep: None,
                     point: *point,
                     zxid: *zxid,
                 });
+            }
+            Command::PowerLoss { server, keep, at } => {
+                self.needs_up(*server)?;
+                let (server, kind, keep) = (*server, CrashKind::Power, Some(*keep));
+                match *at {
+                    Some((point, zxid)) => self.traps.set_crash(CrashTrap {
+                        server,
+                        kind,
+                        keep,
+                        point,
+                        zxid,
+                    }),
+                    None => self.die(server, kind, keep, None, &mut outcomes),
+                }
             }
             Command::Load { server, image } => {
                 self.server_exists(*server)?;
@@ -152,7 +168,10 @@ impl World {
             }
         }
         let actor = match &**command {
-            Command::Crash { server, .. } => Actor::Server(*server),
+            Command::Crash { server, .. }
+            | Command::PowerLoss {
+                server, at: None, ..
+            } => Actor::Server(*server),
             _ => Actor::World,
         };
         Ok(self.finish_step(actor, cause, outcomes, None))
@@ -294,13 +313,14 @@ impl World {
         &mut self,
         id: ServerId,
         kind: CrashKind,
+        keep: Option<Unsynced>,
         point: Option<CrashPoint>,
         outcomes: &mut Vec<Outcome>,
     ) {
         let mut lost = None;
         if kind == CrashKind::Power {
             let (disk, dice) = self.disk_and_dice(id);
-            lost = Some(disk.crash_power(dice));
+            lost = Some(disk.crash_power_keeping(keep, dice));
             let host = self.host_mut(id);
             host.unsynced.clear();
             host.disk_free_at = zablab_store::base::Instant::ZERO;

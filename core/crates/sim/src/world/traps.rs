@@ -13,6 +13,7 @@ use crate::protocol::{Effect, Timer};
 use zablab_store::base::{Duration, ServerId};
 use zablab_store::model::Zxid;
 use zablab_store::storage::FileOp;
+use zablab_store::storage::Unsynced;
 
 /// A crash that waits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -21,6 +22,8 @@ pub struct CrashTrap {
     pub server: ServerId,
     /// How.
     pub kind: CrashKind,
+    /// What a power loss keeps, unless that is left to chance.
+    pub keep: Option<Unsynced>,
     /// Where.
     pub point: CrashPoint,
     /// Only for this transaction.

@@ -7,6 +7,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use super::Unsynced;
 use super::inode::{FileId, Seq};
 use super::op::FileName;
 use crate::base::{Dice, Gather};
@@ -133,11 +134,12 @@ impl Directory {
     }
 
     /// A prefix of the pending changes survives; answers with those that do not.
-    pub(super) fn crash(&mut self, dice: &mut Dice) -> Vec<NameChange> {
-        let kept = if self.pending.is_empty() {
-            0
-        } else {
-            dice.between(0, self.pending.len() as u64)
+    pub(super) fn crash(&mut self, keep: Option<Unsynced>, dice: &mut Dice) -> Vec<NameChange> {
+        let kept = match (keep, self.pending.len() as u64) {
+            (Some(Unsynced::None), _) | (_, 0) => 0,
+            // A torn file must keep its name to be seen.
+            (Some(Unsynced::All | Unsynced::Torn), all) => all,
+            (None, all) => dice.between(0, all),
         };
         let mut undone = Vec::new();
         for (i, p) in (0..).zip(std::mem::take(&mut self.pending)) {

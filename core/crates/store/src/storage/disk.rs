@@ -135,6 +135,28 @@ impl ReadFiles for BTreeMap<FileName, Content> {
     }
 }
 
+/// What a power loss keeps of the bytes and names that were not synced, where a script decides that.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
+pub enum Unsynced {
+    /// Only what was durable stays.
+    None,
+    /// Everything had reached the disk by itself.
+    All,
+    /// Everything but the second half of each file's last write.
+    Torn,
+}
+
+impl Unsynced {
+    /// The word in scripts.
+    pub const fn word(self) -> &'static str {
+        match self {
+            Self::None => "none",
+            Self::All => "all",
+            Self::Torn => "torn",
+        }
+    }
+}
+
 impl Disk {
     /// A disk that holds these files, all durable.
     pub fn holding(files: impl IntoIterator<Item = (FileName, Content)>) -> Self {
@@ -250,8 +272,13 @@ impl Disk {
 
     /// The power fails: what is durable stays, and of what is pending a prefix.
     pub fn crash_power(&mut self, dice: &mut Dice) -> PowerLoss {
+        self.crash_power_keeping(None, dice)
+    }
+
+    /// The same, where `keep` decides about that prefix in place of the dice.
+    pub fn crash_power_keeping(&mut self, keep: Option<Unsynced>, dice: &mut Dice) -> PowerLoss {
         let before = self.directory.seen().clone();
-        let names = self.directory.crash(dice);
+        let names = self.directory.crash(keep, dice);
         let survivors: BTreeSet<FileId> = self.directory.seen().values().copied().gather();
         let mut loss = PowerLoss {
             files: Vec::new(),
@@ -268,7 +295,7 @@ impl Disk {
                     vanished: true,
                 });
             } else if file.has_pending() {
-                let Kept { kept, lost, torn } = file.crash(dice);
+                let Kept { kept, lost, torn } = file.crash(keep, dice);
                 loss.files.push(FileLoss {
                     file: name,
                     lost,
@@ -280,7 +307,7 @@ impl Disk {
         }
         // A file that only the platter still names: its removal or its replacement was undone.
         for file in self.files.values_mut().filter(|file| file.has_pending()) {
-            file.crash(dice);
+            file.crash(keep, dice);
         }
         self.removed.clear();
         self.forget_unnamed();

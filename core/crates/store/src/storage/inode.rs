@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use rpds::QueueSync;
 
+use super::Unsynced;
 use super::content::Content;
 use crate::base::{Dice, Order};
 
@@ -160,13 +161,18 @@ impl Inode {
     }
 
     /// A prefix of what is pending becomes durable, the rest is gone. One time in four nothing was
-    /// written back, one time in four everything, else the cut falls on any byte.
-    pub(super) fn crash(&mut self, dice: &mut Dice) -> Kept {
+    /// written back, one time in four everything, else the cut falls on any byte. `keep` decides in place of the dice.
+    pub(super) fn crash(&mut self, keep: Option<Unsynced>, dice: &mut Dice) -> Kept {
         let all: u64 = self.pending.iter().map(|p| p.change.cuts()).sum();
-        let mut left = match dice.below(4) {
-            0 => 0,
-            1 => all,
-            _ => dice.between(0, all),
+        let mut left = match keep {
+            Some(Unsynced::None) => 0,
+            Some(Unsynced::All) => all,
+            Some(Unsynced::Torn) => self.middle_of_last_write(),
+            None => match dice.below(4) {
+                0 => 0,
+                1 => all,
+                _ => dice.between(0, all),
+            },
         };
         let total = self.pending_bytes();
         let (mut kept, mut torn) = (0, false);
@@ -191,6 +197,18 @@ impl Inode {
             lost: total.saturating_sub(kept),
             torn,
         }
+    }
+
+    /// The cut that tears the last pending write in two; nothing is kept if no write can be torn.
+    fn middle_of_last_write(&self) -> u64 {
+        let (mut before, mut middle) = (0, 0);
+        for Pending { change, .. } in &self.pending {
+            if change.cuts() > 1 {
+                middle = before + change.cuts() / 2;
+            }
+            before += change.cuts();
+        }
+        middle
     }
 
     /// Changes bytes in place, wherever they are: on the platter, in the page cache, on the way.

@@ -55,7 +55,7 @@ pub use codec::{decode_txn, encode_txn, record};
 pub use content::Content;
 pub use corrupt::{Corrupt, Why};
 pub use directory::NameChange;
-pub use disk::{Disk, DiskError, FileLoss, FileView, PowerLoss, ReadFiles, SyncTicket};
+pub use disk::{Disk, DiskError, FileLoss, FileView, PowerLoss, ReadFiles, SyncTicket, Unsynced};
 pub use fields::{Field, Name, Value};
 pub use image::{Digesting, Image};
 pub use log_reader::{Found, LogFile, StopWhy};

@@ -74,6 +74,18 @@ pub(super) fn sentence(command: &Command) -> Text {
         Command::Crash { server, .. } => {
             text!("The process of {server} is killed.", "{server} 的进程被杀死。"; server)
         }
+        Command::PowerLoss { server, at, .. } => {
+            let (server, kind) = (*server, CrashKind::Power);
+            sentence(&match *at {
+                Some((point, zxid)) => Command::CrashAt {
+                    server,
+                    kind,
+                    point,
+                    zxid,
+                },
+                None => Command::Crash { server, kind },
+            })
+        }
         Command::CrashAt {
             server,
             kind,

@@ -164,7 +164,7 @@ impl<'a> Teller<'a> {
     fn command(&mut self, command: &Arc<Command>) {
         match &**command {
             // The death itself is told by its outcome.
-            Command::Crash { .. } => {}
+            Command::Crash { .. } | Command::PowerLoss { at: None, .. } => {}
             Command::Invoke {
                 client,
                 request: asked,

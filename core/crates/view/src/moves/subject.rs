@@ -585,6 +585,7 @@ fn interrupts(step: &Step) -> bool {
             Command::Client { .. }
                 | Command::Invoke { .. }
                 | Command::CrashAt { .. }
+                | Command::PowerLoss { .. }
                 | Command::Lose(_)
                 | Command::Late { .. }
         ),

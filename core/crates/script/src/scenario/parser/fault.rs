@@ -11,6 +11,7 @@ use zablab_sim::world::command::{
     Command, CrashKind, CrashPoint, DiskFault, Endpoint, PacketMatch,
 };
 use zablab_store::base::{Duration, Text};
+use zablab_store::storage::Unsynced;
 
 /// Wire words between a client and a server.
 const CLIENT_WORDS: [&str; 5] = ["connect", "request", "connected", "reply", "event"];
@@ -90,22 +91,42 @@ fn on_server(verb: &str, args: &mut Args, scope: &Scope) -> Result<Command, Scri
     })
 }
 
-/// `crash 2 power`, or `crash 2 power at=after-fsync zxid=1.7`.
+/// `crash 2 power keep=none`, or `crash 2 power at=after-fsync zxid=1.7`.
 fn crash(args: &mut Args, scope: &Scope) -> Result<Command, ScriptError> {
     let server = scope.server(&args.word(expected::SERVER)?)?;
     let kinds = [CrashKind::Power, CrashKind::Process].map(|k| (k.word(), k));
     let kind = value::choice(&args.word(expected::DEATH)?, expected::DEATH, &kinds)?;
-    let Some(at) = args.option("at") else {
-        return Ok(Command::Crash { server, kind });
+    let keep = (kind == CrashKind::Power)
+        .then(|| args.option("keep"))
+        .flatten();
+    let keeps = [Unsynced::None, Unsynced::All, Unsynced::Torn].map(|it| (it.word(), it));
+    let keep = keep.map(|it| {
+        value::choice(
+            &it,
+            sentence!("none, all or torn", "none、all 或 torn"),
+            &keeps,
+        )
+    });
+    let at = match args.option("at") {
+        Some(at) => {
+            let points = CrashPoint::ALL.map(|p| (p.word(), p));
+            let point = value::choice(&at, sentence!("a crash point", "宕机时机"), &points)?;
+            Some((
+                point,
+                args.option("zxid").map(|p| value::zxid(&p)).transpose()?,
+            ))
+        }
+        None => None,
     };
-    let points = CrashPoint::ALL.map(|p| (p.word(), p));
-    let point = value::choice(&at, sentence!("a crash point", "宕机时机"), &points)?;
-    let zxid = args.option("zxid").map(|p| value::zxid(&p)).transpose()?;
-    Ok(Command::CrashAt {
-        server,
-        kind,
-        point,
-        zxid,
+    Ok(match (keep.transpose()?, at) {
+        (Some(keep), at) => Command::PowerLoss { server, keep, at },
+        (None, Some((point, zxid))) => Command::CrashAt {
+            server,
+            kind,
+            point,
+            zxid,
+        },
+        (None, None) => Command::Crash { server, kind },
     })
 }
 

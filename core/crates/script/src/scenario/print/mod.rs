@@ -191,6 +191,13 @@ pub fn command(command: &Command) -> String {
             line.add_some("zxid", *zxid);
             line.0
         }
+        Command::PowerLoss { server, keep, at } => {
+            let mut line = Options(format!("crash {} power", server.0));
+            line.add("keep", keep.word());
+            line.add_some("at", at.map(|(point, _)| point.word()));
+            line.add_some("zxid", at.and_then(|(_, zxid)| zxid));
+            line.0
+        }
         Command::Load { server, image } => load(&image.name, *server, Some(&image.sha256)),
         Command::Restart(s) => format!("restart {}", s.0),
         Command::Pause(s) => format!("pause {}", s.0),
