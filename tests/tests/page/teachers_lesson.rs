@@ -101,6 +101,18 @@ fn a_dropped_lesson_is_completed_and_travels_as_a_link_and_as_one_file() {
         fs::write(&bad, wrong).expect("it is written");
         let view = still_view();
         let page = browser.open(&site.page(), "ui=full", "", &view).await;
+        let untrue = folder.path().join("untrue.md");
+        let text =
+            "# U\n```zab\nuntil quiet\n```\n## A\n### Q?\n- [x] S1 `expect leader 1`\n- [ ] S3\n";
+        fs::write(&untrue, text).expect("it is written");
+        drop_files(&page, &[&untrue]).await;
+        let listed = problems(&page).await;
+        assert!(
+            listed.contains("untrue.md:7") && listed.contains("marked right"),
+            "{listed}"
+        );
+        page.press("sheet-close", "problems").await;
+
         drop_files(&page, &[&good]).await;
         page.wait_until(&format!("{TITLE} === {:?}", title_of(TWO_DISKS)))
             .await;

@@ -22,6 +22,9 @@ pub(crate) use self::problems::ProblemSheet;
 pub use self::problems::Problems;
 use crate::place;
 
+/// The page stands still while it checks a file. This is enough for all seeds of a lesson of 2,000 steps.
+const CHECKED_STEPS: u64 = 42_000;
+
 /// A lesson that was read.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Found {
@@ -74,7 +77,8 @@ pub(crate) fn from_fragment() -> Option<Outcome> {
     }))
 }
 
-/// The lesson in a file, or in a file and its translation.
+/// The lesson in a file, or in a file and its translation. It is also played, so that an author without the command line
+/// learns of an answer that is not what happens.
 pub(crate) async fn from_files(mut picked: Vec<(String, File)>) -> Outcome {
     picked.sort_by_key(|(name, _)| name.len());
     let names: Vec<&str> = picked.iter().map(|(name, _)| &**name).collect();
@@ -88,8 +92,14 @@ pub(crate) async fn from_files(mut picked: Vec<(String, File)>) -> Outcome {
     for (name, file) in &picked {
         files.push((name.clone(), bytes(file).await));
     }
-    from_bytes(&files).map(|lesson| Found {
-        warnings: Problems::in_files(lesson.warnings(), &names),
+    let lesson = from_bytes(&files)?;
+    let checked = lesson.check_within(CHECKED_STEPS);
+    let problems = Problems::in_files(&checked.problems, &names);
+    if checked.problems.iter().any(|it| it.is_error) {
+        return Err(problems);
+    }
+    Ok(Found {
+        warnings: problems,
         lesson,
         fragment: String::new(),
         is_served: false,

@@ -38,6 +38,8 @@ struct Failures {
     claims: BTreeMap<u32, Text>,
     /// The line at which the script could not go on.
     stop: Option<(u32, Text)>,
+    /// The steps ran out before its end.
+    is_cut_short: bool,
 }
 
 impl Lesson {
@@ -55,12 +57,18 @@ impl Lesson {
 
     /// Plays a Markdown lesson once, and if all is well again with [`OTHER_SEEDS`] other seeds.
     pub fn check(&self) -> Checked {
+        self.check_within(u64::MAX)
+    }
+
+    /// The same in at most so many steps for all runs together, for a page that must not freeze. What those steps do not
+    /// reach is not judged.
+    pub fn check_within(&self, steps: u64) -> Checked {
         let mut problems = Problems::default();
         problems.all.extend_from_slice(self.warnings());
         let holds = self
             .source
             .as_ref()
-            .is_none_or(|it| check(it, &mut problems));
+            .is_none_or(|it| check(it, steps, &mut problems));
         Checked {
             problems: problems.sorted(),
             holds,
@@ -68,7 +76,7 @@ impl Lesson {
     }
 }
 
-fn check(source: &Source, problems: &mut Problems) -> bool {
+fn check(source: &Source, mut steps: u64, problems: &mut Problems) -> bool {
     let (mut script, answers) = with_claims(source);
     let mut unread = Problems::default();
     let program = script.parse_leniently(&mut unread);
@@ -80,7 +88,7 @@ fn check(source: &Source, problems: &mut Problems) -> bool {
     let Some(program) = program else {
         return false;
     };
-    let play = |program: Program| failures(program, &script, &answers);
+    let mut play = |program: Program| failures(program, &script, &answers, &mut steps);
     let own = play(program.clone());
     let is_placed = |it: &AnswerClaims| answers.values().any(|placed| std::ptr::eq(*placed, it));
     let holds = are_read
@@ -99,6 +107,9 @@ fn check(source: &Source, problems: &mut Problems) -> bool {
     let mut unlucky: BTreeMap<u32, (u64, u64, Text)> = BTreeMap::new();
     for seed in (1..=OTHER_SEEDS).map(|n| program.config().seed.wrapping_add(n)) {
         let run = play(reseeded(&program, seed));
+        if run.is_cut_short {
+            return true;
+        }
         // What fails later in the same run usually follows from the first failure.
         if let Some((line, what)) = run.claims.into_iter().chain(run.stop).min_by_key(|it| it.0) {
             unlucky.entry(line).or_insert((0, seed, what)).0 += 1;
@@ -131,12 +142,22 @@ fn with_claims(source: &Source) -> (Script, BTreeMap<u32, &AnswerClaims>) {
     (script, answers)
 }
 
-fn failures(program: Program, script: &Script, answers: &BTreeMap<u32, &AnswerClaims>) -> Failures {
+fn failures(
+    program: Program,
+    script: &Script,
+    answers: &BTreeMap<u32, &AnswerClaims>,
+    steps_left: &mut u64,
+) -> Failures {
     let mut runner = Runner::new(Arc::new(program), Options::default()).without_causes();
     let mut failures = Failures::default();
-    if let Progress::Failed(error) = runner.finish_with(&mut ()) {
-        failures.stop = Some((script.line_in_file(error.at.line), error.problem.text()));
+    match runner.advance(*steps_left) {
+        Progress::Failed(error) => {
+            failures.stop = Some((script.line_in_file(error.at.line), error.problem.text()));
+        }
+        Progress::More => failures.is_cut_short = true,
+        Progress::Finished => {}
     }
+    *steps_left = steps_left.saturating_sub(runner.timeline().len());
     let mut wrong_answers_hold = BTreeMap::new();
     for check in runner.checks() {
         let line = script.line_in_file(check.at.line);

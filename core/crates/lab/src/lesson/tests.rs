@@ -175,6 +175,7 @@ fn the_check_finds_answers_that_are_not_what_happens() {
     ];
     assert_problems(&checked.problems, &expected);
     assert!(!checked.holds);
+    assert_problems(&read(&text).check_within(10).problems, &[(12, "leader")]);
 
     let nowhere = read(&EXAMPLE.replace("at: healed", "at: heeled")).check();
     assert!(!nowhere.holds && nowhere.problems[0].what.en.contains("no chapter “heeled”"));
