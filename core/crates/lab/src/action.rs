@@ -1,8 +1,11 @@
 //! Everything a front end can ask of the lab.
 
+use std::sync::Arc;
+
 use super::Shared;
 use super::drill::Plan;
 use super::event_filter::EventFilter;
+use super::lesson::Lesson;
 use super::open_question::Given;
 use super::unit::Unit;
 use zablab_sim::protocol::Profile;
@@ -120,7 +123,7 @@ pub enum Action {
     /// Begins to run a built-in scenario, to be shown in place of the run.
     Open(String),
     /// Begins to run a lesson of somebody's own, to be shown in place of the run.
-    OpenLesson(std::sync::Arc<crate::lesson::Lesson>),
+    OpenLesson(Arc<Lesson>),
     /// Begins to run a script, to be shown in place of the run. A bad script changes nothing.
     Load(String),
     /// Begins to run the script of a link, to be shown in place of the run at its moment.

@@ -65,7 +65,7 @@ impl Lab {
         let write = frame.followed.as_ref();
         let write = write.filter(|it| !matches!(it.answer, Answer::NotSent | Answer::ByLeader));
         let word = write.and_then(|write| word(&frame, write));
-        let mut told = self.lesson.iter().flat_map(|lesson| &lesson.free);
+        let mut told = self.guide.iter().flat_map(|lesson| &lesson.free);
         let fits = |line: &&Free| {
             word.is_some_and(|word| line.fate.is_empty() || line.fate == word) && self.holds(line)
         };

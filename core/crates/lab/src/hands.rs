@@ -53,7 +53,7 @@ impl Lab {
     /// Can the things on the stage be pressed? In a lesson the author's buttons take their place.
     pub fn has_hands(&self) -> bool {
         let has_tools = self
-            .lesson
+            .guide
             .as_ref()
             .is_some_and(|it| it.has_write() || !it.tools.is_empty());
         match self.asks {

@@ -51,8 +51,8 @@ pub struct Lab {
     /// The beats of the scenario, as their author tells them.
     pub(super) beats: BTreeMap<String, Beat>,
     pub(super) group: Option<Group>,
-    /// What makes a lesson of it.
-    pub(super) lesson: Option<Guide>,
+    /// The questions and names of the lesson, where this view uses them.
+    pub(super) guide: Option<Guide>,
     /// How many of the chapters that stop at this step the reader has left behind.
     pub(super) chapters_turned: usize,
     /// Questions of scenarios that are no lessons are asked as well.
@@ -372,7 +372,7 @@ impl Lab {
     /// Makes the frame of the moment after `steps` steps.
     pub(super) fn show(&mut self, steps: u64) {
         let follow = self.write_at(steps).map(|write| write.follow.clone());
-        let writes = self.lesson.iter().flat_map(|lesson| &lesson.writes);
+        let writes = self.guide.iter().flat_map(|lesson| &lesson.writes);
         let named: Vec<Follow> = writes.map(|write| write.follow.clone()).collect();
         let told = self.told_writes(steps);
         let before = self.run.at();

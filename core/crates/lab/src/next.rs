@@ -123,7 +123,7 @@ impl Lab {
     /// A run of the reader's own, from the first chapter of the lesson on.
     pub(super) fn begin_free_play(&mut self) {
         let main = Arc::clone(&self.run.branches()[0]);
-        let from = self.lesson.as_ref().and_then(|lesson| lesson.from.as_ref());
+        let from = self.guide.as_ref().and_then(|lesson| lesson.from.as_ref());
         let named = from.and_then(|from| main.beat(from));
         let first = main.timeline.recording().beats.first();
         let Some(start) = named.or(first.map(|beat| beat.at_step)) else {
@@ -141,7 +141,7 @@ impl Lab {
 
     /// Asks for the write that the lesson is about; elsewhere for any.
     pub(super) fn send_write(&mut self, watch: bool) {
-        let Some(lesson) = self.lesson.as_ref().filter(|lesson| lesson.has_write()) else {
+        let Some(lesson) = self.guide.as_ref().filter(|lesson| lesson.has_write()) else {
             let frame = self.frame();
             let serving = frame
                 .servers

@@ -50,7 +50,7 @@ impl Lab {
     /// The question that is asked at the moment shown, or explained there.
     pub(super) fn question_here(&self) -> Option<&Question> {
         let lesson = self
-            .lesson
+            .guide
             .as_ref()
             .filter(|_| self.run.shown() == 0 && !self.is_on_the_way())?;
         let mut here = self.chapters_reached_here();
@@ -79,7 +79,7 @@ impl Lab {
     /// The questions that are no longer open, by their chapters: whether the answer was right, or `None` if the reader
     /// went on without one.
     pub fn results(&self) -> Vec<(&str, Option<bool>)> {
-        let questions = self.lesson.iter().flat_map(|lesson| &lesson.questions);
+        let questions = self.guide.iter().flat_map(|lesson| &lesson.questions);
         let results = questions.filter_map(|question| {
             let right = match self.given.get(&question.at)? {
                 Given::Answer(at) => Some(question.answers.get(*at)?.right),
@@ -96,7 +96,7 @@ impl Lab {
             return;
         };
         let whole = main.rest.as_ref().unwrap_or(main);
-        let questions = self.lesson.iter().flat_map(|lesson| &lesson.questions);
+        let questions = self.guide.iter().flat_map(|lesson| &lesson.questions);
         let mut open = questions.filter(|q| !self.given.contains_key(&q.at));
         let ends = open.find_map(|question| Some((whole.beat(&question.at)?, &question.at)));
         let main = match ends {
@@ -120,7 +120,7 @@ impl Lab {
         self.staging = None;
         let lesson = self.run.lesson().and_then(|it| it.guide.clone());
         if let Some(lesson) = lesson.filter(|lesson| !lesson.has_write()) {
-            self.lesson = asks.then_some(lesson);
+            self.guide = asks.then_some(lesson);
             self.skip_before(self.run.at());
             self.jump(self.run.at());
         }

@@ -81,7 +81,7 @@ impl Lab {
         Self {
             beats: BTreeMap::new(),
             group: None,
-            lesson: None,
+            guide: None,
             chapters_turned: 0,
             asks: false,
             shows_stage: false,
@@ -133,7 +133,7 @@ impl Lab {
             self.corrected = lesson.and_then(beside::corrected);
         }
         let guide = lesson.and_then(|it| it.guide.clone());
-        self.lesson = guide.filter(|it| self.asks || it.has_write());
+        self.guide = guide.filter(|it| self.asks || it.has_write());
         self.beats = lesson.map(|it| it.chapters.clone()).unwrap_or_default();
         self.point_at_znodes();
         self.group = lesson.and_then(|it| it.group);
@@ -147,7 +147,7 @@ impl Lab {
             return;
         };
         // A question is about what was seen before it, so a lesson that asks begins at its first chapter.
-        let only_asks = self.lesson.as_ref().is_some_and(|it| !it.has_write());
+        let only_asks = self.guide.as_ref().is_some_and(|it| !it.has_write());
         let start = lesson.start.clone().filter(|_| !only_asks);
         if let Some(start) = start.or_else(|| self.beats().into_iter().next()) {
             self.seek_beat(start.trim_start_matches("beat:"));

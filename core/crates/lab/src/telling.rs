@@ -143,7 +143,7 @@ impl Lab {
             Given::Answer(at) => Some((*at, question.answers.get(*at)?.clone())),
             Given::Skipped => None,
         });
-        let asks = self.lesson.as_ref();
+        let asks = self.guide.as_ref();
         let lesson = asks.filter(|lesson| lesson.has_write());
         let plays = self.plays_freely();
         let last = number == chapters.len() && here && !own && !self.is_asking();
@@ -202,7 +202,7 @@ impl Lab {
     pub(super) fn plays_freely(&self) -> bool {
         let branch = self.run.branch();
         let has_ended = branch.next_stop(Unit::Beat, self.run.at()).is_none();
-        branch.source.is_none() || self.lesson.is_none() && has_ended
+        branch.source.is_none() || self.guide.is_none() && has_ended
     }
 
     /// What a chapter is called by its author, or else in the script.
@@ -214,7 +214,7 @@ impl Lab {
     /// The name of the chapter from which the reader plays, unless it is the last one.
     fn play_begins(&self, beats: &[Beat]) -> Option<Text> {
         let (last, before) = beats.split_last()?;
-        let from = match &self.lesson.as_ref()?.from {
+        let from = match &self.guide.as_ref()?.from {
             Some(from) => from,
             None => &before.first()?.name,
         };
@@ -224,13 +224,12 @@ impl Lab {
 
     /// The write that the lesson is about after so many steps.
     pub(super) fn write_at(&self, steps: u64) -> Option<&Write> {
-        self.lesson.as_ref()?.writes.get(self.lit_write(steps))
+        self.guide.as_ref()?.writes.get(self.lit_write(steps))
     }
 
     /// Its place among those of the lesson.
     pub(super) fn lit_write(&self, steps: u64) -> usize {
-        let (Some(lesson), Some(branch)) =
-            (&self.lesson, self.run.branches().get(self.run.shown()))
+        let (Some(lesson), Some(branch)) = (&self.guide, self.run.branches().get(self.run.shown()))
         else {
             return 0;
         };

@@ -74,7 +74,7 @@ impl Lab {
     /// The buttons of all servers, in the order of the lesson's tools.
     pub(super) fn tool_buttons(&self) -> Vec<ToolButton> {
         let frame = self.frame();
-        let chosen = self.lesson.as_ref().map(|lesson| &lesson.tools[..]);
+        let chosen = self.guide.as_ref().map(|lesson| &lesson.tools[..]);
         let tools = chosen
             .filter(|tools| !tools.is_empty())
             .unwrap_or(&[Tool::Power]);
@@ -107,7 +107,7 @@ impl Lab {
                 let here =
                     |c: &&ClientView| c.server == Some(server) && c.state == ClientState::Connected;
                 let client = frame.clients.iter().find(here)?.name.clone();
-                let path = self.lesson.as_ref()?.writes.first()?.follow.path.clone();
+                let path = self.guide.as_ref()?.writes.first()?.follow.path.clone();
                 let request = Arc::new(Request::GetData { path, watch: false });
                 (text!("Ask", "询问"), Command::Invoke { client, request })
             }

@@ -18,6 +18,7 @@ mod script;
 mod settings;
 #[cfg(test)]
 mod tests;
+mod translation;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

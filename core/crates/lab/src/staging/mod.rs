@@ -201,7 +201,7 @@ impl Lab {
     }
 
     fn has_open_question(&self, chapter: &str) -> bool {
-        let mut questions = self.lesson.iter().flat_map(|lesson| &lesson.questions);
+        let mut questions = self.guide.iter().flat_map(|lesson| &lesson.questions);
         questions.any(|it| it.at == chapter && !self.given.contains_key(&it.at))
     }
 
@@ -214,7 +214,7 @@ impl Lab {
             .next()
             .filter(|_| self.run.shown() == 0)
             .and_then(|chapter| {
-                let mut questions = self.lesson.iter().flat_map(|lesson| &lesson.questions);
+                let mut questions = self.guide.iter().flat_map(|lesson| &lesson.questions);
                 questions.find(|it| it.at == chapter.name && !self.given.contains_key(&it.at))
             });
         let explained = self
@@ -234,7 +234,7 @@ impl Lab {
             is_quiet: open.is_some_and(|it| it.quiet),
             bracket,
             buttons: if self.asks && self.plays_freely() && !self.has_hands() {
-                self.lesson.as_ref().map_or(1, |it| it.tools.len().max(1))
+                self.guide.as_ref().map_or(1, |it| it.tools.len().max(1))
             } else {
                 0
             },

@@ -20,7 +20,7 @@ impl Lab {
         let Some(source) = self.run.lesson() else {
             return story;
         };
-        let lesson = self.lesson.as_ref().filter(|it| it.has_write());
+        let lesson = self.guide.as_ref().filter(|it| it.has_write());
         story.writes = match lesson {
             Some(lesson) => named(lesson, timeline),
             None if self.run.shown() == 0 => self.pointed_at(timeline),
@@ -55,7 +55,7 @@ impl Lab {
             && self.beside.is_none()
             && !story.shows_epochs
             && !texts.contains('·');
-        let mut questions = self.lesson.iter().flat_map(|it| &it.questions);
+        let mut questions = self.guide.iter().flat_map(|it| &it.questions);
         story.has_brackets = questions.any(|it| !it.joins.is_empty());
         story.is_bare = source.is_bare;
 
