@@ -11,7 +11,7 @@ for (const clock of [Date, performance]) {
 window.requestAnimationFrame = draw => setTimeout(() => draw(performance.now()), reply === 'c' ? 700 : 60);
 window.cancelAnimationFrame = asked => clearTimeout(asked);
 
-const reply = new URLSearchParams(location.search).get('reply');
+const reply = new URLSearchParams(location.search).get('reply') ?? 'a';
 // Who skips the question has been here before.
 const kept = { hints: 'seen', lang: 'en', theme: 'dark', view: 'story', 'done.leader-dies': 'yes' };
 if (reply === 'skip') for (const key in kept) localStorage.setItem(`zablab.${key}`, kept[key]);

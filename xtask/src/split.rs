@@ -18,9 +18,10 @@ use std::process::Command;
 use crate::tools::Toolbox;
 use crate::{browser, places, shell};
 
-/// How the lesson is played: the browser's options, and what the address says.
+/// How the lesson is played: the browser's options, and what the address says. The bare address takes other paths
+/// through the code than any with a query, so it is among them.
 const PLAYED: [(&str, &str); 4] = [
-    ("--window-size=1440,1000", "?reply=a"),
+    ("--window-size=1440,1000", ""),
     ("--window-size=390,844", "?reply=b&lang=zh&theme=dark"),
     ("--window-size=800,500", "?reply=c&lang=en&theme=light"),
     (
