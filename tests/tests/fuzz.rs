@@ -18,8 +18,8 @@ mod native {
         for parser in PARSERS {
             let mut mutator = Mutator::new(7, seeds(parser.name));
             let mut worst = 0;
-            // A lesson goes through Markdown and several passes of the script parser, and takes far longer than the others.
-            let inputs = if parser.name == "lesson" {
+            // Lessons and units go through Markdown and several passes of the script parser, and take far longer than the others.
+            let inputs = if matches!(parser.name, "lesson" | "unit") {
                 INPUTS / 20
             } else {
                 INPUTS

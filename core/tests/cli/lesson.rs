@@ -59,3 +59,36 @@ fn a_new_lesson_is_checked_run_and_drawn_and_a_mistake_names_its_line() {
     assert_eq!((status, said.lines().count()), (Some(0), 2), "{said}");
     assert!(said.contains("week7.zh.md:1: warning: The translation is not used"));
 }
+
+#[test]
+fn a_unit_is_checked_with_each_of_its_lessons() {
+    let dir = tempfile::tempdir().expect("there is a folder for temporary files");
+    let dir = dir.path();
+    let write = |name: &str, text: &str| fs::write(dir.join(name), text).expect("it is written");
+    assert_eq!(zablab(dir, "lesson new week/a.md").0, Some(0));
+    let unit = "# Week\n\n1. [A](a.md)\n2. [B](?s=leader-dies)\n";
+    write("week/unit.md", unit);
+    let right = "week/unit.md: right\nweek/a.md: right\n".to_owned();
+    assert_eq!(
+        zablab(dir, "lesson check week/unit.md week/a.md"),
+        (Some(0), right)
+    );
+
+    write(
+        "week/unit.md",
+        &format!("{unit}3. [C](absent.md)\n4. [D](d.md)\n"),
+    );
+    write(
+        "week/d.md",
+        "# D\n```zab\nuntil quiet\nexpect leader 1\n```\n",
+    );
+    let (status, said) = zablab(dir, "lesson check week/unit.md");
+    assert_eq!(status, Some(1), "{said}");
+    for line in [
+        "week/unit.md:5: error: absent.md",
+        "week/a.md: right",
+        "week/d.md:4: ",
+    ] {
+        assert!(said.contains(line), "{said}");
+    }
+}

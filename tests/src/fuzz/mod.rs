@@ -12,6 +12,7 @@ mod seeds;
 
 use std::collections::BTreeMap;
 
+use zablab_core::lab::course::{Course, CourseFiles, Record, without_waiting};
 use zablab_core::lab::lesson::{Lesson, LessonFiles};
 use zablab_core::lab::{Anchor, Shared};
 use zablab_core::model::Zxid;
@@ -40,7 +41,7 @@ pub struct Parser {
 }
 
 /// All of them.
-pub const PARSERS: [Parser; 12] = [
+pub const PARSERS: [Parser; 13] = [
     Parser {
         name: "txn",
         run: |bytes| drop(decode_txn(bytes)),
@@ -108,6 +109,12 @@ pub const PARSERS: [Parser; 12] = [
         builds_trees: true,
     },
     Parser {
+        name: "unit",
+        run: unit,
+        repair: |_| {},
+        builds_trees: true,
+    },
+    Parser {
         name: "link",
         run: link,
         repair: |_| {},
@@ -143,6 +150,28 @@ fn lesson(bytes: &[u8]) {
         Ok(lesson) => assert!(lesson.program().is_ok(), "an accepted script must parse"),
         Err(problems) => assert!(problems.iter().any(|it| it.is_error)),
     }
+}
+
+/// A NUL parts the unit from its translation, and that from a reader's record. Only `a.md` is there to be listed.
+fn unit(bytes: &[u8]) {
+    let text = String::from_utf8_lossy(bytes);
+    let mut texts = text.splitn(3, '\0').map(str::to_owned);
+    let unit = LessonFiles {
+        lesson: texts.next().unwrap_or_default(),
+        translation: texts.next(),
+    };
+    let lesson = "# A\n```zab\nuntil quiet\n```\n### Q?\n- [x] yes\n";
+    let files = CourseFiles {
+        lessons: [("a.md".to_owned(), lesson.to_owned())].into(),
+        ..CourseFiles::default()
+    };
+    let reading = without_waiting(Course::read(unit, &files, None)).expect("nothing waits");
+    let Some(course) = reading.course else {
+        return assert!(reading.unit.problems.iter().any(|it| it.is_error));
+    };
+    let record = Record::read(&course, &texts.next().unwrap_or_default());
+    assert!(!course.parts.is_empty(), "an accepted unit has a lesson");
+    assert_eq!(Record::read(&course, &record.text()), record);
 }
 
 /// What stands behind `#` in an address: a run, and the name of a moment.

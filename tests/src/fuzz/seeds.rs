@@ -36,6 +36,7 @@ b delete /a
 until quiet within=60s
 "#;
 
+const UNIT: &str = "---\ntitle: Week 7\n---\n\nRead *this* first.\n\n1. [`A`](./%61.md#top): a note\n   - [B](https://example.org/?s=leader-dies)\n2. [C](c.pdf)\n\n## More\n\n- [D][d]\n\n[d]: <x/../a.md>\n";
 const LESSON: &str = include_str!("../../../static/examples/two-disks.md");
 
 /// Inputs that a parser reads to the end.
@@ -59,6 +60,10 @@ pub fn seeds(parser: &str) -> Vec<Vec<u8>> {
         "snapshot-gz" => named("snapshot.").iter().map(|s| gzip(s)).collect(),
         "snapshot-snappy" => named("snapshot.").iter().map(|s| snappy(s)).collect(),
         "lesson" => vec![LESSON.into(), format!("{LESSON}\0{LESSON}").into()],
+        "unit" => vec![
+            UNIT.into(),
+            format!("{UNIT}\0{UNIT}\x000a81943b:r!,0a81943b:w!").into(),
+        ],
         "stream" => vec![snapshot::stream(&db)],
         "epochs" => vec![
             b"11".to_vec(),

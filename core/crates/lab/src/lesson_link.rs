@@ -14,7 +14,7 @@ use flate2::{Compression, Decompress, FlushDecompress, Status};
 use zablab_script::scenario::decode;
 use zablab_store::base::Text;
 
-use super::lesson::{LESSON_BYTES_MAX, LessonFiles};
+use super::lesson::{LESSON_BYTES_MAX, LessonFiles, too_large};
 use super::share_link::value;
 
 /// Characters of a link with a lesson at most. Every current browser opens an address of this length.
@@ -34,6 +34,7 @@ impl LessonFiles {
     pub fn from_fragment(fragment: &str) -> Option<Result<Self, Text>> {
         let lesson = value(fragment, "lesson")?;
         let translation = value(fragment, "translation");
+        let unpacked = |letters| unpacked(letters, LESSON_BYTES_MAX, too_large);
         Some(unpacked(lesson).and_then(|lesson| {
             Ok(Self {
                 lesson,
@@ -43,14 +44,19 @@ impl LessonFiles {
     }
 }
 
-fn packed(text: &str) -> String {
+pub(super) fn packed(text: &str) -> String {
     let mut encoder = ZlibEncoder::new(Vec::new(), Compression::best());
     let written = encoder.write_all(text.as_bytes());
     let bytes = written.and_then(|()| encoder.finish());
     BASE64URL_NOPAD.encode(&bytes.expect("writing to memory does not fail"))
 }
 
-fn unpacked(letters: &str) -> Result<String, Text> {
+/// A text of at most `bytes_max` bytes; `too_large` is the error for a longer one.
+pub(super) fn unpacked(
+    letters: &str,
+    bytes_max: usize,
+    too_large: fn() -> Text,
+) -> Result<String, Text> {
     let damaged = || {
         text!(
             "The lesson in this link is cut off or damaged. Copy the whole link again, or ask for the lesson as a file.",
@@ -61,15 +67,11 @@ fn unpacked(letters: &str) -> Result<String, Text> {
     let bytes = BASE64URL_NOPAD.decode(letters.as_bytes());
     let bytes = bytes.map_err(|_| damaged())?;
     // The decoder stops at the capacity, so a short link cannot fill the memory.
-    let mut out = Vec::with_capacity(LESSON_BYTES_MAX + 1);
+    let mut out = Vec::with_capacity(bytes_max + 1);
     let mut decoder = Decompress::new(has_zlib_header(&bytes));
     let status = decoder.decompress_vec(&bytes, &mut out, FlushDecompress::Finish);
-    if out.len() > LESSON_BYTES_MAX {
-        return Err(text!(
-            "The lesson in this link is larger than {most} KiB. Split it into shorter lessons.",
-            "链接里的课程超过了 {most} KiB，请把它拆成几课。";
-            most = LESSON_BYTES_MAX >> 10
-        ));
+    if out.len() > bytes_max {
+        return Err(too_large());
     }
     let is_whole = matches!(status, Ok(Status::StreamEnd));
     let text = decode(&out).filter(|_| is_whole);
@@ -175,6 +177,40 @@ mod tests {
         assert!(again.lesson_files().is_some() && again.telling().own);
         assert_eq!(again.lesson_files(), lab.lesson_files());
         assert_eq!(again.saved(), lab.saved());
+    }
+
+    #[test]
+    fn answers_and_the_chapter_come_back_with_a_lesson_that_was_not_changed() {
+        let lesson = format!("{TWO_DISKS}\n## More {{#more}}\n\nOnly words.\n");
+        let mut lab = opened(&lesson, "at=beat:two-disks");
+        lab.dispatch(Action::Give(crate::Given::Answer(0)));
+        for (anchor, results) in [("beat:two-disks", 1), ("beat:more", 2)] {
+            lab.dispatch(Action::Go(anchor.to_owned()));
+            let mut again = Lab::open_story(None);
+            again.dispatch(Action::Restore(lab.saved_in_any_case()));
+            while again.work(u64::MAX) {}
+            assert_eq!(
+                (again.results(), again.results().len()),
+                (lab.results(), results)
+            );
+            assert_eq!((again.telling(), again.saved()), (lab.telling(), None));
+        }
+    }
+
+    #[test]
+    fn free_play_stays_the_readers_own_in_a_built_in_lesson_and_in_a_sandbox() {
+        for (id, action) in [
+            ("leader-dies", Action::FreePlay),
+            ("sandbox-3", Action::SendWrite { watch: false }),
+        ] {
+            let mut lab = Lab::open_story(Some(id));
+            lab.dispatch(action);
+            let mut again = Lab::open_story(None);
+            again.dispatch(Action::Restore(lab.saved().expect("it was changed")));
+            while again.work(u64::MAX) {}
+            assert!(lab.telling().own && again.telling().own, "{id}");
+            assert_eq!(again.frame().digest, lab.frame().digest, "{id}");
+        }
     }
 
     #[test]

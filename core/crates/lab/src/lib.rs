@@ -33,6 +33,7 @@ mod columns;
 pub mod compare;
 pub mod consequence;
 mod console;
+pub mod course;
 mod coverage;
 mod disk_names;
 mod disks;

@@ -90,6 +90,14 @@ impl Lab {
         results.collect()
     }
 
+    /// Opens all questions of the lesson again.
+    pub fn forget_answers(&mut self) {
+        self.version += 1;
+        self.given.clear();
+        self.hold_back();
+        self.jump(self.run.at());
+    }
+
     /// The lesson ends at its first open question, or is whole again.
     pub(super) fn hold_back(&mut self) {
         let Some(main) = self.run.branches().first() else {

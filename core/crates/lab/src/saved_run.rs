@@ -9,15 +9,17 @@
 //! lesson 40                         or a teacher's lesson: so many lines of its file follow
 //! translation 22                    likewise, if it has one
 //! shown 1 235                       branch and step
+//! turned 1                          how many chapters of that step the reader has left behind, if any
+//! answer power-loss 1               a question by its chapter, and the answer from 0 or `skipped`
 //! break commit                      a breakpoint, see [`super::Condition`]
 //! bookmark main 44 the vote         branch, step, and name if it has one
-//! branch b2 199 2 main              name, where it left another one, lines of its script, which one
+//! branch b2 199 2 main own          name, where it left another one, lines of its script, which one; whether the reader made it
 //! S3 loses power                    what started it, in English
 //! S3 断电                           and in Chinese
 //! …the script
 //! ```
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 use std::iter::Peekable;
 use std::str::Split;
 use std::sync::Arc;
@@ -25,6 +27,7 @@ use std::sync::Arc;
 use super::Lab;
 use super::breakpoints::Condition;
 use super::lesson::{Lesson, LessonFiles};
+use super::open_question::Given;
 use super::run::{BranchState, MarkedStep, RunState};
 use super::scenarios::Scenario;
 use zablab_store::base::Text;
@@ -38,8 +41,16 @@ const HEAD: &str = "zablab-run 1";
 pub(super) struct SavedRun {
     pub(super) state: RunState,
     pub(super) breakpoints: Vec<Condition>,
+    pub(super) reader: ReaderState,
     /// Branches that are still to run.
     pub(super) left: VecDeque<SavedLine>,
+}
+
+/// How far the reader was in the lesson.
+#[derive(Clone, Debug, Default)]
+pub(super) struct ReaderState {
+    given: BTreeMap<String, Given>,
+    chapters_turned: usize,
 }
 
 /// A branch that was kept.
@@ -49,6 +60,8 @@ pub(super) struct SavedLine {
     title: Text,
     from: u64,
     parent: Option<String>,
+    /// The reader made it, so its script is only a record and no author's text.
+    is_own: bool,
     pub(super) script: String,
 }
 
@@ -62,12 +75,30 @@ impl Lab {
         if self.run.branches().len() == 1 && unmarked && self.run.lesson().is_some_and(untouched) {
             return None;
         }
+        Some(self.saved_in_any_case())
+    }
+
+    /// The same also for a lesson that the reader has not changed, to keep his answers and his place.
+    pub fn saved_in_any_case(&self) -> String {
         let all = self.written(self.run.branches(), self.run.shown());
         if all.len() <= BYTES_MAX {
-            return Some(all);
+            return all;
         }
-        let shown = self.run.keep_branch();
-        Some(self.written(&[shown], 0))
+        self.written(&[self.run.keep_branch()], 0)
+    }
+
+    /// Shows step `at` of a run that has come back. `before` is the lesson that it replaces.
+    pub(super) fn show_restored(
+        &mut self,
+        before: Option<Arc<Lesson>>,
+        reader: ReaderState,
+        at: u64,
+    ) {
+        // The answers come first, because the run would end at the first question without them.
+        self.read_lesson(before.as_ref());
+        self.given = reader.given;
+        self.show_replaced_run(self.run.lesson().cloned(), at);
+        self.chapters_turned = reader.chapters_turned;
     }
 
     fn written(&self, branches: &[Arc<BranchState>], shown: usize) -> String {
@@ -75,6 +106,12 @@ impl Lab {
         lines.extend(self.scenario().map(|id| format!("scenario {id}")));
         lines.extend(self.lesson_files().map(LessonFiles::saved));
         lines.push(format!("shown {shown} {}", self.run.at()));
+        let turned = Some(self.chapters_turned).filter(|it| *it > 0);
+        lines.extend(turned.map(|it| format!("turned {it}")));
+        lines.extend(self.given.iter().map(|(chapter, given)| match given {
+            Given::Answer(at) => format!("answer {chapter} {at}"),
+            Given::Skipped => format!("answer {chapter} skipped"),
+        }));
         let set = self.breakpoints.set.iter();
         lines.extend(set.map(|condition| format!("break {condition}")));
         for MarkedStep { branch, step, name } in self.run.bookmarks() {
@@ -85,7 +122,8 @@ impl Lab {
             let count = script.split('\n').count();
             let parent = branch.parent.as_deref().unwrap_or("-");
             let (name, from, title) = (&branch.name, branch.from, &branch.title);
-            lines.push(format!("branch {name} {from} {count} {parent}"));
+            let own = branch.whole().source.as_ref().map_or(" own", |_| "");
+            lines.push(format!("branch {name} {from} {count} {parent}{own}"));
             lines.extend([&title.en, &title.zh].map(|text| text.replace('\n', " ")));
             lines.push(script);
         }
@@ -105,23 +143,26 @@ impl LessonFiles {
     }
 }
 
+impl Lesson {
+    /// Is this text of [`Lab::saved`] a run in the lesson as it is now?
+    pub fn has_saved_run(&self, saved: &str) -> bool {
+        match self.id.as_ref() {
+            Some(id) => saved.starts_with(&format!("{HEAD}\nscenario {id}\n")),
+            None => self.files().is_some_and(|it| saved.contains(&it.saved())),
+        }
+    }
+}
+
 impl SavedRun {
     /// The branch that the next script gave.
     pub(super) fn add_branch(&mut self, branch: BranchState) {
         if let Some(line) = self.left.pop_front() {
-            // In a teacher's lesson, a branch that the reader began stays his own, with its way back to the lesson.
-            let is_teachers = self
-                .state
-                .lesson
-                .as_ref()
-                .is_some_and(|it| it.files().is_some());
-            let is_readers = is_teachers && line.parent.is_some();
             self.state.branches.push(Arc::new(BranchState {
                 name: line.name,
                 title: line.title,
                 from: line.from,
                 parent: line.parent,
-                source: branch.source.filter(|_| !is_readers),
+                source: branch.source.filter(|_| !line.is_own),
                 ..branch
             }));
         }
@@ -150,6 +191,7 @@ impl SavedRun {
         };
         let (branch, at) = lines.next()?.strip_prefix("shown ")?.split_once(' ')?;
         let (branch, at): (usize, u64) = (branch.parse().ok()?, at.parse().ok()?);
+        let reader = read_reader_state(&mut lines)?;
         let mut breakpoints = Vec::new();
         let mut bookmarks = Vec::new();
         while let Some(line) =
@@ -167,6 +209,7 @@ impl SavedRun {
             let count: usize = words.next()?.parse().ok()?;
             let parent = words.next().filter(|parent| *parent != "-");
             let parent = parent.map(str::to_owned);
+            let is_own = words.next() == Some("own");
             let title = Text::new(lines.next()?, lines.next()?);
             let script: Vec<&str> = lines.by_ref().take(count).collect();
             left.push_back(SavedLine {
@@ -174,6 +217,7 @@ impl SavedRun {
                 title,
                 from,
                 parent,
+                is_own,
                 script: script.join("\n"),
             });
         }
@@ -188,6 +232,7 @@ impl SavedRun {
         Some(Self {
             state,
             breakpoints,
+            reader,
             left,
         })
     }
@@ -197,6 +242,21 @@ fn read_file(key: &str, lines: &mut Peekable<Split<'_, char>>) -> Option<String>
     let head = lines.next_if(|line| line.starts_with(key))?;
     let count = head[key.len()..].parse().ok()?;
     Some(lines.take(count).collect::<Vec<_>>().join("\n"))
+}
+
+fn read_reader_state(lines: &mut Peekable<Split<'_, char>>) -> Option<ReaderState> {
+    let mut reader = ReaderState::default();
+    while let Some(line) = lines.next_if(|l| l.starts_with("turned ") || l.starts_with("answer ")) {
+        let (key, rest) = line.split_once(' ')?;
+        if key == "turned" {
+            reader.chapters_turned = rest.parse::<u16>().ok()?.into();
+        } else {
+            let (chapter, answer) = rest.rsplit_once(' ')?;
+            let given = answer.parse().map_or(Given::Skipped, Given::Answer);
+            reader.given.insert(chapter.to_owned(), given);
+        }
+    }
+    Some(reader)
 }
 
 fn read_mark(text: &str) -> Option<MarkedStep> {

@@ -317,13 +317,16 @@ impl Lab {
             return;
         }
         let SavedRun {
-            state, breakpoints, ..
+            state,
+            breakpoints,
+            reader,
+            ..
         } = *saved;
         let (at, len) = (state.at, state.branches[state.shown].timeline.len());
         self.breakpoints.replace(breakpoints);
         let before = self.run.lesson().cloned();
         self.run.restore(state);
-        self.show_replaced_run(before, at);
+        self.show_restored(before, reader, at);
         if at > len {
             // The head had gone on by itself.
             self.job = Some(Job::Grow {

@@ -6,7 +6,7 @@ use std::io::{ErrorKind, Write};
 use std::path::{Path, PathBuf};
 
 use serde::Serialize;
-use zablab_core::lab::lesson::Lesson;
+use zablab_core::lab::course::Report;
 use zablab_core::lab::scenarios::SCENARIOS;
 use zablab_core::lab::{Flaw, check_lesson};
 use zablab_core::scenario::decode;
@@ -51,11 +51,12 @@ impl Checked {
     }
 
     /// If the lesson cannot be shown or says what does not happen, all its problems count as flaws.
-    fn of_markdown(paths: &LessonPaths) -> Result<Self, Failure> {
-        let (problems, holds) = match Lesson::read(paths.files()?).map(|it| it.check()) {
-            Ok(checked) => (checked.problems, checked.holds),
-            Err(problems) => (problems, false),
-        };
+    fn of_markdown(
+        paths: &LessonPaths,
+        Report {
+            problems, holds, ..
+        }: Report,
+    ) -> Self {
         let mut checked = Self::of(paths.lesson().display().to_string(), &[]);
         let list = if holds {
             &mut checked.warnings
@@ -63,7 +64,7 @@ impl Checked {
             &mut checked.flaws
         };
         list.extend(problems.iter().map(|it| paths.describe(it)));
-        Ok(checked)
+        checked
     }
 }
 
@@ -77,15 +78,20 @@ pub fn run(verb: &LessonVerb) -> Result<bool, Failure> {
 }
 
 fn check(lessons: &[PathBuf], json: bool) -> Result<bool, Failure> {
-    let (mut checked, mut seen) = (Vec::new(), BTreeSet::new());
+    let (mut checked, mut seen) = (Vec::new(), BTreeSet::<PathBuf>::new());
     if lessons.is_empty() {
         let own = SCENARIOS.iter().filter(|scenario| scenario.has_questions());
         checked.extend(own.map(|own| Checked::of(own.id.to_owned(), &own.check())));
     }
     for lesson in lessons {
         match is_markdown(lesson).then(|| LessonPaths::of(lesson)) {
-            Some(paths) if !seen.insert(paths.lesson().to_owned()) => {}
-            Some(paths) => checked.push(Checked::of_markdown(&paths)?),
+            Some(paths) if seen.contains(paths.lesson()) => {}
+            Some(paths) => {
+                for (paths, report) in super::unit_file::check(paths)? {
+                    let is_new = seen.insert(paths.lesson().to_owned());
+                    checked.extend(is_new.then(|| Checked::of_markdown(&paths, report)));
+                }
+            }
             None => checked.push(Checked::of(lesson.display().to_string(), &one(lesson)?)),
         }
     }

@@ -4,17 +4,13 @@ use std::fs::File;
 use std::io::Read;
 use std::path::{Path, PathBuf};
 
-use zablab_core::lab::lesson::{LESSON_BYTES_MAX, Lesson, LessonFiles, Problem};
-use zablab_core::scenario::decode;
+use zablab_core::lab::lesson::{self, LESSON_BYTES_MAX, Lesson, LessonFiles, Problem};
 
 use super::output::Failure;
 
 /// Is it named like a Markdown file?
 pub fn is_markdown(path: &Path) -> bool {
-    let ending = path.extension().unwrap_or_default();
-    ["md", "markdown"]
-        .iter()
-        .any(|it| ending.eq_ignore_ascii_case(it))
+    lesson::is_markdown(&path.to_string_lossy())
 }
 
 /// A lesson file and the translation beside it.
@@ -49,6 +45,15 @@ impl LessonPaths {
         }
     }
 
+    /// A lesson of a unit: the paths of its file and of its translation, which count from `folder`.
+    pub fn in_folder(folder: &Path, paths: &[String]) -> Self {
+        let mut paths = paths.iter().map(|it| folder.join(it));
+        Self {
+            lesson: paths.next().unwrap_or_default(),
+            translation: paths.next(),
+        }
+    }
+
     /// The file with the script.
     pub fn lesson(&self) -> &Path {
         &self.lesson
@@ -56,6 +61,9 @@ impl LessonPaths {
 
     /// The texts of both files.
     pub fn files(&self) -> Result<LessonFiles, Failure> {
+        let text_of = |path: &Path| {
+            text_of(path).map_err(|why| Failure::Input(format!("{}: {why}", path.display())))
+        };
         Ok(LessonFiles {
             lesson: text_of(&self.lesson)?,
             translation: self.translation.as_deref().map(text_of).transpose()?,
@@ -79,17 +87,13 @@ impl LessonPaths {
     }
 }
 
-fn text_of(path: &Path) -> Result<String, Failure> {
-    let failed = |what: String| Failure::Input(format!("{}: {what}", path.display()));
+/// The text of a Markdown file, or why it has none.
+pub fn text_of(path: &Path) -> Result<String, String> {
     // UTF-16 takes twice the room, and two bytes for its byte order mark.
     let (mut bytes, most) = (Vec::new(), 2 * LESSON_BYTES_MAX + 2);
     let read = File::open(path).and_then(|it| it.take(most as u64 + 1).read_to_end(&mut bytes));
-    if read.map_err(|error| failed(error.to_string()))? > most {
-        let most = LESSON_BYTES_MAX / 1024;
-        return Err(failed(format!(
-            "this file is larger than {most} KiB; split it into several lessons"
-        )));
+    if read.map_err(|error| error.to_string())? > most {
+        return Err(lesson::too_large().en);
     }
-    let text = decode(&bytes).map(|text| text.to_string());
-    text.ok_or_else(|| failed("this is no UTF-8 text; save it as UTF-8".to_owned()))
+    lesson::text_of(&bytes).map_err(|why| why.en)
 }

@@ -27,6 +27,7 @@ mod run;
 mod shrink;
 mod swarm;
 mod tree_json;
+mod unit_file;
 mod values;
 mod zoo_cfg;
 

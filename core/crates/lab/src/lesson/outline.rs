@@ -44,14 +44,7 @@ pub(super) struct Question {
 impl Outline {
     pub(super) fn read(text: &str, problems: &mut Problems) -> Option<Self> {
         if text.len() > LESSON_BYTES_MAX {
-            let most = LESSON_BYTES_MAX / 1024;
-            problems.error(
-                1,
-                text!(
-                    "This file is larger than {most} KiB. Split it into several lessons.",
-                    "文件超过了 {most} KiB，请拆成几节课。"; most
-                ),
-            );
+            problems.error(1, super::too_large());
             return None;
         }
         let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n");

@@ -1,0 +1,82 @@
+//! A unit in a link: its own file as in [`crate::lesson_link`], and then the files of its lessons.
+//!
+//! ```text
+//!   #part=2&at=beat:two-disks&lesson=eNpLzs8r…&translation=eNrLSM3J…&files=eNq1Wl1v…
+//! ```
+//! `files` is one text, packed like the others: a path, its file, the next path and so on, with a NUL between them.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use super::{COURSE_BYTES_MAX, Course, CourseFiles, Source, bundled, is_unit};
+use crate::lesson::{Lesson, LessonFiles};
+use crate::lesson_link::{packed, unpacked};
+use crate::share_link::value;
+use zablab_store::base::Text;
+
+impl CourseFiles {
+    /// The files as the end of a fragment.
+    pub fn fragment(&self) -> String {
+        let files = packed(&joined(&self.lessons));
+        format!("{}&files={files}", self.unit.fragment())
+    }
+
+    /// The unit that a fragment carries, or why it cannot be read; `None` if it carries no unit.
+    pub fn from_fragment(fragment: &str) -> Option<Result<Self, Text>> {
+        let unit = LessonFiles::from_fragment(fragment)?.ok();
+        let unit = unit.filter(|it| is_unit(&it.lesson))?;
+        let files = value(fragment, "files");
+        let files = files.map(|it| unpacked(it, COURSE_BYTES_MAX, too_large_together));
+        Some(files.transpose().map(|files| {
+            let mut pieces = files
+                .iter()
+                .flat_map(|it| it.split('\0'))
+                .map(str::to_owned);
+            let lessons = std::iter::from_fn(|| pieces.next().zip(pieces.next())).collect();
+            Self { unit, lessons }
+        }))
+    }
+}
+
+impl Source for CourseFiles {
+    async fn file(&self, path: &str) -> Result<String, Text> {
+        self.lessons.get(path).cloned().ok_or_else(|| {
+            text!(
+                "This file is not in the link. Copy the whole link again, or ask for the unit as a file.",
+                "链接里没有这个文件。请重新复制完整的链接，或者向作者要单元文件。"
+            )
+        })
+    }
+
+    fn has(&self, path: &str) -> bool {
+        self.lessons.contains_key(path)
+    }
+
+    async fn built_in(&self, id: &str) -> Result<Arc<Lesson>, Text> {
+        bundled(id)
+    }
+}
+
+impl Course {
+    /// The lesson that a fragment asks for, from 0. A moment without `part` is one of the first lesson, and a number
+    /// beyond the list means the last.
+    pub fn part_in(&self, fragment: &str) -> Option<usize> {
+        let number = value(fragment, "part").and_then(|it| it.parse::<usize>().ok());
+        let number = number.or_else(|| value(fragment, "at").map(|_| 1))?;
+        Some(number.clamp(1, self.parts.len()) - 1)
+    }
+}
+
+/// Markdown itself reads a NUL as U+FFFD, so replacing it changes nothing that is shown.
+pub(super) fn joined(files: &BTreeMap<String, String>) -> String {
+    let pieces = files.iter().flat_map(|(path, text)| [path, text]);
+    let pieces: Vec<String> = pieces.map(|it| it.replace('\0', "\u{fffd}")).collect();
+    pieces.join("\0")
+}
+
+pub(super) fn too_large_together() -> Text {
+    text!(
+        "The lessons of this unit have more than {most} MiB together. Split it into several units.",
+        "这个单元的课程文件合计超过了 {most} MiB，请拆成几个单元。"; most = COURSE_BYTES_MAX >> 20
+    )
+}

@@ -1,0 +1,267 @@
+//! The file of a unit: its title, its text, and the list of links to its lessons.
+
+use std::collections::BTreeSet;
+
+use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
+
+use super::{LESSONS_MAX, Target};
+use crate::lesson::{Element, Introduction, Node, Problem, is_markdown, too_large};
+use crate::share_link::{decoded, value};
+use zablab_store::base::{Order, Text};
+
+/// A file with more problems than this is no unit, and the first ones say so well enough.
+const PROBLEMS_MAX: usize = 100;
+
+#[derive(Debug, Default)]
+pub(super) struct Listing {
+    pub(super) introduction: Introduction,
+    pub(super) entries: Vec<Entry>,
+    pub(super) problems: Vec<Problem>,
+}
+
+/// An item that links to a lesson.
+#[derive(Debug)]
+pub(super) struct Entry {
+    pub(super) line: u32,
+    pub(super) title: String,
+    pub(super) note: String,
+    pub(super) target: Target,
+}
+
+/// Any item of a list.
+#[derive(Default)]
+struct Item {
+    line: u32,
+    /// The number of its list.
+    list: usize,
+    /// Where its first link to a lesson leads.
+    link: Option<Link>,
+    is_in_link: bool,
+    title: String,
+    /// The text behind that link, or all its text if it has none.
+    rest: String,
+    /// It heads a list of its own.
+    is_group: bool,
+}
+
+#[derive(Debug, PartialEq, Eq)]
+enum Link {
+    Lesson(Target),
+    /// A Markdown file whose address does not count from the unit.
+    Absolute,
+}
+
+/// Is this the file of a unit? That has no script, and a list that links to a lesson.
+pub fn is_unit(text: &str) -> bool {
+    let is_link = |it: &Item| it.link.is_some() || it.has_broken_link();
+    Introduction::read(text).is_some_and(|it| !it.has_script) && items(text).iter().any(is_link)
+}
+
+/// A path without `.`, and with `..` only at its beginning.
+pub fn normalized(path: &str) -> String {
+    let mut parts = Vec::new();
+    for part in path.split('/') {
+        match part {
+            "" | "." => {}
+            ".." if parts.last().is_some_and(|it| *it != "..") => drop(parts.pop()),
+            part => parts.push(part),
+        }
+    }
+    parts.join("/")
+}
+
+impl Listing {
+    pub(super) fn read(text: &str) -> Self {
+        let mut listing = Self::default();
+        let Some(introduction) = Introduction::read(text) else {
+            listing.add(1, true, too_large());
+            return listing;
+        };
+        if introduction.title.is_empty() {
+            let what = text!(
+                "The unit has no title. Begin it with “# Your title”.",
+                "单元没有标题。请以“# 标题”开头。"
+            );
+            listing.add(1, false, what);
+        }
+        listing.introduction = introduction;
+        let items = items(text);
+        // A list of further reading is no list of lessons.
+        let own = items.iter().filter(|it| it.is_meant_as_lesson());
+        let lists: BTreeSet<usize> = own.map(|it| it.list).collect();
+        for item in items {
+            if lists.contains(&item.list) || lists.is_empty() && item.link.is_some() {
+                listing.add_item(item);
+            }
+        }
+        if let Some(line) = listing.entries.get(LESSONS_MAX).map(|it| it.line) {
+            listing.add(line, true, text!(
+                "A unit has at most {most} lessons. Move this one and the rest into another unit.",
+                "一个单元最多 {most} 节课。请把这一课和后面的课移到另一个单元。"; most = LESSONS_MAX
+            ));
+            listing.entries.truncate(LESSONS_MAX);
+        }
+        if listing.entries.is_empty() && !listing.problems.iter().any(|it| it.is_error) {
+            listing.add(
+                1,
+                true,
+                text!(
+                    "The unit has no lessons. List them as “1. [Title](week1.md)”.",
+                    "单元里没有课程。请按“1. [标题](week1.md)”的格式列出。"
+                ),
+            );
+        }
+        listing
+    }
+
+    fn add_item(&mut self, item: Item) {
+        let line = item.line;
+        match item.link {
+            Some(Link::Lesson(target)) => {
+                let mut earlier = self.entries.iter().take(LESSONS_MAX);
+                if let Some(first) = earlier.find(|it| it.target == target) {
+                    return self.add(line, false, text!(
+                        "This item is left out, because line {line} has the same lesson.",
+                        "第 {line} 行已有同一节课，这一项被忽略了。"; line = first.line
+                    ));
+                }
+                let is_separator = |sign: char| sign.is_whitespace() || ":：,，-–—".contains(sign);
+                self.entries.push(Entry {
+                    line,
+                    title: item.title.trim().to_owned(),
+                    note: item.rest.trim_start_matches(is_separator).trim_end().to_owned(),
+                    target,
+                });
+            }
+            Some(Link::Absolute) => self.add(line, true, text!(
+                "A lesson must be on the same site as its unit. Write an address that counts from the unit, such as week1.md.",
+                "课程必须和单元放在同一个网站上。请写相对于单元文件的地址，例如 week1.md。"
+            )),
+            None if item.has_broken_link() => self.add(line, true, text!(
+                "This link cannot be read. Write it as [Title](week1.md), with %20 for a space in the file's name.",
+                "无法识别这个链接。请写成 [标题](week1.md)，文件名里的空格写成 %20。"
+            )),
+            None if item.is_group => {}
+            None => self.add(line, false, text!(
+                "This item is left out, because it links to no lesson. Link to a file such as week1.md, or to ?s=leader-dies.",
+                "这一项没有链接到课程，已被忽略。请链接到 week1.md 这样的文件，或 ?s=leader-dies 这样的内置课程。"
+            )),
+        }
+    }
+
+    pub(super) fn add(&mut self, line: u32, is_error: bool, what: Text) {
+        // Warnings must not crowd out an error, which decides whether the unit opens.
+        if self.problems.len() < PROBLEMS_MAX * (1 + usize::from(is_error)) {
+            self.problems.push(Problem {
+                in_translation: false,
+                line,
+                is_error,
+                what,
+            });
+        }
+    }
+}
+
+impl Item {
+    /// Markdown reads `[Title](week 1.md)` as plain text.
+    fn has_broken_link(&self) -> bool {
+        let address = self.rest.split_once("](").map(|(_, it)| it);
+        let address = address.and_then(|it| it.split_once(')'));
+        self.link.is_none() && address.is_some_and(|(it, _)| is_lesson_file(it.trim()))
+    }
+
+    fn is_meant_as_lesson(&self) -> bool {
+        matches!(self.link, Some(Link::Lesson(_))) || self.has_broken_link()
+    }
+}
+
+/// The items of all lists, in the order of their lines.
+fn items(text: &str) -> Vec<Item> {
+    let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
+    let text = text.replace('\r', "\n");
+    let ends: Vec<usize> = text.match_indices('\n').map(|(at, _)| at).collect();
+    let (mut all, mut open) = (Vec::new(), Vec::<Item>::new());
+    let (mut lists, mut list_count) = (Vec::new(), 0);
+    let options = Options::ENABLE_TASKLISTS | Options::ENABLE_YAML_STYLE_METADATA_BLOCKS;
+    for (event, range) in Parser::new_ext(&text, options).into_offset_iter() {
+        match (event, open.last_mut()) {
+            (Event::Start(Tag::List(_)), outer) => {
+                outer.into_iter().for_each(|it| it.is_group = true);
+                list_count += 1;
+                lists.push(list_count);
+            }
+            (Event::End(TagEnd::List(_)), _) => drop(lists.pop()),
+            (Event::Start(Tag::Item), _) => open.push(Item {
+                line: ends.partition_point(|end| *end < range.start) as u32 + 1,
+                list: lists.last().copied().unwrap_or_default(),
+                ..Item::default()
+            }),
+            (Event::End(TagEnd::Item), _) => all.extend(open.pop()),
+            (Event::Start(Tag::Link { dest_url, .. }), Some(item)) if item.link.is_none() => {
+                item.link = link(&dest_url);
+                item.is_in_link = item.link.is_some();
+                if item.is_in_link {
+                    item.rest.clear();
+                }
+            }
+            (Event::End(TagEnd::Link), Some(item)) => item.is_in_link = false,
+            (event, Some(item)) => {
+                let words = match &event {
+                    Event::Text(it) | Event::Code(it) => it,
+                    Event::InlineHtml(it) if !it.starts_with("<!--") => it,
+                    Event::SoftBreak | Event::HardBreak | Event::End(TagEnd::Paragraph) => " ",
+                    _ => continue,
+                };
+                match item.is_in_link {
+                    true => item.title.push_str(words),
+                    false => item.rest.push_str(words),
+                }
+            }
+            _ => {}
+        }
+    }
+    all.order_by_key(|it| it.line);
+    all
+}
+
+/// Site generators turn `.md` files into pages, so a lesson on such a site ends in `.txt`.
+fn is_lesson_file(path: &str) -> bool {
+    is_markdown(path) || path.ends_with(".txt")
+}
+
+/// `None` if the address leads to no lesson.
+fn link(address: &str) -> Option<Link> {
+    let address = address.split('#').next().unwrap_or_default();
+    let (path, query) = address.split_once('?').unwrap_or((address, ""));
+    // A link from Share has ZabLab's own address before the id. Only the id is used.
+    let is_page = path.is_empty() || path.ends_with('/') || path.ends_with(".html");
+    if let Some(id) = value(query, "s").filter(|_| is_page) {
+        return Some(Link::Lesson(Target::BuiltIn(id.to_owned())));
+    }
+    // In a path, `+` and `~` stand for themselves.
+    let plain = decoded(&path.replace('+', "%2B").replace('~', "%7E"));
+    let path = plain
+        .as_deref()
+        .map_or(path, str::trim_end)
+        .replace('\\', "/");
+    let is_absolute = path.starts_with('/') || path.contains(':');
+    is_lesson_file(&path).then(|| match is_absolute {
+        true => Link::Absolute,
+        false => Link::Lesson(Target::File(normalized(&path))),
+    })
+}
+
+/// The text above the first list of lessons, and the text below it without such lists.
+pub(super) fn around_lists(text: &[Node]) -> [Vec<Node>; 2] {
+    fn has_lesson(node: &Node) -> bool {
+        match node {
+            Node::Element(Element::Link(to), _) => matches!(link(to), Some(Link::Lesson(_))),
+            Node::Element(_, inner) => inner.iter().any(has_lesson),
+            _ => false,
+        }
+    }
+    let is_list = |it: &Node| matches!(it, Node::Element(Element::List(_), _)) && has_lesson(it);
+    let (above, below) = text.split_at(text.iter().position(is_list).unwrap_or(text.len()));
+    let below = below.iter().filter(|it| !is_list(it));
+    [above.to_vec(), below.cloned().collect()]
+}

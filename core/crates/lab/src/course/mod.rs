@@ -1,0 +1,88 @@
+//! A unit: lessons in a teacher's order, with one score. The code says "course", because [`crate::Unit`] is a step size.
+//!
+//! ```text
+//!   unit.md, unit.zh.md ──► listing ──► reading ──► Course ──► Record: what one reader has done in it
+//!                           its links      ▲
+//!                                        Source: a folder, a web site, a link
+//! ```
+
+mod link;
+mod listing;
+mod reading;
+mod record;
+#[cfg(test)]
+mod tests;
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+pub use listing::{is_unit, normalized};
+pub use reading::{Reading, Report, Source, bundled, without_waiting};
+pub use record::{Record, Score};
+
+use crate::lesson::{Lesson, LessonFiles, Prose};
+use zablab_store::base::Text;
+use zablab_view::Lang;
+
+/// The most lessons that a unit may list.
+pub const LESSONS_MAX: usize = 50;
+/// The most that the lesson files of a unit may hold together.
+pub const COURSE_BYTES_MAX: usize = 1024 * 1024;
+
+/// A unit with all its lessons.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Course {
+    /// Its title; the same in both languages if it has only one.
+    pub title: Text,
+    /// Its language, if it has only one.
+    pub lang: Option<Lang>,
+    /// The text above the list of lessons.
+    pub above: Prose,
+    /// The text below it, up to the first `##`.
+    pub below: Prose,
+    /// Never empty.
+    pub parts: Vec<Part>,
+    /// What it was read from.
+    pub files: CourseFiles,
+}
+
+/// A lesson in its place in a unit.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Part {
+    /// The text of its link.
+    pub title: Text,
+    /// What stands behind the link.
+    pub note: Text,
+    /// Where the link leads.
+    pub target: Target,
+    /// The lesson.
+    pub lesson: Arc<Lesson>,
+}
+
+/// How a unit names a lesson.
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Target {
+    /// A path that counts from the unit's folder.
+    File(String),
+    /// An id, as in `?s=leader-dies`.
+    BuiltIn(String),
+}
+
+/// The Markdown of a unit and of its lessons. Built-in lessons are not among them.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct CourseFiles {
+    /// The unit's own file, and its translation.
+    pub unit: LessonFiles,
+    /// The other files by their paths, which count from the unit's folder.
+    pub lessons: BTreeMap<String, String>,
+}
+
+impl Course {
+    /// The place of a lesson in this unit, from 0.
+    pub fn position(&self, lesson: &Arc<Lesson>) -> Option<usize> {
+        let lessons = || self.parts.iter().map(|it| &it.lesson);
+        // Two files may have the same content, and a run that comes back after a reload has read its lesson again.
+        let same = lessons().position(|it| Arc::ptr_eq(it, lesson));
+        same.or_else(|| lessons().position(|it| it == lesson))
+    }
+}

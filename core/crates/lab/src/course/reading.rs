@@ -1,0 +1,280 @@
+//! Gets the lessons that a unit lists, from wherever they are, and collects the problems of all files.
+
+use std::collections::BTreeMap;
+use std::pin::pin;
+use std::sync::Arc;
+use std::task::{Context, Poll, Waker};
+
+use super::listing::{Entry, Listing, around_lists, is_unit};
+use super::{COURSE_BYTES_MAX, Course, CourseFiles, Part, Target};
+use crate::lesson::{Introduction, Lesson, LessonFiles, Problem, original_name, translation_names};
+use crate::scenarios::Scenario;
+use zablab_store::base::{Order, Text};
+use zablab_view::Lang;
+
+/// Where the lessons of a unit come from. A path counts from the unit's folder.
+pub trait Source {
+    /// The text of a file, or why there is none. All listed files are asked for before the first is awaited, so a
+    /// source can fetch them side by side.
+    fn file(&self, path: &str) -> impl Future<Output = Result<String, Text>>;
+
+    /// Is this file known to be there? A web site says no, because a browser reports every request that fails as an error.
+    fn has(&self, path: &str) -> bool;
+
+    /// The built-in lesson of this id.
+    fn built_in(&self, id: &str) -> impl Future<Output = Result<Arc<Lesson>, Text>>;
+}
+
+/// What came of reading a unit.
+#[derive(Clone, Debug)]
+pub struct Reading {
+    /// `None` if any file has an error.
+    pub course: Option<Course>,
+    /// About the unit's own file.
+    pub unit: Report,
+    /// About each lesson file that was found.
+    pub lessons: Vec<Report>,
+}
+
+/// What is wrong with a file and its translation.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Report {
+    /// The path of the file, then that of its translation if it has one. Empty for the unit itself.
+    pub paths: Vec<String>,
+    /// In the order of their lines.
+    pub problems: Vec<Problem>,
+    /// There is no error, and no claim was found to be untrue.
+    pub holds: bool,
+}
+
+/// The lesson of this id among those that are compiled in.
+///
+/// # Errors
+/// If there is none.
+pub fn bundled(id: &str) -> Result<Arc<Lesson>, Text> {
+    Scenario::find(id).map(Scenario::lesson).ok_or_else(|| {
+        text!(
+            "There is no built-in lesson “{id}”. Open the lesson that you mean, and copy ?s=… from its address.",
+            "没有名为“{id}”的内置课程。请打开想要的那一课，从地址里复制 ?s=…。"; id
+        )
+    })
+}
+
+/// The result of reading from a source that answers at once, such as a folder. `None` if the source had to wait.
+pub fn without_waiting<T>(reading: impl Future<Output = T>) -> Option<T> {
+    match pin!(reading).poll(&mut Context::from_waker(Waker::noop())) {
+        Poll::Ready(result) => Some(result),
+        Poll::Pending => None,
+    }
+}
+
+/// One reading under way.
+struct Reader<'a, S> {
+    source: &'a S,
+    listing: Listing,
+    translation: Option<Listing>,
+    fetched: BTreeMap<String, Result<String, Text>>,
+    reports: Vec<Report>,
+}
+
+impl Course {
+    /// Reads a unit and its lessons. With `check_steps`, its lesson files are also played and judged, in at most so many
+    /// steps together; see [`Lesson::check_within`].
+    pub async fn read(
+        unit: LessonFiles,
+        source: &impl Source,
+        check_steps: Option<u64>,
+    ) -> Reading {
+        let mut reader = Reader {
+            source,
+            listing: Listing::read(&unit.lesson),
+            translation: unit.translation.as_deref().map(Listing::read),
+            fetched: BTreeMap::new(),
+            reports: Vec::new(),
+        };
+        let mut unused = reader.drop_unfit_translation();
+        let entries = std::mem::take(&mut reader.listing.entries);
+        let translated = reader.translation.as_mut();
+        let translated = translated.map_or_else(Vec::new, |it| std::mem::take(&mut it.entries));
+        let pairs = || (0..entries.len()).map(|at| (&entries[at], translated.get(at)));
+        let paths: Vec<_> = pairs().map(|pair| reader.paths(pair)).collect();
+        reader.fetch(paths.concat()).await;
+        let steps = check_steps.map(|all| all / entries.len().max(1) as u64);
+        let mut parts = Vec::new();
+        for (pair, paths) in pairs().zip(paths) {
+            let lesson = match &pair.0.target {
+                Target::File(_) => reader.lesson_file(pair, paths, steps).await,
+                Target::BuiltIn(id) => source.built_in(id).await.map(Some),
+            };
+            match lesson {
+                Ok(lesson) => parts.extend(lesson.map(|it| reader.part(pair, it))),
+                Err(why) => reader.listing.add(pair.0.line, true, why),
+            }
+        }
+        unused.extend(reader.translation.iter().flat_map(|it| it.problems.clone()));
+        reader.finish(unit, parts, unused)
+    }
+}
+
+/// An entry, with the same entry of the unit's translation if there is one.
+type Pair<'a> = (&'a Entry, Option<&'a Entry>);
+
+impl<S: Source> Reader<'_, S> {
+    /// The titles of a translation with another number of lessons would stand on the wrong ones. Returns its problems.
+    fn drop_unfit_translation(&mut self) -> Vec<Problem> {
+        let ours = self.listing.entries.len();
+        let Some(mut unfit) = self.translation.take_if(|it| it.entries.len() != ours) else {
+            return Vec::new();
+        };
+        let theirs = unfit.entries.len();
+        unfit.add(1, false, text!(
+            "The translation is not used: it lists {theirs} lessons, and the unit lists {ours}.",
+            "译文未被采用：它列出了 {theirs} 节课，而单元有 {ours} 节。"; theirs, ours
+        ));
+        unfit.problems
+    }
+
+    /// The file of an entry, then its translation: the one that the unit's translation links to, or one beside it.
+    fn paths(&self, (entry, translated): Pair) -> Vec<String> {
+        let Target::File(path) = &entry.target else {
+            return Vec::new();
+        };
+        let translation = match translated.map(|it| &it.target) {
+            Some(Target::File(other)) if other != path => Some(other.clone()),
+            _ => (translation_names(path).into_iter()).find(|it| self.source.has(it)),
+        };
+        std::iter::once(path.clone()).chain(translation).collect()
+    }
+
+    async fn fetch(&mut self, mut paths: Vec<String>) {
+        paths.retain(|it| !self.fetched.contains_key(it));
+        let asked: Vec<_> = paths.iter().map(|it| self.source.file(it)).collect();
+        for (path, text) in paths.iter().zip(asked) {
+            self.fetched.insert(path.clone(), text.await);
+        }
+    }
+
+    fn text(&self, path: &str) -> Result<String, Text> {
+        let text = self.fetched[path].clone();
+        text.map_err(|why| text!("{path}: {why}", "{path}：{why}"; path, why))
+    }
+
+    /// An error is one of the unit's line. `None` if the lesson's own report has one.
+    async fn lesson_file(
+        &mut self,
+        (entry, translated): Pair<'_>,
+        mut paths: Vec<String>,
+        check_steps: Option<u64>,
+    ) -> Result<Option<Arc<Lesson>>, Text> {
+        let mut lesson = self.text(&paths[0])?;
+        if is_unit(&lesson) {
+            return Err(text!(
+                "{path} is a unit itself. List its lessons here instead.",
+                "{path} 本身是一个单元。请直接列出其中的课程。"; path = paths[0]
+            ));
+        }
+        // The translation of a unit may be opened alone, and its links lead to files without scripts.
+        let has_no_script =
+            |_: &String| Introduction::read(&lesson).is_some_and(|it| !it.has_script);
+        if let Some(original) = original_name(&paths[0]).filter(has_no_script) {
+            paths = vec![original, paths.swap_remove(0)];
+            self.fetch(paths.clone()).await;
+            lesson = self.text(&paths[0])?;
+        }
+        let translation = paths.get(1).map(|it| self.text(it)).transpose();
+        let translation = translation.unwrap_or_else(|why| {
+            let listing = self.translation.as_mut().unwrap_or(&mut self.listing);
+            listing.add(translated.unwrap_or(entry).line, false, why);
+            None
+        });
+        let read = Lesson::read(LessonFiles {
+            lesson,
+            translation,
+        });
+        let (problems, holds) = match (&read, check_steps) {
+            (Ok(lesson), Some(steps)) => {
+                let checked = lesson.check_within(steps);
+                (checked.problems, checked.holds)
+            }
+            (Ok(lesson), None) => (lesson.warnings().to_vec(), true),
+            (Err(problems), _) => (problems.clone(), false),
+        };
+        self.reports.push(Report {
+            paths,
+            problems,
+            holds,
+        });
+        Ok(read.ok().map(Arc::new))
+    }
+
+    /// What an English reader gets, and what a Chinese one.
+    fn by_language<T: Copy>(&self, (own, other): (T, Option<T>)) -> [T; 2] {
+        match self.listing.introduction.lang {
+            Lang::En => [own, other.unwrap_or(own)],
+            Lang::Zh => [other.unwrap_or(own), own],
+        }
+    }
+
+    fn part(&self, pair: Pair, lesson: Arc<Lesson>) -> Part {
+        let [en, zh] = self.by_language(pair);
+        Part {
+            title: or_else([&en.title, &zh.title], lesson.title()),
+            note: Text::new(&en.note, &zh.note),
+            target: pair.0.target.clone(),
+            lesson,
+        }
+    }
+
+    fn finish(
+        mut self,
+        unit: LessonFiles,
+        parts: Vec<Part>,
+        of_translation: Vec<Problem>,
+    ) -> Reading {
+        let found = std::mem::take(&mut self.fetched).into_iter();
+        let lessons: BTreeMap<_, _> = found
+            .filter_map(|(path, it)| Some((path, it.ok()?)))
+            .collect();
+        if super::link::joined(&lessons).len() > COURSE_BYTES_MAX {
+            self.listing.add(1, true, super::link::too_large_together());
+        }
+        let mut problems = std::mem::take(&mut self.listing.problems);
+        problems.extend(of_translation.into_iter().map(|it| Problem {
+            in_translation: true,
+            is_error: false,
+            ..it
+        }));
+        problems.order_by_key(|it| (it.in_translation, it.line));
+        let has_error = |all: &[Problem]| all.iter().any(|it| it.is_error);
+        let holds = !has_error(&problems);
+        let opens = holds && !self.reports.iter().any(|it| has_error(&it.problems));
+        let own = &self.listing.introduction;
+        let both = self.by_language((own, self.translation.as_ref().map(|it| &it.introduction)));
+        let around = |at: usize| Introduction::prose(both, |it| around_lists(it)[at].clone());
+        Reading {
+            course: opens.then(|| Course {
+                title: or_else(
+                    both.map(|it| &it.title),
+                    &text!("Untitled unit", "未命名单元"),
+                ),
+                lang: self.translation.is_none().then_some(own.lang),
+                above: around(0),
+                below: around(1),
+                parts,
+                files: CourseFiles { unit, lessons },
+            }),
+            unit: Report {
+                paths: Vec::new(),
+                problems,
+                holds,
+            },
+            lessons: self.reports,
+        }
+    }
+}
+
+/// The author's words in both languages, with `usual` where he wrote none.
+fn or_else([en, zh]: [&String; 2], usual: &Text) -> Text {
+    let pick = |own: &str, lang| if own.is_empty() { usual.get(lang) } else { own }.to_owned();
+    Text::new(pick(en, Lang::En), pick(zh, Lang::Zh))
+}

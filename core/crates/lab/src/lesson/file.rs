@@ -1,0 +1,45 @@
+//! What holds for every Markdown file that ZabLab opens, a lesson or a unit: its name, its size and its encoding.
+
+use super::LESSON_BYTES_MAX;
+use zablab_script::scenario::decode;
+use zablab_store::base::Text;
+
+/// Does this name end in `.md` or `.markdown`?
+pub fn is_markdown(name: &str) -> bool {
+    let ending = name.rsplit_once('.').map(|(_, it)| it.to_lowercase());
+    matches!(ending.as_deref(), Some("md" | "markdown"))
+}
+
+/// The error for a file of more than [`LESSON_BYTES_MAX`] bytes.
+pub fn too_large() -> Text {
+    text!(
+        "This file is larger than {most} KiB. Split it into several lessons.",
+        "文件超过了 {most} KiB，请拆成几节课。"; most = LESSON_BYTES_MAX >> 10
+    )
+}
+
+/// The text of a file in UTF-8 or UTF-16.
+///
+/// # Errors
+/// If it is something else.
+pub fn text_of(bytes: &[u8]) -> Result<String, Text> {
+    decode(bytes).map(String::from).ok_or_else(|| {
+        text!(
+            "This file is not UTF-8 text. Save it as UTF-8 and open it again.",
+            "这个文件不是 UTF-8 文本，请另存为 UTF-8 编码后再打开。"
+        )
+    })
+}
+
+/// The names that a translation of this file can have: `NAME.zh.md` and `NAME.en.md` for `NAME.md`.
+pub fn translation_names(name: &str) -> [String; 2] {
+    let (stem, ending) = name.rsplit_once('.').unwrap_or((name, ""));
+    ["zh", "en"].map(|lang| format!("{stem}.{lang}.{ending}"))
+}
+
+/// `NAME.md`, if this is named like its translation.
+pub fn original_name(name: &str) -> Option<String> {
+    let (rest, ending) = name.rsplit_once('.')?;
+    let (stem, lang) = rest.rsplit_once('.')?;
+    matches!(lang, "zh" | "en").then(|| format!("{stem}.{ending}"))
+}

@@ -1,0 +1,50 @@
+//! A unit on the command line: its lessons are read from the unit's folder, and each is checked.
+
+use std::path::Path;
+use std::sync::Arc;
+
+use zablab_core::base::Text;
+use zablab_core::lab::course::{Course, Report, Source, bundled, is_unit, without_waiting};
+use zablab_core::lab::lesson::Lesson;
+
+use super::lesson_file::{LessonPaths, text_of};
+use super::output::Failure;
+
+struct Folder<'a>(&'a Path);
+
+impl Source for Folder<'_> {
+    async fn file(&self, path: &str) -> Result<String, Text> {
+        text_of(&self.0.join(path)).map_err(Text::same)
+    }
+
+    fn has(&self, path: &str) -> bool {
+        self.0.join(path).is_file()
+    }
+
+    async fn built_in(&self, id: &str) -> Result<Arc<Lesson>, Text> {
+        bundled(id)
+    }
+}
+
+/// What the check finds in a Markdown file. For a unit, what it finds in each lesson file follows.
+pub fn check(paths: LessonPaths) -> Result<Vec<(LessonPaths, Report)>, Failure> {
+    let files = paths.files()?;
+    if !is_unit(&files.lesson) {
+        let (problems, holds) = match Lesson::read(files).map(|it| it.check()) {
+            Ok(checked) => (checked.problems, checked.holds),
+            Err(problems) => (problems, false),
+        };
+        let report = Report {
+            problems,
+            holds,
+            ..Report::default()
+        };
+        return Ok(vec![(paths, report)]);
+    }
+    let folder = paths.lesson().parent().unwrap_or(Path::new("")).to_owned();
+    let reading = without_waiting(Course::read(files, &Folder(&folder), Some(u64::MAX)));
+    let reading = reading.expect("a folder answers at once");
+    let lessons = reading.lessons.into_iter();
+    let lessons = lessons.map(|it| (LessonPaths::in_folder(&folder, &it.paths), it));
+    Ok([(paths, reading.unit)].into_iter().chain(lessons).collect())
+}
