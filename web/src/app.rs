@@ -15,6 +15,7 @@ mod screen;
 mod story_state;
 mod teachers_lesson;
 mod time;
+mod unit_state;
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -243,10 +244,7 @@ impl Component for App {
         let carried = share::carried(place.scenario.clone()).filter(|_| lesson.is_none());
         // A run in an earlier version of the lesson would hide what its author has changed since.
         let is_current = |kept: &String| match &lesson {
-            Some(Ok(found)) => found
-                .lesson
-                .files()
-                .is_some_and(|it| kept.contains(&it.saved())),
+            Some(Ok(found)) => found.has_saved_run(kept),
             Some(Err(_)) => false,
             None => carried.is_none(),
         };
@@ -284,7 +282,7 @@ impl Component for App {
             place,
         };
         app.lab.borrow_mut().show_stage(app.shows_stage());
-        app.lesson.home = lesson.clone().and_then(Result::ok);
+        app.lesson.set_home(lesson.clone().and_then(Result::ok));
         if let Some(lesson) = lesson.filter(|_| !comes_back) {
             app.open_lesson(lesson);
         } else if let Some(carried) = carried {
@@ -334,7 +332,7 @@ impl Component for App {
             Msg::Picture(picture) => {
                 self.place.choose_picture(picture);
                 // The run is kept under its address, which may have changed.
-                saved_run::write(self.lab.borrow().saved().as_deref());
+                saved_run::write(self.lesson.saved(&self.lab.borrow()).as_deref());
                 self.fit_room();
             }
             Msg::Resized => self.fit_room(),
@@ -348,7 +346,9 @@ impl Component for App {
                 let scenario = self.lab.borrow().scenario();
                 // Following the address may rewrite it.
                 self.place.follow_looks();
-                if let Some(lesson) = self.lesson_of_new_fragment() {
+                if self.follow_fragment_of_unit(ctx) {
+                    return true;
+                } else if let Some(lesson) = self.lesson_of_new_fragment() {
                     self.open_brought_lesson(lesson);
                 } else if let Some(carried) = share::carried(scenario) {
                     self.follow(carried);
@@ -357,7 +357,7 @@ impl Component for App {
                     self.lab.borrow_mut().dispatch(Action::Pause);
                     self.place.at = Some(at.clone());
                     self.go_to(at);
-                    if self.lab.borrow().lesson_files().is_some() {
+                    if self.lesson.is_teachers(&self.lab.borrow()) {
                         // The moment has taken the place of the lesson behind `#`.
                         self.write_address();
                     }
@@ -367,7 +367,7 @@ impl Component for App {
             Msg::Leaves => {
                 // A run that is only just coming back is still kept.
                 if !self.lab.borrow().is_importing() {
-                    saved_run::write(self.lab.borrow().saved().as_deref());
+                    saved_run::write(self.lesson.saved(&self.lab.borrow()).as_deref());
                 }
                 return false;
             }
@@ -385,7 +385,14 @@ impl Component for App {
             Msg::Take(picked) => {
                 self.notes.dragged = false;
                 self.looks.panel = Panel::Files;
-                upload::read(&self.lab, picked, self.callbacks.brought.clone());
+                let take_lesson =
+                    (self.place.ui != Ui::Embed).then(|| self.callbacks.take_lesson.clone());
+                upload::read(
+                    &self.lab,
+                    picked,
+                    self.callbacks.brought.clone(),
+                    take_lesson,
+                );
             }
             Msg::Brought => self.begin_work(),
         }
@@ -409,6 +416,7 @@ impl Component for App {
             inspected: self.looks.inspected.clone(),
             inspect: self.callbacks.inspect.clone(),
             take_lesson: self.callbacks.take_lesson.clone(),
+            lesson: self.lesson.context(&lab),
         };
         let inside = match self.place.ui {
             Ui::Story | Ui::Present | Ui::Embed => self.tale(&lab, &frame),
@@ -418,7 +426,7 @@ impl Component for App {
             <ContextProvider<Desk> context={desk}>
                 <Definitions />
                 <Figures lab={LabHandle::new(&self.lab, |_| ())}>{ inside }</Figures>
-                { self.lesson.problem_sheet() }
+                { self.lesson.sheets(&lab, &self.callbacks.tell) }
             </ContextProvider<Desk>>
         }
     }
@@ -447,7 +455,8 @@ impl Component for App {
         }
         // While the script of a link runs, the lab still shows another run.
         if host::window().is_some() && lab.working().is_none() {
-            self.host.borrow_mut().tell(&lab, &told);
+            let unit = self.lesson.unit.as_ref().and_then(|it| it.for_host(&lab));
+            self.host.borrow_mut().tell(&lab, &told, unit);
         }
         self.story.drawn(&told, playing);
     }
@@ -512,12 +521,13 @@ impl App {
     /// Keeps the run when it was edited, and writes the scenario into the address.
     fn keep_edits(&mut self) {
         let lab = self.lab.borrow();
+        self.lesson.unit.iter_mut().for_each(|it| it.note(&lab));
         if lab.edition() == self.kept.edition {
             return;
         }
         self.kept.edition = lab.edition();
         self.write_address();
-        let saved = lab.saved();
+        let saved = self.lesson.saved(&lab);
         saved_run::write(saved.as_deref());
         let disks = saved.as_deref().and_then(saved_run::place_of_disks);
         if disks.is_some() && disks != self.kept.disks {
@@ -541,7 +551,8 @@ impl App {
     }
 
     fn copy_link(&mut self, ctx: &Context<Self>) {
-        let link = share::link(&self.lab.borrow(), self.place.lang);
+        let unit = self.lesson.in_unit(&self.lab.borrow());
+        let link = share::link(&self.lab.borrow(), unit.as_ref(), self.place.lang);
         self.notes.forget();
         match link {
             Ok(link) => {

@@ -5,6 +5,7 @@ use zablab_lab::{Action, ServerId};
 use zablab_view::{Lang, Target};
 
 use crate::place::Ui;
+use crate::story::LessonContext;
 use crate::upload::Picked;
 use crate::words::Word;
 
@@ -66,6 +67,8 @@ pub(crate) struct Desk {
     pub(crate) inspect: Callback<Option<Target>>,
     /// Opens these files as a lesson.
     pub(crate) take_lesson: Callback<Picked>,
+    /// The language, the address and the unit of the lesson that is shown.
+    pub(crate) lesson: LessonContext,
 }
 
 impl Desk {

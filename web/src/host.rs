@@ -5,6 +5,9 @@
 //!        ──► "slide:stop"                        a deck has left the slide: pause
 //!        ◄── { zablab: { ready: { questions }, scenario, at, answer: { id, right }, results, end } }     each when it changes
 //! ```
+//! In a unit, the host may also send `part` (a lesson, from 1) and `record` (what it has kept of this reader), and is told
+//! `unit: { part, parts, finished, right, answered, questions, record, hosted }`.
+//!
 //! Only the window that holds the frame is heard and told. A word is read as a word: as a moment, a tag, a number; it is
 //! never HTML or an address. What means nothing is left out.
 //!
@@ -14,6 +17,7 @@
 use js_sys::{Object, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{MessageEvent, Window};
+use zablab_lab::course::Score;
 use zablab_lab::{Lab, Telling};
 
 /// Longer words than these name nothing.
@@ -30,6 +34,40 @@ pub struct Asked {
     pub(crate) theme: Option<String>,
     /// Nobody looks any more.
     pub(crate) pause: bool,
+    /// A lesson of the unit, from 1.
+    pub(crate) part: Option<usize>,
+    /// The reader's record in the unit, which the host keeps from now on.
+    pub(crate) record: Option<String>,
+}
+
+/// How far the reader is in a unit.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct UnitStatus {
+    /// The lesson that is shown, from 1.
+    pub(crate) part: usize,
+    pub(crate) score: Score,
+    pub(crate) record: String,
+    /// The record began with one that the host has sent.
+    pub(crate) is_hosted: bool,
+}
+
+impl UnitStatus {
+    fn object(&self) -> Object {
+        let (object, score) = (Object::new(), &self.score);
+        for (key, number) in [
+            ("part", self.part),
+            ("parts", score.lessons),
+            ("finished", score.finished),
+            ("right", score.right),
+            ("answered", score.answered),
+            ("questions", score.questions),
+        ] {
+            set(&object, key, (number as u32).into());
+        }
+        set(&object, "record", (&self.record).into());
+        set(&object, "hosted", self.is_hosted.into());
+        object
+    }
 }
 
 /// The window that shows this one in a frame.
@@ -65,6 +103,8 @@ pub(crate) fn read(event: &MessageEvent) -> Option<Asked> {
         lang: word("lang"),
         theme: word("theme"),
         pause: false,
+        part: get("part").and_then(|it| it.as_f64()).map(|it| it as usize),
+        record: get("record").and_then(|it| it.as_string()),
     })
 }
 
@@ -75,6 +115,7 @@ pub(crate) struct Told {
     script: Option<String>,
     /// The id of the scenario, empty for another script; `None` before the first message.
     scenario: Option<String>,
+    unit: Option<UnitStatus>,
     at: String,
     /// How many questions are no longer open.
     results: usize,
@@ -104,10 +145,13 @@ impl Told {
     }
 
     /// Tells what has changed.
-    pub(crate) fn tell(&mut self, lab: &Lab, telling: &Telling) {
+    pub(crate) fn tell(&mut self, lab: &Lab, telling: &Telling, unit: Option<UnitStatus>) {
         let Some(host) = window() else {
             return;
         };
+        // A teacher's lessons have no ids, and their chapters may have the same names.
+        let is_other_part = self.unit.as_ref().map(|it| it.part) != unit.as_ref().map(|it| it.part);
+        self.again |= is_other_part;
         let (news, stands) = (Object::new(), !lab.is_playing());
         let again = stands && std::mem::take(&mut self.again);
         if self.scenario.is_none() || again {
@@ -116,7 +160,7 @@ impl Told {
             set(&news, "ready", ready.into());
         }
         let scenario = lab.scenario().unwrap_or_default();
-        let is_other = self.scenario.as_ref() != Some(&scenario);
+        let is_other = is_other_part || self.scenario.as_ref() != Some(&scenario);
         if is_other || again {
             set(&news, "scenario", (&scenario).into());
         }
@@ -126,6 +170,10 @@ impl Told {
         }
         // These do not wait until the picture stands, or a reader could leave as soon as he sees that he was wrong.
         self.add_results(&news, lab, again);
+        if let Some(unit) = unit.as_ref().filter(|_| again || self.unit != unit) {
+            set(&news, "unit", unit.object().into());
+        }
+        self.unit = unit;
         if stands {
             self.add_moment(&news, lab, telling, again);
         }

@@ -44,6 +44,9 @@ crate::words::words! {
     TooLong: "This run is too long for a link. Save it as a file.", "这次运行太长，放不进链接。请保存为文件。";
     MayBeCut: "The whole lesson is in the link. Some chat programs cut a link of this length; send the HTML file there.",
         "整个课程都在链接里。有些聊天软件会截断这么长的链接，这时请改发 HTML 文件。";
+    UnitTooLong: "This unit is too long for a link. Put it on your site, or save it as a file.", "这个单元太长，放不进链接。请放到你的网站上，或者保存为文件。";
+    UnitMayBeCut: "The whole unit is in the link. Some chat programs cut a link of this length; send the HTML file there.",
+        "整个单元都在链接里。有些聊天软件会截断这么长的链接，这时请改发 HTML 文件。";
     Site: "Where will students find ZabLab?", "学生从哪个网址打开 ZabLab？";
     AboutSite: "You opened it from a file. Links need its web address; the files below do not.",
         "你是从本地文件打开的。生成链接需要网址，下面的文件不需要。";
@@ -113,9 +116,10 @@ pub(crate) fn Share(props: &Props) -> Html {
             .map(|it| EventListener::new(&it, "close", closed));
         move || drop(listener)
     });
-    let onclick = callback!([opened, done, wanted, props.lab], move |_: MouseEvent| {
+    let unit = desk.lesson.unit.as_ref();
+    let is_teachers = props.lab.ask(|lab| share::is_teachers(lab, unit));
+    let onclick = callback!([opened, done, wanted], move |_: MouseEvent| {
         // A teacher who has tried his lesson stands at its end, which is not where his students should begin.
-        let is_teachers = lab.ask(|lab| lab.lesson_files().is_some());
         if was_teachers.replace(is_teachers) != is_teachers {
             wanted.set(Wanted {
                 begin: is_teachers,
@@ -139,9 +143,11 @@ pub(crate) fn Share(props: &Props) -> Html {
     if *is_picture {
         return sheet(html! { <Chooser lang={wanted.lang.unwrap_or(lang)} /> });
     }
-    let title = props.title.get(lang);
+    let title = unit
+        .map_or(&props.title, |it| &it.unit.course.title)
+        .get(lang);
     let address = |wanted: Wanted| {
-        let here = props.lab.ask(|lab| share::address(lab, wanted));
+        let here = props.lab.ask(|lab| share::address(lab, unit, wanted));
         on_site(here, site.as_deref())
     };
     let link = address(*wanted);
@@ -230,14 +236,15 @@ pub(crate) fn Share(props: &Props) -> Html {
         </div>
         <ul class="shlist">
             if !is_on_web() { { site_row(lang, &site) } }
-            if link.len() > props.lab.ask(share::length_max) {
-                <li>{ Word::TooLong.get(lang) }</li>
+            if link.len() > props.lab.ask(|lab| share::length_max(lab, unit)) {
+                <li>{ unit.map_or(Word::TooLong, |_| Word::UnitTooLong).get(lang) }</li>
             } else if link.starts_with("http") {
                 { text("link", Word::Link, Word::AboutLink, link.clone()) }
-                if link.len() > LINK_MAX { <li><span>{ Word::MayBeCut.get(lang) }</span></li> }
+                if link.len() > LINK_MAX { <li><span>{ unit.map_or(Word::MayBeCut, |_| Word::UnitMayBeCut).get(lang) }</span></li> }
                 { text("article", Word::Article, Word::AboutArticle, article) }
                 { text("notebook", Word::Notebook, Word::AboutNotebook, notebook) }
-                { text("slide", Word::Slide, Word::AboutSlide, slide) }
+                // A slide steps through the chapters of one lesson.
+                if unit.is_none() || !wanted.begin { { text("slide", Word::Slide, Word::AboutSlide, slide) } }
             }
             { picture }
             { file("file", Word::OneFile, Word::AboutFile, *wanted) }

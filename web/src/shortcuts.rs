@@ -162,10 +162,7 @@ keys! {
     Any [","], "," => Shortcut::Tell(Tell::Move(BACK)), "one step back", "后退一步";
     Plain ["k", "K"], "K" => Shortcut::Tell(Tell::PlayOrPause), "pause or play", "暂停或播放";
     Plain ["1"], "1–9" => Shortcut::Chapter(1), "the chapter of that number", "跳到第几章";
-    Plain ["a", "A"], "A" => Shortcut::Tell(Tell::Choose(0)), "the first answer", "第一个答案";
-    Plain ["b", "B"], "B" => Shortcut::Tell(Tell::Choose(1)), "the second answer", "第二个答案";
-    Plain ["c", "C"], "C" => Shortcut::Tell(Tell::Choose(2)), "the third answer", "第三个答案";
-    Plain ["d", "D"], "D" => Shortcut::Tell(Tell::Choose(3)), "the fourth answer, if there is one", "第四个答案（如有）";
+    Plain ["a", "A"], "A–H" => Shortcut::Tell(Tell::Choose(0)), "the answer of that letter", "选择对应字母的答案";
     Plain ["Enter"], "Enter" => Shortcut::Tell(Tell::Answer), "answer", "作答";
     Plain ["w", "W"], "W" => Shortcut::Tell(Tell::Again), "watch the last steps again", "重看刚才的几步";
     Plain ["m", "M"], "M" => Shortcut::Tell(Tell::More), "show more: the timeline", "显示更多：时间线";
@@ -194,6 +191,12 @@ pub(crate) const fn keys(ui: Ui) -> &'static [Key] {
 pub(crate) fn shortcut(ui: Ui, key: &str, shift: bool, ctrl: bool) -> Option<Shortcut> {
     if let ([digit @ b'1'..=b'9'], false, false) = (key.as_bytes(), shift, ctrl) {
         return Some(Shortcut::Chapter(usize::from(digit - b'0')));
+    }
+    // The table gives F to the full screen.
+    if let ([letter @ (b'a'..=b'e' | b'g' | b'h')], "story", false, false) =
+        (key.to_ascii_lowercase().as_bytes(), ui.view(), shift, ctrl)
+    {
+        return Some(Shortcut::Tell(Tell::Choose(usize::from(letter - b'a'))));
     }
     let fits = |held: Held| match held {
         Held::Ctrl => ctrl,

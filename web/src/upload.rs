@@ -38,12 +38,21 @@ const PIECE: u64 = 256 << 10;
 /// Milliseconds between two looks at how far it is.
 const TELL_MS: f64 = 100.0;
 
-/// Reads what was picked. `told` hears now and then how far it is, and that it is through.
-pub(crate) fn read(lab: &Rc<RefCell<Lab>>, picked: Picked, told: Callback<()>) {
+/// Reads what was picked. `told` hears now and then how far it is, and that it is through. A folder that turns out to
+/// hold lessons goes to `take_lesson` instead.
+pub(crate) fn read(
+    lab: &Rc<RefCell<Lab>>,
+    picked: Picked,
+    told: Callback<()>,
+    take_lesson: Option<Callback<Picked>>,
+) {
     let lab = Rc::clone(lab);
     spawn_local(async move {
         let mut skips = Skips::default();
         let files = picked.files(&mut skips).await;
+        if let Some(take) = take_lesson.filter(|_| picked::are_lessons(&files)) {
+            return take.emit(Picked::Files(files));
+        }
         let total = files.iter().map(|(_, file)| file.size() as u64).sum();
         let id = lab.borrow_mut().begin_import(total);
         // Scripts name disks by their paths inside an archive, so one that comes alone adds nothing to them.

@@ -36,6 +36,7 @@ mod story_fit;
 mod teachers_lesson;
 mod time;
 mod transport;
+mod units;
 mod vault;
 
 use serde_json::Value;

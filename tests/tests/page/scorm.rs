@@ -228,3 +228,49 @@ fn a_package_of_an_own_script_is_completed_only_by_going_through_it() {
         assert_eq!(learner.kept("score.raw").await, "");
     });
 }
+
+#[test]
+fn a_package_of_a_unit_has_one_score_and_is_completed_with_its_last_lesson() {
+    in_browser(async |site, browser| {
+        let learner =
+            Learner::with_package(&browser, &site, "lesson=examples/unit.md", "part=2").await;
+        let manifest = fs::read_to_string(learner.folder.path().join("imsmanifest.xml"));
+        assert!(
+            manifest
+                .expect("it was written")
+                .contains("<title>When is a write safe?</title>")
+        );
+        learner
+            .wait_kept("lesson_location", "1 beat:your-write")
+            .await;
+        learner.go("power-loss").await;
+        learner.press("answer", "b").await;
+        learner.press("next", "answer").await;
+        learner.wait_kept("score.raw", "33").await;
+        learner.go("returned").await;
+        learner.press("next", "lesson").await;
+        learner.wait_kept("lesson_location", "2 beat:start").await;
+        learner.go("two-disks").await;
+        learner.answer("a").await;
+        assert_eq!(learner.kept("lesson_status").await, "incomplete");
+
+        // The learner comes back to the same question, and the first answer still counts.
+        learner.open().await;
+        learner.answer("b").await;
+        assert_eq!(learner.kept("score.raw").await, "33");
+        learner.go("new-leader").await;
+        learner.answer("b").await;
+        learner.go("healed").await;
+        learner.wait_kept("lesson_status", "completed").await;
+        assert_eq!(learner.kept("score.raw").await, "67");
+
+        // Another learner at the same browser begins with nothing.
+        learner.open_with(json!({})).await;
+        learner
+            .wait_kept("lesson_location", "1 beat:your-write")
+            .await;
+        assert_eq!(learner.kept("lesson_status").await, "incomplete");
+        assert_eq!(learner.kept("score.raw").await, "");
+        learner.page.assert_console_clean().await;
+    });
+}

@@ -19,7 +19,7 @@ const TWO_DISKS: &str = include_str!("../../../static/examples/two-disks.md");
 const MARKUP: &str = include_str!("markup.md");
 const TITLE: &str = "document.querySelector('.story-title')?.textContent";
 
-fn still_view() -> View {
+pub(super) fn still_view() -> View {
     let mut view = View::sized(1280, 800);
     view.reduced_motion = true;
     view
@@ -38,7 +38,7 @@ fn title_of(lesson: &str) -> &str {
     title.expect("a lesson has a title")
 }
 
-async fn drop_files(page: &Page, files: &[&Path]) {
+pub(super) async fn drop_files(page: &Page, files: &[&Path]) {
     for kind in ["dragEnter", "dragOver", "drop"] {
         page.drag(kind, files).await;
     }
@@ -51,7 +51,7 @@ async fn assert_at_first_chapter(page: &Page, lesson: &str) {
 }
 
 /// Presses the main button up to the end, and gives the first answer to each question. Returns all that was to be read.
-async fn complete(page: &Page) -> String {
+pub(super) async fn complete(page: &Page) -> String {
     let presses = "(async () => {
         const find = css => document.querySelector(css);
         let read = '';
@@ -78,14 +78,14 @@ async fn complete_two_disks(page: &Page) {
     assert!(read.contains("You said"), "{read}");
 }
 
-async fn share_text(page: &Page, id: &str) -> String {
+pub(super) async fn share_text(page: &Page, id: &str) -> String {
     let field = of("share-text", id);
     page.wait_until(&format!("{field} !== null")).await;
     let text = page.value(&format!("{field}.value")).await;
     text.as_str().expect("a text").to_owned()
 }
 
-async fn problems(page: &Page) -> String {
+pub(super) async fn problems(page: &Page) -> String {
     page.wait_until("document.querySelector('.problems[open]') !== null")
         .await;
     page.text(".problems ul").await

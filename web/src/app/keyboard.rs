@@ -31,6 +31,13 @@ impl App {
         else {
             return false;
         };
+        // F is also the letter of a sixth answer.
+        let shortcut = match shortcut {
+            Shortcut::FullScreen if self.place.ui.view() == "story" && self.open_answers() > 5 => {
+                Shortcut::Tell(Tell::Choose(5))
+            }
+            other => other,
+        };
         if shortcut == Shortcut::Leave {
             return self.leave();
         }

@@ -286,7 +286,7 @@ impl App {
         let (lab, lang) = (self.lab.borrow(), self.place.lang);
         let servers = u8::try_from(frame.servers.len()).unwrap_or(u8::MAX);
         let sentence = sentences(&frame.caption, lang, 1);
-        let address = share::printed(&lab, lang);
+        let address = share::printed(&lab, self.lesson.in_unit(&lab).as_ref(), lang);
         html! {<>
             <TransportBar {transport} lab={to_ask} {sentence} {servers} summons={self.notes.summons} on_link={self.callbacks.link.clone()} />
             <p class="printed" aria-hidden="true">{ address }</p>

@@ -67,6 +67,12 @@ pub enum Tell {
     Lesson,
     /// Opens the lesson that follows.
     NextLesson,
+    /// Shows the lessons of the unit, and the score.
+    UnitList,
+    /// Opens a lesson of the unit, from 0.
+    Part(usize),
+    /// Begins the unit again without any answers.
+    ClearAnswers,
     /// Opens an ensemble in which everything may be broken.
     Challenge,
     /// Has the corrected run beside this one, or no longer.
@@ -168,8 +174,10 @@ impl App {
                 return self.tell(Tell::Answer);
             }
             Tell::Choose(answer) => {
-                self.story.chosen = Some(answer).filter(|_| asks);
-                return asks;
+                if answer >= self.open_answers() {
+                    return false;
+                }
+                self.story.chosen = Some(answer);
             }
             Tell::Sure(sure) => {
                 let same = self.story.sure == Some(sure);
@@ -193,9 +201,17 @@ impl App {
                 self.go_home();
                 self.story.moved = false;
             }
+            deed if self.tell_unit(deed) => self.story.moved = true,
             deed => return self.carry_out(deed),
         }
         true
+    }
+
+    /// How many answers there are to choose from; 0 if no question is open.
+    pub(super) fn open_answers(&self) -> usize {
+        let told = self.lab.borrow().telling();
+        let open = told.question.as_ref().filter(|_| asks(&told));
+        open.map_or(0, |it| it.answers.len())
     }
 
     /// Does what is up to the lab.
@@ -273,7 +289,7 @@ impl App {
                 lang: Some(lang),
                 ..Wanted::default()
             };
-            share::address(lab, wanted)
+            share::address(lab, self.lesson.in_unit(lab).as_ref(), wanted)
         });
         let footer = html! { <Stops told={told.clone()} is_lesson={told.lesson || lab.lesson_files().is_some()} timeline={shows_timeline} home={embedded.then_some(self.story.moved)} tell={tell.clone()} /> };
         html! {

@@ -8,11 +8,12 @@ use zablab_view::{Lang, Text};
 
 use crate::share::{self, Wanted};
 use crate::single::escaped;
+use crate::story::InUnit;
 
 /// The box of a stage. Across a page of A4 its smallest type has 9 points.
 const STAGE: (u32, u32) = (696, 316);
 
-pub(super) fn show(lab: &Lab, lang: Lang) {
+pub(super) fn show(lab: &Lab, unit: Option<&InUnit>, lang: Lang) {
     remove();
     let parts = lab.handout();
     let chapters = parts.iter().enumerate();
@@ -23,7 +24,7 @@ pub(super) fn show(lab: &Lab, lang: Lang) {
         ..Wanted::default()
     };
     // The address of a run of the reader's own holds its whole script, which nobody types.
-    let address = Some(share::address(lab, wanted)).filter(|it| it.len() < 200);
+    let address = Some(share::address(lab, unit, wanted)).filter(|it| it.len() < 200);
     let html = format!(
         r#"<article id="handout" class="handout"><h1>{}</h1><p class="source">ZabLab {}</p>{chapters}</article>"#,
         escaped(lab.title().get(lang)),

@@ -27,12 +27,17 @@ pub(crate) struct Props {
 #[component]
 pub(crate) fn Figures(props: &Props) -> Html {
     let desk = use_desk();
-    let printed = (props.lab.clone(), desk.lang, desk.ui.view() == "story");
+    let printed = (
+        props.lab.clone(),
+        desk.lang,
+        desk.ui.view() == "story",
+        desk.lesson.unit,
+    );
     use_effect_with(printed, |printed| {
-        let (window, (lab, lang, is_story)) = (gloo_utils::window(), printed.clone());
+        let (window, (lab, lang, is_story, unit)) = (gloo_utils::window(), printed.clone());
         let show = move |_: &Event| {
             if is_story || lab.ask(|it| it.telling().lesson) {
-                lab.ask(|it| handout::show(it, lang));
+                lab.ask(|it| handout::show(it, unit.as_ref(), lang));
             }
         };
         let listeners = [

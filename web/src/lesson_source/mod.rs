@@ -5,25 +5,36 @@
 //!   ?lesson=…&translation=…    ─┼─► Lesson::read ─┬─► Found, for the lab
 //!   #lesson=…                  ─┘                 └─► Problems, for a sheet
 //! ```
+//! Each of the three may be a unit instead, see [`unit`](mod@unit).
 
 mod problems;
 mod served;
+mod unit;
 
+use std::rc::Rc;
 use std::sync::Arc;
 
 use js_sys::Uint8Array;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
-use zablab_lab::lesson::{LESSON_BYTES_MAX, Lesson, LessonFiles};
-use zablab_script::scenario::decode;
+use zablab_lab::course::{CourseFiles, is_unit};
+use zablab_lab::lesson::{LESSON_BYTES_MAX, Lesson, LessonFiles, is_markdown, text_of, too_large};
 use zablab_view::Text;
 
 pub(crate) use self::problems::ProblemSheet;
 pub use self::problems::Problems;
+pub(crate) use self::served::{escaped_path, resolved};
+use self::unit::Source;
+pub(crate) use self::unit::Unit;
 use crate::place;
 
 /// The page stands still while it checks a file. This is enough for all seeds of a lesson of 2,000 steps.
 const CHECKED_STEPS: u64 = 42_000;
+
+/// What the files in a link are called in a list of problems.
+const CARRIED: [&str; 2] = ["#lesson", "#translation"];
+/// More Markdown files than this are not read from one drop. The largest unit has 102.
+const FILES_MAX: usize = 500;
 
 /// A lesson that was read.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -35,6 +46,17 @@ pub struct Found {
     pub(crate) is_served: bool,
     /// For its author, who is the likely one to open it from a file. Those who follow a link are not troubled with them.
     pub(crate) warnings: Problems,
+    /// The unit that it opens.
+    pub(crate) unit: Option<Rc<Unit>>,
+}
+
+impl Found {
+    /// Was this run kept in the lesson as it is now, or in another one of its unit?
+    pub(crate) fn has_saved_run(&self, saved: &str) -> bool {
+        let parts = self.unit.iter().flat_map(|it| &it.course.parts);
+        let mut lessons = parts.map(|it| &it.lesson).chain([&self.lesson]);
+        lessons.any(|it| it.has_saved_run(saved))
+    }
 }
 
 /// A lesson, or all that is wrong with it.
@@ -47,52 +69,92 @@ pub(crate) fn is_in_address() -> bool {
 
 /// The lesson of the address, if it has one.
 pub(crate) async fn from_address() -> Option<Outcome> {
+    let fragment = place::hash();
+    if let Some(carried) = CourseFiles::from_fragment(&fragment) {
+        return Some(match carried {
+            Ok(files) => {
+                unit::read(files.unit.clone(), &CARRIED, Source::Link(&files), fragment).await
+            }
+            Err(why) => Err(Problems::one(why).of_unit()),
+        });
+    }
     if let Some(carried) = from_fragment() {
         return Some(carried);
     }
     let (lesson, translation) = place::lesson_files()?;
-    let mut files = vec![(lesson.clone(), served::bytes(&lesson).await)];
-    if let Some(translation) = translation {
-        files.push((translation.clone(), served::bytes(&translation).await));
+    let names: Vec<&str> = [&lesson]
+        .into_iter()
+        .chain(&translation)
+        .map(|it| &**it)
+        .collect();
+    Some(from_site(&names, fragment).await)
+}
+
+async fn from_site(names: &[&str], fragment: String) -> Outcome {
+    let asked: Vec<_> = names.iter().map(|name| served::bytes(name)).collect();
+    let mut texts = Vec::new();
+    for bytes in asked {
+        texts.push(bytes.await.and_then(|it| text_of(&it)));
     }
-    Some(from_bytes(&files).map(|lesson| Found {
-        lesson,
-        fragment: place::hash(),
+    let files = both_files(names, texts)?;
+    if is_unit(&files.lesson) {
+        let address = resolved(names[0], None).unwrap_or_default();
+        return unit::read(files, names, Source::Site(address), fragment).await;
+    }
+    Ok(Found {
+        lesson: read(files, names)?,
+        fragment,
         is_served: true,
         warnings: Problems::default(),
-    }))
+        unit: None,
+    })
+}
+
+/// Does the address carry a unit behind `#`? Only [`from_address`] can read that.
+pub(crate) fn is_unit_in_fragment() -> bool {
+    CourseFiles::from_fragment(&place::hash()).is_some()
 }
 
 /// The lesson that the address carries behind `#`, if it carries one.
 pub(crate) fn from_fragment() -> Option<Outcome> {
     let fragment = place::hash();
-    let names = ["#lesson", "#translation"];
     let files = LessonFiles::from_fragment(&fragment)?.map_err(Problems::one);
-    let lesson = files.and_then(|files| read(files, &names));
+    let lesson = files.and_then(|files| read(files, &CARRIED));
     Some(lesson.map(|lesson| Found {
         lesson,
         fragment,
         is_served: false,
         warnings: Problems::default(),
+        unit: None,
     }))
 }
 
 /// The lesson in a file, or in a file and its translation. It is also played, so that an author without the command line
 /// learns of an answer that is not what happens.
 pub(crate) async fn from_files(mut picked: Vec<(String, File)>) -> Outcome {
-    picked.sort_by_key(|(name, _)| name.len());
-    let names: Vec<&str> = picked.iter().map(|(name, _)| &**name).collect();
+    if picked.iter().any(|(path, _)| path.contains('/')) {
+        // A folder also holds slides and pictures, and macOS puts a hidden file beside each.
+        picked.retain(|(path, _)| {
+            (is_markdown(path) || path.ends_with(".txt")) && !path.contains("/.")
+        });
+    }
+    let mut texts = unit::Brought::new();
+    for (path, file) in picked.iter().take(FILES_MAX) {
+        texts.insert(path.clone(), bytes(file).await.and_then(|it| text_of(&it)));
+    }
+    if let Some(unit) = unit::among(&texts).await {
+        return unit;
+    }
+    let mut names: Vec<&str> = texts.keys().map(String::as_str).collect();
+    names.sort_by_key(|name| name.len());
     if !is_one_lesson(&names) {
         return Err(Problems::one(text!(
-            "Open one lesson at a time: NAME.md alone, or together with its translation NAME.zh.md.",
-            "一次只能打开一课：单独的 NAME.md，或者连同它的译文 NAME.zh.md。"
+            "Open one lesson at a time: NAME.md alone, or together with its translation NAME.zh.md. For several lessons, add a unit: a Markdown file with a list of links to them.",
+            "一次只能打开一课：单独的 NAME.md，或者连同它的译文 NAME.zh.md。要打开多节课，请再加一个单元文件，在里面用链接列出这些课程。"
         )));
     }
-    let mut files = Vec::new();
-    for (name, file) in &picked {
-        files.push((name.clone(), bytes(file).await));
-    }
-    let lesson = from_bytes(&files)?;
+    let files = both_files(&names, names.iter().map(|it| texts[*it].clone()).collect())?;
+    let lesson = read(files, &names)?;
     let checked = lesson.check_within(CHECKED_STEPS);
     let problems = Problems::in_files(&checked.problems, &names);
     if checked.problems.iter().any(|it| it.is_error) {
@@ -103,12 +165,8 @@ pub(crate) async fn from_files(mut picked: Vec<(String, File)>) -> Outcome {
         lesson,
         fragment: String::new(),
         is_served: false,
+        unit: None,
     })
-}
-
-pub(crate) fn is_markdown(name: &str) -> bool {
-    let ending = name.rsplit_once('.').map(|(_, it)| it.to_lowercase());
-    matches!(ending.as_deref(), Some("md" | "markdown"))
 }
 
 /// The shorter name comes first.
@@ -124,7 +182,6 @@ fn is_one_lesson(names: &[&str]) -> bool {
     }
 }
 
-/// One byte more than the limit is enough to tell that a file is too large.
 async fn bytes(file: &File) -> Result<Vec<u8>, Text> {
     let unreadable = |_| {
         text!(
@@ -132,46 +189,28 @@ async fn bytes(file: &File) -> Result<Vec<u8>, Text> {
             "浏览器无法读取这个文件，请重新选择。"
         )
     };
-    let head = file.slice_with_f64_and_f64(0.0, (LESSON_BYTES_MAX + 1) as f64);
-    let buffer = JsFuture::from(head.map_err(unreadable)?.array_buffer()).await;
+    if file.size() > LESSON_BYTES_MAX as f64 {
+        return Err(too_large());
+    }
+    let buffer = JsFuture::from(file.array_buffer()).await;
     Ok(Uint8Array::new(&buffer.map_err(unreadable)?).to_vec())
 }
 
 /// The lesson comes first, then its translation if there is one.
-fn from_bytes(files: &[(String, Result<Vec<u8>, Text>)]) -> Result<Arc<Lesson>, Problems> {
-    let names: Vec<&str> = files.iter().map(|(name, _)| &**name).collect();
-    let (mut texts, mut problems) = (Vec::new(), Problems::default());
-    for (name, bytes) in files {
-        match bytes.as_deref().map_err(Text::clone).and_then(text_of) {
-            Ok(text) => texts.push(text),
-            Err(why) => problems.add(name.clone(), why, true),
+fn both_files(names: &[&str], texts: Vec<Result<String, Text>>) -> Result<LessonFiles, Problems> {
+    let mut problems = Problems::default();
+    for (name, text) in names.iter().zip(&texts) {
+        if let Err(why) = text {
+            problems.add((*name).to_owned(), why.clone(), true);
         }
     }
-    let mut texts = texts.into_iter();
+    let mut texts = texts.into_iter().flatten();
     let Some(lesson) = texts.next().filter(|_| problems.is_empty()) else {
         return Err(problems);
     };
-    let translation = texts.next();
-    let files = LessonFiles {
+    Ok(LessonFiles {
         lesson,
-        translation,
-    };
-    read(files, &names)
-}
-
-fn text_of(bytes: &[u8]) -> Result<String, Text> {
-    if bytes.len() > LESSON_BYTES_MAX {
-        return Err(text!(
-            "This file is larger than {most} KiB. Split it into shorter lessons.",
-            "这个文件超过了 {most} KiB，请把它拆成几课。";
-            most = LESSON_BYTES_MAX >> 10
-        ));
-    }
-    decode(bytes).map(String::from).ok_or_else(|| {
-        text!(
-            "This file is not UTF-8 text. Save it as UTF-8 and open it again.",
-            "这个文件不是 UTF-8 文本，请另存为 UTF-8 编码后再打开。"
-        )
+        translation: texts.next(),
     })
 }
 

@@ -10,12 +10,17 @@ use crate::sheet::{Sheet, use_sheet};
 crate::words::words! {
     Title: "The lesson did not open", "课程未能打开";
     Opened: "The lesson is open, with warnings", "课程已打开，但有警告";
+    UnitTitle: "The unit did not open", "单元未能打开";
+    UnitOpened: "The unit is open, with warnings", "单元已打开，但有警告";
     Warning: "Warning: ", "警告：";
 }
 
-/// All that is wrong with a lesson.
+/// All that is wrong with a lesson, or with a unit and its lessons.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Problems(Vec<Problem>);
+pub struct Problems {
+    all: Vec<Problem>,
+    is_of_unit: bool,
+}
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Problem {
@@ -35,15 +40,24 @@ impl Problems {
     /// What the reader of lessons found. The name of the lesson's file comes before that of its translation.
     pub(super) fn in_files(all: &[lesson::Problem], names: &[&str]) -> Self {
         let mut problems = Self::default();
-        for it in all {
-            let name = names.get(usize::from(it.in_translation)).unwrap_or(&"");
-            problems.add(format!("{name}:{}", it.line), it.what.clone(), it.is_error);
-        }
+        problems.add_in_files(all, names);
         problems
     }
 
+    pub(super) const fn of_unit(mut self) -> Self {
+        self.is_of_unit = true;
+        self
+    }
+
+    pub(super) fn add_in_files(&mut self, all: &[lesson::Problem], names: &[&str]) {
+        for it in all {
+            let name = names.get(usize::from(it.in_translation)).unwrap_or(&"");
+            self.add(format!("{name}:{}", it.line), it.what.clone(), it.is_error);
+        }
+    }
+
     pub(super) fn add(&mut self, place: String, what: Text, is_error: bool) {
-        self.0.push(Problem {
+        self.all.push(Problem {
             place,
             what,
             is_error,
@@ -51,7 +65,7 @@ impl Problems {
     }
 
     pub(crate) const fn is_empty(&self) -> bool {
-        self.0.is_empty()
+        self.all.is_empty()
     }
 }
 
@@ -68,8 +82,13 @@ pub(crate) struct Props {
 pub(crate) fn ProblemSheet(props: &Props) -> Html {
     let lang = use_desk().lang;
     let node = use_sheet(props.attempt);
-    let has_error = props.problems.0.iter().any(|it| it.is_error);
-    let title = if has_error { Word::Title } else { Word::Opened };
+    let has_error = props.problems.all.iter().any(|it| it.is_error);
+    let title = match (props.problems.is_of_unit, has_error) {
+        (false, true) => Word::Title,
+        (false, false) => Word::Opened,
+        (true, true) => Word::UnitTitle,
+        (true, false) => Word::UnitOpened,
+    };
     let line = |it: &Problem| {
         html! {
             <li data-kind="problem" data-id={it.place.clone()}>
@@ -80,7 +99,7 @@ pub(crate) fn ProblemSheet(props: &Props) -> Html {
     };
     html! {
         <Sheet {node} id="problems" title={title.get(lang)}>
-            <ul tabindex="0">{ for props.problems.0.iter().map(line) }</ul>
+            <ul tabindex="0">{ for props.problems.all.iter().map(line) }</ul>
         </Sheet>
     }
 }

@@ -4,12 +4,34 @@ use js_sys::{Function, Object, Promise, Reflect, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Response, Url};
-use zablab_lab::lesson::LESSON_BYTES_MAX;
+use zablab_lab::lesson::{LESSON_BYTES_MAX, too_large};
 use zablab_view::Text;
 
-/// The file at an address, up to one byte beyond the limit.
-pub(super) async fn bytes(address: &str) -> Result<Vec<u8>, Text> {
-    let address = on_own_site(address).ok_or_else(|| {
+/// The file at an address. The request goes out at once, so that the lessons of a unit are fetched side by side.
+pub(super) fn bytes(address: &str) -> impl Future<Output = Result<Vec<u8>, Text>> + use<> {
+    let asked = on_own_site(address).map(|address| (fetch(&address), address));
+    answer(asked)
+}
+
+/// The whole form of an address that counts from `base`, or else from the page.
+pub(crate) fn resolved(address: &str, base: Option<&str>) -> Option<String> {
+    let page = gloo_utils::window().location().href().ok()?;
+    let url = Url::new_with_base(address, base.unwrap_or(&page));
+    url.ok().map(|it| it.href())
+}
+
+/// The address of a file whose path counts from the folder of another.
+pub(super) fn beside(address: &str, path: &str) -> String {
+    resolved(&escaped_path(path), Some(address)).unwrap_or_default()
+}
+
+/// A path as it can stand in an address.
+pub(crate) fn escaped_path(path: &str) -> String {
+    String::from(js_sys::encode_uri_component(path)).replace("%2F", "/")
+}
+
+async fn answer(asked: Option<(Result<JsFuture, JsValue>, String)>) -> Result<Vec<u8>, Text> {
+    let (response, address) = asked.ok_or_else(|| {
         text!(
             "ZabLab fetches lessons only from the web site that serves it. Put the file there, or open it under All lessons.",
             "ZabLab 只从它所在的网站获取课程。请把文件放到这个网站上，或者在“全部课程”里打开它。"
@@ -21,7 +43,8 @@ pub(super) async fn bytes(address: &str) -> Result<Vec<u8>, Text> {
             "服务器没有返回这个文件。请检查网络，然后刷新页面。"
         )
     };
-    let response = fetch(&address).await.map_err(no_answer)?;
+    let response = response.map_err(no_answer)?.await;
+    let response: Response = response.map_err(no_answer)?.unchecked_into();
     if !response.ok() {
         return Err(text!(
             "The server answers {status} for {address}. Check the name of the file.",
@@ -38,6 +61,9 @@ pub(super) async fn bytes(address: &str) -> Result<Vec<u8>, Text> {
             "服务器返回的是网页，不是课程文件。请检查文件名；如果网站会把 .md 文件转成网页，请把扩展名改为 .txt。"
         ));
     }
+    if bytes.len() > LESSON_BYTES_MAX {
+        return Err(too_large());
+    }
     Ok(bytes)
 }
 
@@ -49,7 +75,7 @@ fn on_own_site(address: &str) -> Option<String> {
 }
 
 /// The mode stops a redirect to another site, and a teacher who has changed the file sees it at the next reload.
-async fn fetch(address: &str) -> Result<Response, JsValue> {
+fn fetch(address: &str) -> Result<JsFuture, JsValue> {
     let (window, options) = (gloo_utils::window(), Object::new());
     Reflect::set(&options, &"mode".into(), &"same-origin".into())?;
     Reflect::set(&options, &"cache".into(), &"no-cache".into())?;
@@ -57,7 +83,7 @@ async fn fetch(address: &str) -> Result<Response, JsValue> {
     let answer: Promise = fetch
         .call2(&window, &address.into(), &options)?
         .dyn_into()?;
-    JsFuture::from(answer).await?.dyn_into()
+    Ok(JsFuture::from(answer))
 }
 
 /// Many hosts answer with a page of their own where a file is missing. The media type does not tell, since some give

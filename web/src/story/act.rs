@@ -5,14 +5,15 @@ use zablab_lab::{Question, Telling};
 use zablab_view::Lang;
 
 use super::story_words::{self as say, Word};
-use super::{asks, is_first_screen, is_on_the_way, many};
+use super::{InUnit, LessonContext, asks, is_first_screen, is_on_the_way, many};
 use crate::app::Tell;
-use crate::desk::{set_to, toggle, use_desk};
+use crate::desk::{Desk, set_to, toggle, use_desk};
 use crate::icon::Icon;
 
 /// The controls of one moment of a story.
 pub(super) struct Controls<'a> {
     pub(super) lang: Lang,
+    pub(super) lesson: &'a LessonContext,
     pub(super) told: &'a Telling,
     /// The answer that is chosen, and how sure it is.
     pub(super) chosen: (Option<usize>, Option<usize>),
@@ -40,7 +41,7 @@ impl Controls<'_> {
                 </label>
             }
         };
-        html! { <div class={classes!("answers", many(question))} role="radiogroup" aria-labelledby="stem">{ for (0..question.answers.len()).map(option) }</div> }
+        html! { <div class={classes!("answers", many(question))} lang={self.lesson.lang_tag()} role="radiogroup" aria-labelledby="stem">{ for (0..question.answers.len()).map(option) }</div> }
     }
 
     /// The main button is the same element at every moment, so that it keeps the focus.
@@ -62,6 +63,14 @@ impl Controls<'_> {
         self.told.question.as_ref().filter(|_| asks(self.told))
     }
 
+    /// The unit, if the reader is at the end of one of its lessons.
+    fn ending_unit(&self) -> Option<&InUnit> {
+        self.lesson
+            .unit
+            .as_ref()
+            .filter(|_| self.told.is_at_last_chapter())
+    }
+
     fn press(&self, tell: Tell) -> Callback<MouseEvent> {
         self.tell.reform(move |_| tell)
     }
@@ -75,6 +84,9 @@ impl Controls<'_> {
             plain(Word::NextStep, "story", Tell::Next)
         } else if told.sends && !self.playing {
             plain(Word::SendWrite, "story", Tell::Send)
+        } else if let Some(unit) = self.ending_unit() {
+            let (above, label) = unit.onward(lang);
+            (Some(above), label, "lesson", Tell::NextLesson)
         } else if told.writes && self.by_moves {
             plain(Word::SendAny, "write", Tell::Send)
         } else if let Some(card) = &told.then {
@@ -102,11 +114,15 @@ impl Controls<'_> {
         } else {
             (None, told.next.get(lang), "story", Tell::Next)
         };
+        let label_lang = self
+            .lesson
+            .lang_tag()
+            .filter(|_| label == told.next.get(lang));
         let lacks_choice = asks(told) && self.chosen.0.is_none();
         html! {
             <button type="button" class="btn primary onward" onclick={self.press(tell)} aria-disabled={lacks_choice.then_some("true")}
                 data-kind="next" data-id={id}>
-                <span>if let Some(above) = above { <small>{ above }</small> }{ label.to_owned() }</span>{ Icon::Next.html() }
+                <span lang={label_lang}>if let Some(above) = above { <small>{ above }</small> }{ label.to_owned() }</span>{ Icon::Next.html() }
                 if self.playing && told.moves.hold_ms.is_some() { <span class="wait-line"><i></i></span> }
             </button>
         }
@@ -147,7 +163,7 @@ impl Controls<'_> {
         }
         if told.plays {
             return html! {<>
-                if told.writes && self.by_moves {
+                if told.writes && self.by_moves && self.ending_unit().is_none() {
                     { self.link("next", "story", html! { { Word::LetTimePass.get(lang) } }, Tell::Next) }
                 } else if !told.lesson { { self.link("story", "write", signed(Icon::Write, Word::SendAny), Tell::Send) } }
                 if told.own { { self.link("story", "undo", signed(Icon::Undo, Word::UndoLast), Tell::Undo) } }
@@ -156,7 +172,7 @@ impl Controls<'_> {
         if told.is_end {
             // Where nothing follows, the main button says this.
             return html! {
-                if told.lesson || told.then.is_some() { { self.link("next", "story", signed(Icon::Power, Word::BreakIt), Tell::FreePlay) } }
+                if told.lesson || told.then.is_some() || self.ending_unit().is_some() { { self.link("next", "story", signed(Icon::Power, Word::BreakIt), Tell::FreePlay) } }
             };
         }
         html! {<>
@@ -196,11 +212,11 @@ struct HintProps {
 /// A link that shows the hint over the page, so that nothing has to make room for it.
 #[component]
 fn Hint(props: &HintProps) -> Html {
-    let lang = use_desk().lang;
+    let Desk { lang, lesson, .. } = use_desk();
     let open = use_state(|| false);
     html! {<>
         <button type="button" class="link" aria-expanded={open.to_string()} onclick={toggle(&open)} onblur={set_to(&open, false)}
             onkeydown={super::marked::close_on_escape(&open)} data-kind="story" data-id="hint">{ Word::Hint.get(lang) }</button>
-        <span class="tip" role="status">if *open { <span>{ &props.text }</span> }</span>
+        <span class="tip" role="status">if *open { <span lang={lesson.lang_tag()}>{ &props.text }</span> }</span>
     </>}
 }

@@ -21,12 +21,14 @@ mod size;
 mod stops;
 mod story_words;
 mod top;
+mod unit;
 
 use yew::prelude::*;
 use zablab_lab::{Question, Telling};
+use zablab_view::Lang;
 
 use crate::app::Tell;
-use crate::desk::use_desk;
+use crate::desk::{Desk, use_desk};
 use crate::icon::Icon;
 use act::Controls;
 pub(crate) use marked::Marked;
@@ -36,6 +38,24 @@ pub(crate) use size::Size;
 pub(crate) use stops::Stops;
 pub(crate) use story_words::Word;
 pub(crate) use top::Top;
+pub(crate) use unit::{InUnit, UnitSheet};
+
+/// What the page knows about the lesson that is shown, beyond its words.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(crate) struct LessonContext {
+    /// Its language, if it has only one. The page's own words may be in the other.
+    pub(crate) lang: Option<Lang>,
+    /// Where its file was fetched from. Relative links in it count from there.
+    pub(crate) address: Option<String>,
+    pub(crate) unit: Option<InUnit>,
+}
+
+impl LessonContext {
+    /// The `lang` attribute for its words.
+    fn lang_tag(&self) -> Option<&'static str> {
+        self.lang.map(Lang::tag)
+    }
+}
 
 /// The class that says what is to be done: it decides how the parts below the picture share their room.
 pub(crate) fn state(told: &Telling) -> &'static str {
@@ -90,10 +110,11 @@ pub(crate) struct CardProps {
 /// A lesson in the full view: the same words, the same question, the same thing to do.
 #[component]
 pub(crate) fn LessonCard(props: &CardProps) -> Html {
-    let lang = use_desk().lang;
+    let Desk { lang, lesson, .. } = use_desk();
     let CardProps { told, tell, .. } = props;
     let controls = Controls {
         lang,
+        lesson: &lesson,
         told,
         chosen: props.chosen,
         playing: props.playing,
@@ -107,9 +128,9 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
     html! {
         <section class="lessoncard" data-kind="caption" data-id="story">
             if let Some(chapter) = chapter {
-                <p class="chap">{ format!("{}/{} ", told.number, told.chapters.len()) }<b>{ chapter.name.get(lang) }</b></p>
+                <p class="chap">{ format!("{}/{} ", told.number, told.chapters.len()) }<b lang={lesson.lang_tag()}>{ chapter.name.get(lang) }</b></p>
             }
-            <div class="read" data-kind={end(told)}>{ read::read(lang, told, false) }</div>
+            <div class="read" data-kind={end(told)}>{ read::read(lang, &lesson, told, false) }</div>
             { controls.answers() }
             { controls.act() }
             { controls.challenge() }
@@ -138,10 +159,11 @@ pub(crate) struct Props {
 /// Everything below the top bar.
 #[component]
 pub(crate) fn Story(props: &Props) -> Html {
-    let lang = use_desk().lang;
+    let Desk { lang, lesson, .. } = use_desk();
     let Props { told, tell, .. } = props;
     let controls = Controls {
         lang,
+        lesson: &lesson,
         told,
         chosen: props.chosen,
         playing: props.playing,
@@ -150,7 +172,8 @@ pub(crate) fn Story(props: &Props) -> Html {
     };
     html! {
         <main class="page">
-            <div class="title-row"><h1 class="story-title">{ told.title.get(lang) }</h1>
+            <div class="title-row"><h1 class="story-title" lang={lesson.lang_tag()}>{ told.title.get(lang) }</h1>
+                if let Some(unit) = &lesson.unit { { unit.button(lang, tell) } }
                 if let Some(compares) = told.compares.filter(|_| props.whole.is_none()) {
                     <button type="button" class="btn compare-fix" aria-pressed={compares.to_string()} onclick={tell.reform(|_: MouseEvent| Tell::Compare)}
                         title={Word::CompareWithFix.get(lang)} data-kind="story" data-id="compare">
@@ -165,7 +188,7 @@ pub(crate) fn Story(props: &Props) -> Html {
                 if let Some(timeline) = props.timeline.clone() { <section class="timeline">{ timeline }</section> }
             </div>
             <section class="tell" data-kind={end(told)}>
-                <div class="read" data-kind="caption" data-id="story">{ read::read(lang, told, props.size == Size::Phone) }{ controls.challenge() }</div>
+                <div class="read" data-kind="caption" data-id="story">{ read::read(lang, &lesson, told, props.size == Size::Phone) }{ controls.challenge() }</div>
                 { controls.answers() }
                 { controls.act() }
             </section>

@@ -11,7 +11,7 @@ use super::prose::{box_classes, formatted};
 use super::story_words::Word;
 use super::{Marked, asks, can_go_forward, end, is_on_the_way, many, read};
 use crate::app::Tell;
-use crate::desk::use_desk;
+use crate::desk::{Desk, use_desk};
 use crate::icon::Icon;
 use crate::place::Ui;
 
@@ -29,7 +29,7 @@ pub(crate) struct Props {
 /// The screen.
 #[component]
 pub(crate) fn Present(props: &Props) -> Html {
-    let lang = use_desk().lang;
+    let Desk { lang, lesson, .. } = use_desk();
     let (told, tell) = (&props.told, &props.tell);
     let (head, text) = match (&told.question, &told.answer) {
         (Some(question), Some((_, given))) => (question.head.get(lang), &given.why),
@@ -57,15 +57,15 @@ pub(crate) fn Present(props: &Props) -> Html {
     html! {<>
         <main class="page hall" data-kind={end(told)}>
             <div data-kind="caption" data-id="story">
-                <h1><Marked text={head.to_owned()} /></h1>
+                <h1 lang={lesson.lang_tag()}><Marked text={head.to_owned()} /></h1>
                 if nodes.is_empty() {
                     <p class="hallsub"><Marked text={text.get(lang).to_owned()} /></p>
                 } else {
-                    <div key={read::key(told, nodes)} class={classes!("hallsub", box_classes(nodes))} tabindex="0">{ formatted(nodes) }</div>
+                    <div lang={lesson.lang_tag()} key={read::key(told, nodes)} class={classes!("hallsub", box_classes(nodes))} tabindex="0">{ formatted(nodes) }</div>
                 }
             </div>
             { props.pictures.clone() }
-            if let Some(question) = &told.question { { answers(lang, question, !asks, props) } }
+            if let Some(question) = &told.question { { answers(lang, lesson.lang_tag(), question, !asks, props) } }
         </main>
         <footer class="hallkeys">
             { hint(Word::SpaceKey.get(lang), does, ("hall", "next"), Tell::Next) }
@@ -78,7 +78,13 @@ pub(crate) fn Present(props: &Props) -> Html {
     </>}
 }
 
-fn answers(lang: Lang, question: &Question, open: bool, props: &Props) -> Html {
+fn answers(
+    lang: Lang,
+    text_lang: Option<&'static str>,
+    question: &Question,
+    open: bool,
+    props: &Props,
+) -> Html {
     let (chosen, tell) = (props.chosen, &props.tell);
     let option = |at: usize| {
         let answer = &question.answers[at];
@@ -95,5 +101,5 @@ fn answers(lang: Lang, question: &Question, open: bool, props: &Props) -> Html {
                 if state == Some("right") { { Icon::Tick.html() } }</button></li>
         }
     };
-    html! { <ol class={classes!("hopts", many(question))}>{ for (0..question.answers.len()).map(option) }</ol> }
+    html! { <ol lang={text_lang} class={classes!("hopts", many(question))}>{ for (0..question.answers.len()).map(option) }</ol> }
 }

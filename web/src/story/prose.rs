@@ -7,6 +7,7 @@ use zablab_lab::lesson::{Element, Node};
 use super::marked::{Explained, with_issues};
 use super::story_words::Word;
 use crate::desk::{set_to, use_desk};
+use crate::lesson_source::resolved;
 use crate::share;
 
 /// From so many characters on, a text is set in smaller type.
@@ -57,7 +58,7 @@ fn element(kind: &Element, nodes: &[Node]) -> Html {
     let tag = match kind {
         Element::Takeaway => return html! { <p class="takeaway">{ inside() }</p> },
         Element::Link(href) => {
-            return html! { <a href={href.clone()} target="_blank" rel="noopener noreferrer">{ inside() }</a> };
+            return html! { <Link href={href.clone()}>{ inside() }</Link> };
         }
         Element::List(Some(first)) => {
             return html! { <ol start={first.to_string()}>{ inside() }</ol> };
@@ -86,6 +87,25 @@ fn head_cell(cell: &Node) -> Html {
     }
 }
 
+/// Properties of [`Link`].
+#[derive(PartialEq, Properties)]
+struct LinkProps {
+    href: AttrValue,
+    children: Html,
+}
+
+/// A relative address counts from the lesson's file, except that `?s=…` and `#at=…` mean ZabLab itself.
+#[component]
+fn Link(props: &LinkProps) -> Html {
+    let file = use_desk()
+        .lesson
+        .address
+        .filter(|_| !props.href.starts_with(['?', '#']));
+    let whole = file.and_then(|it| resolved(&props.href, Some(&it)));
+    let href = whole.map_or_else(|| props.href.clone(), AttrValue::from);
+    html! { <a {href} target="_blank" rel="noopener noreferrer">{ props.children.clone() }</a> }
+}
+
 /// Properties of [`CodeBlock`].
 #[derive(PartialEq, Properties)]
 struct CodeProps {
@@ -106,7 +126,7 @@ fn CodeBlock(props: &CodeProps) -> Html {
     });
     html! {
         <div class="code-block">
-            <button type="button" class="btn" {onclick} onblur={set_to(&label, Word::Copy)} data-kind="story" data-id="copy">{ label.get(lang) }</button>
+            <button type="button" class="btn" lang={lang.tag()} {onclick} onblur={set_to(&label, Word::Copy)} data-kind="story" data-id="copy">{ label.get(lang) }</button>
             <pre tabindex="0">{ &props.code }</pre>
         </div>
     }

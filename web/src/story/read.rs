@@ -7,16 +7,18 @@ use zablab_view::{Lang, Text};
 
 use super::prose::{box_classes, formatted};
 use super::story_words::Word;
-use super::{Marked, asks};
+use super::{LessonContext, Marked, asks};
 use crate::icon::Icon;
 
 /// The words. If they have no room and `scrolls` is set, the keyboard can scroll them; a question stays in sight.
-pub(super) fn read(lang: Lang, told: &Telling, scrolls: bool) -> Html {
+pub(super) fn read(lang: Lang, lesson: &LessonContext, told: &Telling, scrolls: bool) -> Html {
     let question = told.question.as_ref().filter(|_| asks(told));
     let nodes = nodes(lang, told);
+    // The line of a move is the engine's, and so in the page's language.
+    let text_lang = lesson.lang_tag().filter(|_| !nodes.is_empty());
     html! {<>
-        <div key={key(told, nodes)} class={classes!("prose", box_classes(nodes))} tabindex={(scrolls || !nodes.is_empty()).then_some("0")}>{ prose(lang, told) }</div>
-        if let Some(question) = question { <h2 id="stem"><Marked text={question.stem.get(lang).to_owned()} /></h2> }
+        <div lang={text_lang} key={key(told, nodes)} class={classes!("prose", box_classes(nodes))} tabindex={(scrolls || !nodes.is_empty()).then_some("0")}>{ prose(lang, lesson, told) }</div>
+        if let Some(question) = question { <h2 id="stem" lang={lesson.lang_tag()}><Marked text={question.stem.get(lang).to_owned()} /></h2> }
     </>}
 }
 
@@ -37,7 +39,7 @@ pub(super) fn key(told: &Telling, nodes: &[Node]) -> usize {
     }
 }
 
-fn prose(lang: Lang, told: &Telling) -> Html {
+fn prose(lang: Lang, lesson: &LessonContext, told: &Telling) -> Html {
     let text = |text: &Text| match nodes(lang, told) {
         [] => html! { <p><Marked text={text.get(lang).to_owned()} /></p> },
         nodes => formatted(nodes),
@@ -63,7 +65,7 @@ fn prose(lang: Lang, told: &Telling) -> Html {
     };
     html! {<>
         <p class="mine"><svg width="18" height="18" viewBox="0 0 16 16" aria-hidden="true"><path class={mark} d={path} /></svg>
-            <span>{ Word::YouSaid.get(lang) }{ given.text.get(lang) }</span></p>
+            <span lang={lang.tag()}>{ Word::YouSaid.get(lang) }<span lang={lesson.lang_tag()}>{ given.text.get(lang) }</span></span></p>
         <h2>{ question.head.get(lang) }</h2>
         { text(&given.why) }
     </>}

@@ -9,10 +9,10 @@ use web_sys::{
     DataTransfer, File, FileList, FileSystemDirectoryEntry, FileSystemEntry, FileSystemFileEntry,
 };
 use zablab_lab::Lab;
+use zablab_lab::lesson::is_markdown;
 
 use super::kind::is_named_like_archive;
 use super::words::{Skipped, Skips};
-use crate::lesson_source::is_markdown;
 
 /// Files and directories that are looked at.
 pub(super) const ENTRIES_MAX: usize = 10_000;
@@ -71,6 +71,14 @@ impl Picked {
         let named = |(path, file): (String, File)| Some((names.unique(&path, true, skips)?, file));
         files.into_iter().filter_map(named).collect()
     }
+}
+
+/// Are these files a lesson or a unit? They are if there is Markdown among them, and nothing that a server would read.
+pub(super) fn are_lessons(files: &[(String, File)]) -> bool {
+    let paths = || files.iter().map(|(path, _)| path.as_str());
+    let is_of_server =
+        |path: &str| !is_markdown(path) && (Lab::wants_file(path) || is_named_like_archive(path));
+    paths().any(is_markdown) && !paths().any(is_of_server)
 }
 
 /// The path of a file inside the directory that was picked, or its name.

@@ -1,0 +1,178 @@
+//! A unit comes in as a lesson does, and its lessons come the same way: from the site, the link or the reader's files.
+
+use std::collections::BTreeMap;
+use std::rc::Rc;
+use std::sync::Arc;
+
+use zablab_lab::course::{self, Course, CourseFiles, Record, Target, is_unit, normalized};
+use zablab_lab::lesson::{Lesson, LessonFiles, original_name, text_of, translation_names};
+use zablab_view::Text;
+
+use super::{CHECKED_STEPS, Found, Outcome, Problems, served};
+use crate::place;
+
+/// A unit that was read.
+#[derive(Debug, PartialEq, Eq)]
+pub(crate) struct Unit {
+    pub(crate) course: Course,
+    /// The end of a fragment that carries it. Packing takes too long to be done for every drawing.
+    pub(crate) fragment: String,
+    /// Where its file was fetched from.
+    address: Option<String>,
+}
+
+impl Unit {
+    /// What the browser has kept of this reader, if it keeps anything.
+    pub(crate) fn remembered(&self) -> Option<Record> {
+        place::remembered(&self.key()).map(|text| Record::read(&self.course, &text))
+    }
+
+    pub(crate) fn remember(&self, record: &Record) {
+        place::remember(&self.key(), &record.text());
+    }
+
+    /// It stays the same when the teacher corrects a lesson or adds one.
+    fn key(&self) -> String {
+        let name = self.address.as_ref().unwrap_or(&self.course.title.en);
+        format!("unit.{name}")
+    }
+
+    /// Where the unit's file, or that of one of its lessons, was fetched from.
+    pub(crate) fn address_of(&self, part: Option<usize>) -> Option<String> {
+        let unit = self.address.as_ref()?;
+        match part.map(|at| &self.course.parts[at].target) {
+            None => Some(unit.clone()),
+            Some(Target::File(path)) => Some(served::beside(unit, path)),
+            Some(Target::BuiltIn(_)) => None,
+        }
+    }
+}
+
+/// The texts of the files that the reader has brought, by their paths.
+pub(super) type Brought = BTreeMap<String, Result<String, Text>>;
+
+/// Where the lessons of a unit are.
+pub(super) enum Source<'a> {
+    /// Beside the unit's address.
+    Site(String),
+    Link(&'a CourseFiles),
+    /// Among the reader's files, with the path of the unit.
+    Files(&'a Brought, &'a str),
+}
+
+impl course::Source for Source<'_> {
+    fn file(&self, path: &str) -> impl Future<Output = Result<String, Text>> {
+        let asked = match self {
+            Self::Site(unit) => Some(served::bytes(&served::beside(unit, path))),
+            _ => None,
+        };
+        async move {
+            match (asked, self) {
+                (Some(bytes), _) => text_of(&bytes.await?),
+                (None, Self::Link(files)) => files.file(path).await,
+                (None, _) => self.brought(path).cloned().unwrap_or_else(|| {
+                    Err(text!(
+                        "This file did not come with the unit. Choose the unit together with all its lessons, or drop their folder.",
+                        "这个文件没有和单元一起打开。请同时选中单元和它的所有课程，或者把整个文件夹拖进来。"
+                    ))
+                }),
+            }
+        }
+    }
+
+    fn has(&self, path: &str) -> bool {
+        match self {
+            Self::Link(files) => files.has(path),
+            _ => self.brought(path).is_some(),
+        }
+    }
+
+    async fn built_in(&self, id: &str) -> Result<Arc<Lesson>, Text> {
+        course::bundled(id)
+    }
+}
+
+impl Source<'_> {
+    /// Files that are chosen one by one have no folders, so their bare names count too.
+    fn brought(&self, path: &str) -> Option<&Result<String, Text>> {
+        let Self::Files(files, unit) = self else {
+            return None;
+        };
+        let exact = files.get(&normalized(&format!("{unit}/../{path}")));
+        exact.or_else(|| files.get(path.rsplit('/').next()?))
+    }
+}
+
+/// Reads a unit. It opens at the lesson that `fragment` names, or else where the reader has left it. `names` are those
+/// of its own files. One that the reader has brought is also played, for its author.
+pub(super) async fn read(
+    files: LessonFiles,
+    names: &[&str],
+    source: Source<'_>,
+    fragment: String,
+) -> Outcome {
+    let is_brought = matches!(source, Source::Files(..));
+    let reading = Course::read(files, &source, is_brought.then_some(CHECKED_STEPS)).await;
+    let mut problems = Problems::in_files(&reading.unit.problems, names);
+    for lesson in &reading.lessons {
+        let names: Vec<&str> = lesson.paths.iter().map(String::as_str).collect();
+        problems.add_in_files(&lesson.problems, &names);
+    }
+    let Some(course) = reading.course else {
+        return Err(problems.of_unit());
+    };
+    let unit = Unit {
+        fragment: course.files.fragment(),
+        course,
+        address: match source {
+            Source::Site(address) => Some(address),
+            _ => None,
+        },
+    };
+    let part = unit.course.part_in(&fragment);
+    let part = part.or_else(|| unit.remembered()?.next()).unwrap_or(0);
+    Ok(Found {
+        lesson: Arc::clone(&unit.course.parts[part].lesson),
+        fragment,
+        is_served: unit.address.is_some(),
+        warnings: if is_brought {
+            problems.of_unit()
+        } else {
+            Problems::default()
+        },
+        unit: Some(Rc::new(unit)),
+    })
+}
+
+/// The unit among the reader's files; `None` if there is none.
+pub(super) async fn among(files: &Brought) -> Option<Outcome> {
+    let texts = files
+        .iter()
+        .filter_map(|(path, text)| Some((path.as_str(), text.as_ref().ok()?)));
+    let units: BTreeMap<&str, &String> = texts.filter(|(_, text)| is_unit(text)).collect();
+    let is_translation =
+        |path: &str| original_name(path).is_some_and(|it| units.contains_key(&*it));
+    let own: Vec<&str> = units
+        .keys()
+        .copied()
+        .filter(|it| !is_translation(it))
+        .collect();
+    if own.len() > 1 {
+        return Some(Err(Problems::one(text!(
+            "These files hold several units: {names}. Open one at a time, with its lessons.",
+            "这些文件里有多个单元：{names}。一次只能打开一个单元和它的课程。"; names = Text::list(own.iter().take(10))
+        ))
+        .of_unit()));
+    }
+    let name = *own.first()?;
+    let translations = translation_names(name);
+    let translation = translations
+        .iter()
+        .find_map(|it| units.get_key_value(it.as_str()));
+    let unit = LessonFiles {
+        lesson: units[name].clone(),
+        translation: translation.map(|(_, text)| (*text).clone()),
+    };
+    let names = [name, translation.map_or("", |it| it.0)];
+    Some(read(unit, &names, Source::Files(files, name), String::new()).await)
+}

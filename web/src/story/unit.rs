@@ -1,0 +1,169 @@
+//! A unit around the lesson: a button that says where the reader is, and the sheet with all lessons and the score.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+use zablab_lab::course::{Part, Record, Score};
+use zablab_view::Lang;
+
+use super::LessonContext;
+use super::prose::formatted;
+use crate::app::Tell;
+use crate::desk::{Desk, set_to, use_desk};
+use crate::icon::Icon;
+use crate::lesson_source::Unit;
+use crate::sheet::{self, Sheet, use_sheet};
+
+crate::words::words! {
+    Finished: "finished", "已学完";
+    Start: "Start", "开始";
+    Continue: "Continue", "继续";
+    End: "End of the unit", "本单元结束";
+    SeeResult: "See your result", "查看结果";
+    FirstTry: "Only your first answer to a question counts.", "每道题只计第一次作答。";
+    Clear: "Start again", "重新开始";
+    ReallyClear: "Delete my answers and start again", "清除作答记录，重新开始";
+}
+
+crate::words::phrases! {
+    position(number: usize, all: usize): "Lesson {number} of {all}", "第 {number} 课，共 {all} 课";
+    next_lesson(number: usize, all: usize): "Next lesson, {number} of {all}", "下一课（{number}/{all}）";
+    finished(done: usize, all: usize): "{done} of {all} finished", "已学完 {done}/{all} 课";
+    right(right: usize, all: usize): "{right} of {all} right", "答对 {right}/{all} 题";
+    total(right: usize, all: usize): "Score: {right} of {all}", "得分：{right}/{all}";
+}
+
+crate::words::plurals! {
+    questions(count: usize): "{count} question" | "{count} questions", "{count} 道题";
+}
+
+/// The unit whose lesson is shown.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct InUnit {
+    pub(crate) unit: Rc<Unit>,
+    /// The place of that lesson, from 0.
+    pub(crate) at: usize,
+}
+
+impl InUnit {
+    pub(crate) fn next(&self) -> Option<&Part> {
+        self.unit.course.parts.get(self.at + 1)
+    }
+
+    /// What the main button says at the end of the lesson: the small line, and the large one.
+    pub(super) fn onward(&self, lang: Lang) -> (String, &str) {
+        let all = self.unit.course.parts.len();
+        match self.next() {
+            Some(next) => (next_lesson(lang, self.at + 2, all), next.title.get(lang)),
+            None => (Word::End.get(lang).to_owned(), Word::SeeResult.get(lang)),
+        }
+    }
+
+    pub(super) fn button(&self, lang: Lang, tell: &Callback<Tell>) -> Html {
+        let course = &self.unit.course;
+        let (number, all) = (self.at + 1, course.parts.len());
+        html! {
+            <button type="button" class="btn unit-button" onclick={tell.reform(|_| Tell::UnitList)} aria-haspopup="dialog"
+                title={position(lang, number, all)} data-kind="unit" data-id="list">
+                { Icon::Story.html() }<span lang={course.lang.map(Lang::tag)}>{ course.title.get(lang) }</span><b>{ format!("{number}/{all}") }</b>
+            </button>
+        }
+    }
+}
+
+/// Properties of [`UnitSheet`].
+#[derive(PartialEq, Properties)]
+pub(crate) struct Props {
+    pub(crate) unit: Rc<Unit>,
+    /// The lesson behind the sheet.
+    pub(crate) shown: Option<usize>,
+    pub(crate) record: Record,
+    pub(crate) can_clear: bool,
+    /// The sheet opens whenever this becomes another number than 0.
+    pub(crate) calls: u32,
+    pub(crate) tell: Callback<Tell>,
+}
+
+/// The sheet.
+#[component]
+pub(crate) fn UnitSheet(props: &Props) -> Html {
+    let desk = use_desk();
+    let (lang, course) = (desk.lang, &props.unit.course);
+    let node = use_sheet(props.calls);
+    let asks_again = use_state(|| false);
+    let (whole, text_lang) = (props.record.score(), course.lang.map(Lang::tag));
+    let is_begun = whole.answered + whole.finished > 0;
+    let scores = props.record.scores();
+    let unfinished = props.shown.filter(|at| scores[*at].finished == 0);
+    let next = unfinished.or(props.record.next());
+    let closing = |tell: Option<Tell>| {
+        let (node, to) = (node.clone(), props.tell.clone());
+        Callback::from(move |_: MouseEvent| {
+            sheet::close(&node);
+            tell.into_iter().for_each(|it| to.emit(it));
+        })
+    };
+    let row = |(at, (part, score)): (usize, (&Part, &Score))| {
+        let (is_next, is_shown) = (next == Some(at), props.shown == Some(at));
+        // The lesson that is under way goes on where it is.
+        let onclick = closing((unfinished != Some(at)).then_some(Tell::Part(at)));
+        let go = if is_begun {
+            Word::Continue
+        } else {
+            Word::Start
+        };
+        html! {
+            <li><button type="button" class={classes!("scn", "lsrow", score.is_complete().then_some("done"), is_next.then_some("next"), is_shown.then_some("on"))}
+                {onclick} autofocus={is_next} aria-current={is_shown.then_some("step")} data-kind="part" data-id={(at + 1).to_string()}>
+                <span class="lno">
+                    if score.is_complete() { { Icon::Tick.html() }<span class="sr">{ Word::Finished.get(lang) }</span> } else { { at + 1 } }
+                </span>
+                <span class="ltitle" lang={text_lang}>{ part.title.get(lang) }
+                    if !part.note.get(lang).is_empty() { <small>{ part.note.get(lang) }</small> }</span>
+                <span class="lmin">{ result(lang, score) }</span>
+                if is_next { <span class="btn primary">{ go.get(lang) }{ Icon::Next.html() }</span> }
+            </button></li>
+        }
+    };
+    let prose = |nodes: &[_]| html! { if !nodes.is_empty() { <div class="formatted" lang={text_lang}>{ formatted(nodes) }</div> } };
+    let (clear, on_clear) = match *asks_again {
+        true => (Word::ReallyClear, closing(Some(Tell::ClearAnswers))),
+        false => (Word::Clear, set_to(&asks_again, true)),
+    };
+    // Links in the unit's text count from its own file, not from that of the lesson behind the sheet.
+    let lesson = LessonContext {
+        address: props.unit.address_of(None),
+        ..LessonContext::default()
+    };
+    html! {
+        <Sheet node={node.clone()} id="unit" title={course.title.get(lang).to_owned()}>
+            <ContextProvider<Desk> context={Desk { lesson, ..desk }}>
+                <div class="unit-body">
+                    { prose(course.above.get(lang)) }
+                    <section class="glessons">
+                        <div class="ghead" data-kind="unit" data-id="score">
+                            if whole.questions > 0 && is_begun { <h3>{ total(lang, whole.right, whole.questions) }</h3> }
+                            <span>{ finished(lang, whole.finished, whole.lessons) }</span>
+                        </div>
+                        <ol>{ for course.parts.iter().zip(&scores).enumerate().map(row) }</ol>
+                        <p class="unit-rule">
+                            if whole.questions > 0 { <span>{ Word::FirstTry.get(lang) }</span> }
+                            if is_begun && props.can_clear {
+                                <button type="button" class="link" onclick={on_clear} onblur={set_to(&asks_again, false)} data-kind="unit" data-id="clear">{ clear.get(lang) }</button>
+                            }
+                        </p>
+                    </section>
+                    { prose(course.below.get(lang)) }
+                </div>
+            </ContextProvider<Desk>>
+        </Sheet>
+    }
+}
+
+fn result(lang: Lang, score: &Score) -> String {
+    match score {
+        Score { questions: 0, .. } => String::new(),
+        Score { answered: 0, .. } => questions(lang, score.questions),
+        _ => right(lang, score.right, score.questions),
+    }
+}
