@@ -36,7 +36,7 @@ b delete /a
 until quiet within=60s
 "#;
 
-const UNIT: &str = "---\ntitle: Week 7\n---\n\nRead *this* first.\n\n1. [`A`](./%61.md#top): a note\n   - [B](https://example.org/?s=leader-dies)\n2. [C](c.pdf)\n\n## More\n\n- [D][d]\n\n[d]: <x/../a.md>\n";
+const UNIT: &str = "---\ntitle: Week 7\n---\n\nRead *this* first.\n\n1. [`A`](./%61.md#top): a note\n   - [B](https://github.com/?s=leader-dies)\n2. [C](c.pdf)\n\n## More\n\n- [D][d]\n\n[d]: <x/../a.md>\n";
 const LESSON: &str = include_str!("../../../static/examples/two-disks.md");
 
 /// Inputs that a parser reads to the end.

@@ -94,8 +94,8 @@ fn ordinary_ways_to_write_the_list_give_the_same_lessons() {
     for unit in [
         format!("\u{feff}{}", UNIT.replace('\n', "\r\n")),
         format!("---\ntags:\n  - zookeeper\n---\n{UNIT}"),
-        format!("{UNIT}\n## Reading\n\n- [Paper](https://example.org/README.md)\n- A book\n"),
-        "# W\n* [ ] **[a](./two%2Ddisks.md#top)**\n\n* [x] [b](https://example.org/zablab/?lang=en&s=leader-dies#at=3)\n* [c][c] <!-- last -->\n\n[c]: more/../more/short.md".to_owned(),
+        format!("{UNIT}\n## Reading\n\n- [Paper](https://github.com/README.md)\n- A book\n"),
+        "# W\n* [ ] **[a](./two%2Ddisks.md#top)**\n\n* [x] [b](https://github.com/zablab/?lang=en&s=leader-dies#at=3)\n* [c][c] <!-- last -->\n\n[c]: more/../more/short.md".to_owned(),
         "# W\n## Monday\n- Disks\n  - [a](two-disks.md)\n    - a note\n- [b](?s=leader-dies)\n## Friday\n- See [the paper](paper.pdf), then [c](<more/short.md>)".to_owned(),
     ] {
         assert_eq!(targets(&unit), targets(UNIT), "{unit}");
@@ -104,7 +104,7 @@ fn ordinary_ways_to_write_the_list_give_the_same_lessons() {
 
 #[test]
 fn the_problems_of_all_files_come_at_once_with_their_lines() {
-    let unit = "1. [a](absent.md)\n2. [b](?s=nothing)\n3. [c](//example.org/c.md)\n4. [d](week 4.md)\n5. [e](e.pdf)\n\
+    let unit = "1. [a](absent.md)\n2. [b](?s=nothing)\n3. [c](//github.com/c.md)\n4. [d](week 4.md)\n5. [e](e.pdf)\n\
         6. [f](bad.md)\n7. [g](bad.md)\n8. [h](inner.md)\n";
     let bad = SHORT.replace("quiet", "quite");
     let reading = read(&files(
