@@ -1,23 +1,20 @@
 //! Lists the scripts that are run natively and in wasm, where no directory can be read.
 //!
-//! Every `.zab` file below `static/scenarios` and `tests/scripts` is in the list, so adding one is
+//! Every `.zab` file below `tests/scripts` is in the list, so adding one is
 //! enough.
 
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
 use std::{env, fs};
 
-/// Folders with scripts, seen from this package.
-const FOLDERS: [&str; 2] = ["../static/scenarios", "scripts"];
+const FOLDER: &str = "scripts";
 
 fn main() {
     let package = PathBuf::from(env::var_os("CARGO_MANIFEST_DIR").expect("cargo sets it"));
     println!("cargo::rerun-if-changed=build.rs");
     let mut scripts = Vec::new();
-    for folder in FOLDERS {
-        println!("cargo::rerun-if-changed={folder}");
-        collect(&package.join(folder), folder, &mut scripts);
-    }
+    println!("cargo::rerun-if-changed={FOLDER}");
+    collect(&package.join(FOLDER), FOLDER, &mut scripts);
     scripts.sort();
     let mut list = String::from("&[\n");
     for (name, path) in scripts {
@@ -43,8 +40,7 @@ fn collect(folder: &Path, name: &str, scripts: &mut Vec<(String, PathBuf)>) {
         if path.is_dir() {
             collect(&path, &name, scripts);
         } else if let Some(name) = name.strip_suffix(".zab") {
-            let name = name.trim_start_matches("../").to_owned();
-            scripts.push((name, path));
+            scripts.push((name.to_owned(), path));
         }
     }
 }

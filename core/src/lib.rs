@@ -54,7 +54,7 @@
 //! - the protocol in prose: [`protocol::zab`]; its four phases lie in four files of their names;
 //! - the fault model: [`world`] and [`storage::disk`];
 //! - what must hold, and what it is called: [`check::verdict`];
-//! - a run from text: [`scenario`], and the scripts under `static/scenarios` and `tests/scripts`.
+//! - a run from text: [`scenario`], and the scripts under `tests/scripts`.
 //!
 //! ```
 //! use std::sync::Arc;

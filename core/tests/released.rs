@@ -10,12 +10,14 @@ mod program_8cb0ab2d;
 
 use std::fs::{self, File};
 use std::io::Read;
+use std::path::Path;
 use std::process::Command;
 use std::sync::Arc;
 
 use flate2::read::GzDecoder;
 use sha2::{Digest, Sha256};
 use zablab_core::history::Keep;
+use zablab_core::lab::lesson::{Lesson, LessonFiles};
 use zablab_core::lab::{Action, Anchor, Lab, NoticeKind, Shared};
 use zablab_core::scenario::{Options, Progress, Runner, parse};
 use zablab_tests::released::{self, RELEASES, Release};
@@ -210,4 +212,35 @@ fn go(lab: &mut Lab, moment: &str) -> Result<(), String> {
 
 fn finish(lab: &mut Lab) {
     while lab.work(1_000) {}
+}
+
+#[test]
+fn lesson_folders_become_markdown_with_the_same_script_and_right_answers() {
+    let release = Release::unpack("8cb0ab2d");
+    for name in ["leader-dies", "template"] {
+        let folder = release.root().join("lessons").join(name);
+        let file = folder.with_extension("md");
+        let zablab = |verb: &str, path: &Path| {
+            let mut command = Command::new(env!("CARGO_BIN_EXE_zablab"));
+            let done = command.args(["lesson", verb]).arg(path).output();
+            done.expect("it starts").status.code()
+        };
+        assert_eq!(zablab("convert", &folder), Some(0));
+        assert_eq!(
+            zablab("convert", &folder),
+            Some(2),
+            "nothing is overwritten"
+        );
+        assert_eq!(zablab("check", &file), Some(0));
+        let files = LessonFiles {
+            lesson: release.text(&format!("lessons/{name}.md")),
+            translation: Some(release.text(&format!("lessons/{name}.zh.md"))),
+        };
+        let lesson = Lesson::read(files).expect("the check has read it");
+        assert_eq!(
+            lesson.script(),
+            release.text(&format!("lessons/{name}/scenario.zab"))
+        );
+        assert_eq!((lesson.lang(), lesson.warnings()), (None, &[][..]));
+    }
 }

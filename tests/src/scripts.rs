@@ -5,16 +5,17 @@ use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
 use zablab_core::history::Timeline;
+use zablab_core::lab::scenarios::{SCENARIOS, Scenario};
 use zablab_core::protocol::{Decision, Effect};
 use zablab_core::scenario::runner::Options;
 use zablab_core::scenario::{Program, Progress, Runner, Witness, parse};
 use zablab_core::world::step::{Outcome, Step};
 
-/// Every script below `tests/scripts` and `static/scenarios`, in order.
+/// Every script below `tests/scripts` and every bundled lesson, in order.
 pub fn all() -> Vec<PathBuf> {
     let mut found = Vec::new();
     collect(&root(), &mut found);
-    collect(&root().join("../../static/scenarios"), &mut found);
+    found.extend(SCENARIOS.iter().map(|it| lesson(it.id)));
     found.sort();
     assert!(!found.is_empty(), "there are no scripts");
     found
@@ -25,10 +26,25 @@ pub fn named(name: &str) -> Program {
     read(&root().join(format!("{name}.zab")))
 }
 
+/// The file of a bundled lesson.
+pub fn lesson(id: &str) -> PathBuf {
+    root().join(format!("../../static/scenarios/{id}.md"))
+}
+
+/// The text of a script, or the script of a bundled lesson.
+pub fn text(path: &Path) -> String {
+    let id = path
+        .file_name()
+        .and_then(|it| it.to_str()?.strip_suffix(".md"));
+    match id.and_then(Scenario::find) {
+        Some(scenario) => scenario.script().to_owned(),
+        None => fs::read_to_string(path).unwrap_or_else(|e| panic!("{}: {e}", path.display())),
+    }
+}
+
 /// Reads a script that must be valid.
 pub fn read(path: &Path) -> Program {
-    let text = fs::read_to_string(path).unwrap_or_else(|e| panic!("{}: {e}", path.display()));
-    parse(&text).unwrap_or_else(|e| panic!("{}:{e}", path.display()))
+    parse(&text(path)).unwrap_or_else(|e| panic!("{}:{e}", path.display()))
 }
 
 /// Runs a script to its end and shows every step to `watch`.

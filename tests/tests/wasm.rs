@@ -15,7 +15,7 @@ use wasm_bindgen_test::{wasm_bindgen_test as test, wasm_bindgen_test_configure};
 use zablab_core::history::{Keep, Timeline};
 use zablab_core::scenario::generate::{self, Class};
 use zablab_core::scenario::{Options, Progress, Runner, parse};
-use zablab_tests::compiled::SCRIPTS;
+use zablab_tests::compiled;
 
 #[cfg(target_arch = "wasm32")]
 wasm_bindgen_test_configure!(run_in_browser);
@@ -58,7 +58,7 @@ fn looking_back_gives_the_same_digest_everywhere() {
 
 fn scripts() -> String {
     let mut lines = String::new();
-    for (name, text) in SCRIPTS {
+    for (name, text) in compiled::scripts() {
         let program = parse(text).unwrap_or_else(|error| panic!("{name}: {error}"));
         let mut runner = Runner::new(Arc::new(program), Options::default());
         if let Progress::Failed(error) = runner.finish_with(&mut ()) {

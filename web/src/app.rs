@@ -7,6 +7,7 @@
 //!   render ──► marks and stages follow the lab (see `motion` and `stage`)
 //! ```
 
+mod bundled_lesson;
 mod deferred_render;
 mod framed;
 mod keyboard;
@@ -35,6 +36,7 @@ pub use self::story_state::Tell;
 use self::teachers_lesson::TeachersLesson;
 use self::time::Time;
 use crate::bench::Definitions;
+use crate::bundled;
 use crate::desk::{Desk, Layout, window_size};
 use crate::figure::Figures;
 use crate::gallery::note_done;
@@ -97,6 +99,8 @@ pub enum Msg {
     TakeLesson(Picked),
     /// The files of a lesson were read.
     Lesson(Outcome),
+    /// The bundled lesson of this id has come, or could not be fetched.
+    Fetched(String, bool),
     /// Some more of the disks was read.
     Brought,
     /// The page that shows this one in a frame asks for something.
@@ -161,6 +165,8 @@ struct Notes {
     poor_link: bool,
     /// What came of copying a link.
     copied: Option<Result<(), String>>,
+    /// The bundled lesson that is to be opened when it has been fetched.
+    awaited: Option<String>,
     /// How often help was asked for by key.
     help: u32,
     /// How often somebody asked where to go.
@@ -204,6 +210,7 @@ struct Callbacks {
     take: Callback<Picked>,
     take_lesson: Callback<Picked>,
     brought: Callback<()>,
+    fetched: Callback<(String, bool)>,
     tell: Callback<Tell>,
 }
 
@@ -223,6 +230,7 @@ impl Callbacks {
             take: link.callback(Msg::Take),
             take_lesson: link.callback(Msg::TakeLesson),
             brought: link.callback(|()| Msg::Brought),
+            fetched: link.callback(|(id, has_come)| Msg::Fetched(id, has_come)),
             tell: link.callback(Msg::Tell),
         }
     }
@@ -236,10 +244,7 @@ impl Component for App {
         let (place, complaints) = Place::read();
         place.show();
         let scenario = place.scenario.as_deref();
-        let mut lab = match place.ui.view() {
-            "story" => Lab::open_story(scenario),
-            _ => Lab::open(scenario),
-        };
+        let mut lab = Lab::open_in(bundled::library(), scenario, place.ui.view() == "story");
         let lesson = ctx.props().lesson.clone();
         let carried = share::carried(place.scenario.clone()).filter(|_| lesson.is_none());
         // A run in an earlier version of the lesson would hide what its author has changed since.
@@ -305,6 +310,7 @@ impl Component for App {
         self.time.hurry(!matches!(msg, Msg::Stepped));
         match msg {
             Msg::Act(action) => self.act(action),
+            Msg::Fetched(id, has_come) => self.open_fetched(id, has_come),
             Msg::Seen => {
                 self.look_up();
                 return false;
@@ -477,6 +483,9 @@ impl App {
     }
 
     fn act(&mut self, action: Action) {
+        if self.waits_for_lesson(&action) {
+            return;
+        }
         // Beside the stage, what a panel offers plays at once too.
         let at_once = |operation| Action::Act {
             operation,

@@ -23,6 +23,7 @@
 //! scorm      that file for a learning platform     callback   closures with clones of what they use
 //! own_files  the served files that go into it     stage      the picture of a story, mounted
 //! figure     that picture as a file, or on paper   lesson_source  a teacher's lesson comes in
+//! bundled    our own lessons come in
 //! ```
 
 #[macro_use]
@@ -33,6 +34,7 @@ mod callback;
 
 mod app;
 mod bench;
+mod bundled;
 mod desk;
 mod download;
 mod figure;
@@ -111,17 +113,20 @@ pub async fn restart() {
     mount();
 }
 
-/// The lesson of an address is read first. Until then the document keeps saying that it loads.
+/// The lessons of an address are read first. Until then the document keeps saying that it loads.
 fn mount() {
-    let render = |lesson| {
+    wasm_bindgen_futures::spawn_local(async {
+        if !bundled::load_for_address().await {
+            // `static/first.js` hears this, and offers to try again.
+            let failed = web_sys::Event::new("error");
+            let _ = failed.map(|it| gloo_utils::window().dispatch_event(&it));
+            return;
+        }
+        let lesson = match lesson_source::is_in_address() {
+            true => lesson_source::from_address().await,
+            false => None,
+        };
         let renderer = yew::Renderer::<App>::with_props(app::Props { lesson });
         MOUNTED.set(Some(renderer.render()));
-    };
-    if lesson_source::is_in_address() {
-        wasm_bindgen_futures::spawn_local(
-            async move { render(lesson_source::from_address().await) },
-        );
-    } else {
-        render(None);
-    }
+    });
 }

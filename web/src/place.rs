@@ -9,8 +9,10 @@
 //! sandboxed frame it throws, and the page goes on without.
 
 use web_sys::{Storage, UrlSearchParams};
-use zablab_lab::{Anchor, Lab};
+use zablab_lab::Anchor;
 use zablab_view::Lang;
+
+use crate::bundled;
 
 /// Light, dark, or as the system says.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -92,7 +94,7 @@ impl Ui {
 
     /// The view of a scenario when nobody asks for one.
     fn usual_for(scenario: &str) -> Self {
-        if is_sandbox(scenario) || Lab::lessons().iter().any(|lesson| lesson == scenario) {
+        if is_sandbox(scenario) || bundled::card(scenario).is_some_and(|it| it.is_lesson()) {
             Self::Story
         } else {
             Self::Full
@@ -134,6 +136,8 @@ impl Picture {
 pub(crate) enum Complaint {
     /// There is no scenario of that id.
     Scenario(String),
+    /// A bundled lesson could not be fetched.
+    NotFetched,
     /// The page does not speak that language.
     Lang(String),
     /// There is no such theme.
@@ -167,8 +171,7 @@ impl Place {
     pub(crate) fn read() -> (Self, Vec<Complaint>) {
         let mut wrong = Vec::new();
         let scenario = value("s");
-        let known = |id: &str| Lab::scenarios().into_iter().find(|(known, _)| known == id);
-        asked("s", known, Complaint::Scenario, &mut wrong);
+        asked("s", bundled::card, Complaint::Scenario, &mut wrong);
         let lang = asked("lang", Lang::from_tag, Complaint::Lang, &mut wrong);
         let theme = asked("theme", Theme::from_word, Complaint::Theme, &mut wrong);
         let ui = asked("ui", Ui::from_word, Complaint::Ui, &mut wrong);
@@ -198,7 +201,11 @@ impl Place {
             None if bare && remembered("view").as_deref() != Some("full") => Ui::Story,
             None => Ui::Full,
         });
-        let first = Lab::lessons().into_iter().next();
+        let cards = bundled::library().cards();
+        let first = cards
+            .iter()
+            .find(|it| it.is_lesson())
+            .map(|it| it.id.clone());
         let place = Self {
             scenario: scenario.or(first
                 .filter(|_| is_lesson || bare && (value("ui").is_none() || ui.view() == "story"))),

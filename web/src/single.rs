@@ -1,7 +1,7 @@
 //! The page as one HTML file: it opens by a double click, in a mail, in a sandboxed frame, without a network.
 //!
 //! ```text
-//!   served page   its style, code and wasm are fetched, the wasm is packed ─┐
+//!   served page   style, code, wasm and lessons are fetched and packed   ─┐
 //!   saved file    they stand in its own elements                           ├──► one text, offered as a file
 //!   what to show  `?s=…&lang=…#at=…` in <meta name="zablab">               ─┘
 //! ```
@@ -15,6 +15,7 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::Response;
 use zablab_view::Lang;
 
+use crate::bundled::{self, SAVED_LESSONS};
 use crate::download::gzip;
 use crate::own_files::{self, Failure};
 use crate::still::still;
@@ -112,6 +113,14 @@ pub(crate) async fn file(saved: &Saved) -> Result<String, Failure> {
     let rest = rest.map_or_else(String::new, |rest| {
         format!("<script type=\"text/plain\" id=\"zablab-rest\">{rest}</script>\n")
     });
+    let lessons = match own(SAVED_LESSONS) {
+        Some(lessons) => lessons,
+        None => {
+            let all = bundled::all().await;
+            let all = all.ok_or_else(|| Failure::Missing("all.txt".to_owned()))?;
+            packed(&all.as_bytes().into()).await?
+        }
+    };
     // Neither may end its element early.
     let style = style.replace("</style", "<\\/style");
     let code = code.replace("</script", "<\\/script");
@@ -121,6 +130,7 @@ pub(crate) async fn file(saved: &Saved) -> Result<String, Failure> {
          <meta name=\"zablab\" content=\"{}\">\n<title>{}</title>\n<link rel=\"icon\" href=\"data:,\">\n\
          <style id=\"zablab-style\">{style}</style>\n\
          <script type=\"text/plain\" id=\"zablab-wasm\">{wasm}</script>\n{rest}\
+         <script type=\"text/plain\" id=\"{SAVED_LESSONS}\">{lessons}</script>\n\
          <script type=\"module\" id=\"zablab-code\">{code}{START}{BOOT}</script>\n</head>\n\
          <body>{body}</body>\n</html>\n",
         saved.lang.tag(),

@@ -1,6 +1,7 @@
 //! The page mounts in a real browser.
 
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
+use zablab_lab::Library;
 
 use crate::App;
 
@@ -8,6 +9,14 @@ wasm_bindgen_test_configure!(run_in_browser);
 
 #[wasm_bindgen_test]
 async fn the_page_mounts_and_says_that_it_is_ready() {
+    let (lesson, translation) = (
+        include_str!("../../static/scenarios/leader-dies.md"),
+        include_str!("../../static/scenarios/leader-dies.zh.md"),
+    );
+    let file = format!("\u{c}leader-dies\u{c}{lesson}\u{c}{translation}");
+    let mut library = Library::from_index(&file).expect("it lists one lesson");
+    assert!(library.add_lesson("leader-dies", &file));
+    crate::bundled::LIBRARY.set(library);
     let document = gloo_utils::document();
     let root = document.create_element("div").expect("a div");
     gloo_utils::body()

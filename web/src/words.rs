@@ -407,6 +407,12 @@ pub(crate) fn complaint(lang: Lang, complaint: &Complaint) -> String {
         Complaint::Scenario(id) => {
             say!(lang, "There is no scenario “{id}”. This is the first one.", "没有场景“{id}”，现在显示的是第一个场景。"; id)
         }
+        Complaint::NotFetched => lang
+            .pick(
+                "The lesson did not load. Check your connection and choose it again.",
+                "课程没有载入。请检查网络，然后重新选择。",
+            )
+            .to_owned(),
         Complaint::Lang(tag) => {
             say!(lang, "This page has no language “{tag}”. It has en and zh-CN.", "页面没有语言“{tag}”，可用 en 和 zh-CN。"; tag)
         }

@@ -21,6 +21,13 @@ request.open('GET', './marked.wasm', false);
 request.overrideMimeType('text/plain; charset=x-user-defined');
 request.send();
 const marked = Uint8Array.from(request.responseText, sign => sign.charCodeAt(0));
+window.fetch = async address => {
+  const lesson = new XMLHttpRequest();
+  lesson.open('GET', address, false);
+  lesson.overrideMimeType('text/plain; charset=utf-8');
+  lesson.send();
+  return { ok: true, text: async () => lesson.responseText };
+};
 const { memory } = await __wbg_init({ module_or_path: marked });
 
 const pause = ms => new Promise(done => setTimeout(done, ms));

@@ -12,6 +12,7 @@
 //! browser  Chromium, chromedriver, fonts, axe-core: installed or asked for
 //! oracle   a real ZooKeeper: installed or asked for
 //! page     the release page in dist/
+//! lessons  the bundled lessons, as it fetches them
 //! split    its wasm in two files: the first lesson, and the rest
 //! single   that page as one HTML file
 //! dist     both as a package for npm
@@ -29,6 +30,7 @@ mod browser;
 mod dist;
 mod fuzz;
 mod judge;
+mod lessons;
 mod oracle;
 mod outside;
 mod packages;
@@ -54,6 +56,7 @@ cargo xtask <task>
   test native|page FILTER                    the tests with FILTER in their name; page tests on a quickly built page
   build                                      leave the release page in dist/
   dist                                       the same, with the page as one HTML file and as an npm package
+  lessons FOLDER                             write the bundled lessons into a built page; trunk does that by itself
   setup                                      install the build tools and stop
   shot --out FILE [options]                  a picture of the page (shot --help lists the options)
   fuzz [parser...] [--seconds N]             changed inputs for every parser, 60 s each
@@ -77,6 +80,7 @@ fn main() -> ExitCode {
         "dist" => dist::run(rest),
         "setup" => tools::run(rest),
         "animation" => animation::run(rest),
+        "lessons" => lessons::run(rest),
         "fuzz" => fuzz::run(rest),
         "judge" => judge::run(rest),
         "shot" => shot::run("page-shot", rest),

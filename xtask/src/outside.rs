@@ -65,7 +65,7 @@ pub(crate) fn command_line(git: &Path) -> Result<(), Stop> {
     // As on a user's machine nothing is there yet: of a repository cargo can take an older commit's build script.
     install.env_remove("CARGO_TARGET_DIR");
     shell::run(install.current_dir(&home))?;
-    let script = source.join("static/scenarios/happy-path/scenario.zab");
+    let script = source.join("static/scenarios/happy-path.md");
     let mut zablab = Command::new(home.join("bin/zablab"));
     Ok(shell::run(
         zablab.current_dir(&home).arg("run").arg(script),

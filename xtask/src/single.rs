@@ -97,7 +97,7 @@ fn answer(mut stream: &TcpStream, folder: &Path, saved: &Sender<Saved>) -> io::R
             };
             return saved.send(result).map_err(io::Error::other);
         }
-        name if name.contains(['/', '\\']) => return Ok(()),
+        name if name.contains("..") || name.contains([':', '\\']) => return Ok(()),
         name => (content_type(name), fs::read(folder.join(name))?),
     };
     let length = content.len();

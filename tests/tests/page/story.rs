@@ -234,7 +234,7 @@ fn a_fault_of_ones_own_has_its_verdict_and_the_lesson_is_kept() {
         page.value(super::stage::PLAY_TO_REST).await;
         page.value("testClock.release()").await;
         let said = page.text("[data-kind=caption]").await;
-        assert!(said.starts_with("Your write is lost."), "{said}");
+        assert!(said.starts_with("The write is lost."), "{said}");
         assert_sound(&page, &site).await;
         page.press("story", "lesson").await;
         wait_for_chapter(&page, 6).await;

@@ -22,6 +22,7 @@ use zablab_core::scenario::show::heading;
 use zablab_core::scenario::transcript::tell;
 use zablab_core::scenario::{Program, Progress, Runner, Show, parse};
 use zablab_core::view::text::Filter;
+use zablab_tests::scripts::{self, lesson as scenario};
 
 /// Golden texts of scenarios of the page, by their ids.
 const SCENARIOS: &str = "scenarios";
@@ -116,7 +117,7 @@ fn told(path: &Path) -> Result<String, String> {
 
 /// The text of a script, the script, and what it shows.
 fn read(path: &Path) -> Result<(String, Program, Show), String> {
-    let text = fs::read_to_string(path).map_err(|e| e.to_string())?;
+    let text = scripts::text(path);
     let program = parse(&text).map_err(|e| e.to_string())?;
     let show = Show::of_script(&text, &program).map_err(|e| e.to_string())?;
     let show = show.unwrap_or_else(|| Show::new(Filter::notable()));
@@ -204,23 +205,15 @@ fn files(extension: &str) -> BTreeSet<PathBuf> {
         .collect()
 }
 
-/// The script of a scenario of the page. Those with a text in `scripts/scenarios` are golden too.
-fn scenario(id: &str) -> PathBuf {
-    let package = Path::new(env!("CARGO_MANIFEST_DIR"));
-    package
-        .join("../static/scenarios")
-        .join(id)
-        .join("scenario.zab")
-}
-
 fn is_scenario(path: &Path) -> bool {
-    stem(path) == "scenario"
+    path.extension().is_some_and(|it| it == "md")
 }
 
 fn golden_of(path: &Path) -> PathBuf {
-    let Some(id) = path.parent().filter(|_| is_scenario(path)).map(stem) else {
+    if !is_scenario(path) {
         return path.with_extension("golden");
-    };
+    }
+    let id = stem(path);
     let package = Path::new(env!("CARGO_MANIFEST_DIR"));
     package
         .join("scripts")

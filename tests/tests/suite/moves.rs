@@ -34,7 +34,7 @@ const SEEDS: u64 = 150;
 fn lessons_have_their_golden_moves() {
     let root = Path::new(env!("CARGO_MANIFEST_DIR"));
     for id in GOLDEN {
-        let script = root.join(format!("../static/scenarios/{id}/scenario.zab"));
+        let script = scripts::lesson(id);
         let runner = scripts::run(scripts::read(&script), |_, _| {});
         let timeline = runner.timeline();
         let text = moves::as_text(&moves::of(timeline), &timeline.recording().beats);

@@ -151,6 +151,7 @@ impl App {
 
     pub(super) fn begin_lesson(&mut self, lesson: Arc<Lesson>, fragment: &str) {
         self.notes.forget();
+        self.lab.borrow_mut().set_library(crate::bundled::library());
         self.story.forget_choice();
         self.time.clock.catch_up();
         let opened = (self.lab.borrow_mut()).open_lesson_at(lesson, fragment);

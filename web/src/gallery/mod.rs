@@ -14,7 +14,7 @@ use std::rc::Rc;
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
-use zablab_lab::{Action, Card, Lab, Search};
+use zablab_lab::{Action, Card, Search};
 use zablab_view::{Lang, Text};
 
 use crate::desk::{Layout, use_desk};
@@ -44,7 +44,7 @@ pub(crate) struct Props {
 pub(crate) fn Gallery(props: &Props) -> Html {
     let desk = use_desk();
     let lang = desk.lang;
-    let cards = use_memo((), |()| Lab::gallery());
+    let cards = use_memo((), |()| crate::bundled::library().cards().to_vec());
     let opened = use_state(|| 0_u32);
     let node = use_sheet(*opened);
     let query = use_state(String::new);

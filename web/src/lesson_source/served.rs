@@ -1,15 +1,18 @@
 //! A lesson file on the page's own site. No address in a link can make the page ask another site for anything.
 
-use js_sys::{Function, Object, Promise, Reflect, Uint8Array};
+use js_sys::Uint8Array;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Response, Url};
 use zablab_lab::lesson::{LESSON_BYTES_MAX, too_large};
 use zablab_view::Text;
 
+use crate::bundled::fetch_fresh;
+
 /// The file at an address. The request goes out at once, so that the lessons of a unit are fetched side by side.
 pub(super) fn bytes(address: &str) -> impl Future<Output = Result<Vec<u8>, Text>> + use<> {
-    let asked = on_own_site(address).map(|address| (fetch(&address), address));
+    // The mode stops a redirect to another site.
+    let asked = on_own_site(address).map(|address| (fetch_fresh(&address, "same-origin"), address));
     answer(asked)
 }
 
@@ -72,18 +75,6 @@ fn on_own_site(address: &str) -> Option<String> {
     let file = Url::new_with_base(address, &page.href()).ok()?;
     let is_own = file.protocol().starts_with("http") && file.origin() == page.origin();
     is_own.then(|| file.href())
-}
-
-/// The mode stops a redirect to another site, and a teacher who has changed the file sees it at the next reload.
-fn fetch(address: &str) -> Result<JsFuture, JsValue> {
-    let (window, options) = (gloo_utils::window(), Object::new());
-    Reflect::set(&options, &"mode".into(), &"same-origin".into())?;
-    Reflect::set(&options, &"cache".into(), &"no-cache".into())?;
-    let fetch: Function = Reflect::get(&window, &"fetch".into())?.dyn_into()?;
-    let answer: Promise = fetch
-        .call2(&window, &address.into(), &options)?
-        .dyn_into()?;
-    Ok(JsFuture::from(answer))
 }
 
 /// Many hosts answer with a page of their own where a file is missing. The media type does not tell, since some give

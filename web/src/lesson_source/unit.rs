@@ -9,7 +9,7 @@ use zablab_lab::lesson::{Lesson, LessonFiles, original_name, text_of, translatio
 use zablab_view::Text;
 
 use super::{CHECKED_STEPS, Found, Outcome, Problems, served};
-use crate::place;
+use crate::{bundled, place};
 
 /// A unit that was read.
 #[derive(Debug, PartialEq, Eq)]
@@ -88,7 +88,13 @@ impl course::Source for Source<'_> {
     }
 
     async fn built_in(&self, id: &str) -> Result<Arc<Lesson>, Text> {
-        course::bundled(id)
+        if !bundled::load(id).await {
+            return Err(text!(
+                "The built-in lesson “{id}” did not load. Check your connection and reload the page.",
+                "内置课程“{id}”没有载入。请检查网络，然后刷新页面。"; id
+            ));
+        }
+        course::bundled(&bundled::library(), id)
     }
 }
 

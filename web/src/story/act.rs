@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 use zablab_lab::{Question, Telling};
-use zablab_view::Lang;
+use zablab_view::{Lang, Text};
 
 use super::story_words::{self as say, Word};
 use super::{InUnit, LessonContext, asks, is_first_screen, is_on_the_way, many};
@@ -158,8 +158,10 @@ impl Controls<'_> {
                 if told.has_hands { { self.link("story", "finish", signed(Icon::NextNotable, Word::Finish), Tell::Finish) } }
             </>};
         }
+        let hints = Text::joined(told.hints.iter().cloned(), " ", "");
+        let hint = html! { if !hints.is_empty() { <Hint text={hints.get(lang).to_owned()} /> } };
         if told.sends && !self.playing {
-            return Html::default();
+            return hint;
         }
         if told.plays {
             return html! {<>
@@ -167,6 +169,7 @@ impl Controls<'_> {
                     { self.link("next", "story", html! { { Word::LetTimePass.get(lang) } }, Tell::Next) }
                 } else if !told.lesson { { self.link("story", "write", signed(Icon::Write, Word::SendAny), Tell::Send) } }
                 if told.own { { self.link("story", "undo", signed(Icon::Undo, Word::UndoLast), Tell::Undo) } }
+                { hint }
             </>};
         }
         if told.is_end {

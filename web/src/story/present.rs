@@ -34,7 +34,7 @@ pub(crate) fn Present(props: &Props) -> Html {
     let (head, text) = match (&told.question, &told.answer) {
         (Some(question), Some((_, given))) => (question.head.get(lang), &given.why),
         (Some(question), None) => (question.stem.get(lang), &told.text),
-        (None, _) if told.challenge.is_some() && told.prose.is_empty() => {
+        (None, _) if told.challenge.is_some() && !super::prose::needs_box(told.prose.get(lang)) => {
             (Word::Remember.get(lang), &told.text)
         }
         (None, _) => (told.title.get(lang), &told.text),

@@ -12,20 +12,34 @@ use crate::share;
 
 /// From so many characters on, a text is set in smaller type.
 const LONG: usize = 240;
+/// The story view is laid out for a paragraph of up to so many bytes, which is the most that our own lessons have.
+const PARAGRAPH_MAX: usize = 280;
 
 pub(super) fn formatted(nodes: &[Node]) -> Html {
     nodes.iter().map(node).collect()
 }
 
-/// The classes of the box around a formatted text; none if there is no such text.
+/// Can the text be too long for its place, or does it need styles of its own? One short, plain paragraph does not.
+pub(super) fn needs_box(nodes: &[Node]) -> bool {
+    let is_plain = |it: &Node| matches!(it, Node::Text(_) | Node::Server(_) | Node::Term { .. });
+    match nodes {
+        [] => false,
+        [Node::Element(Element::Paragraph, inside)] => {
+            !inside.iter().all(is_plain) || length(inside) > PARAGRAPH_MAX
+        }
+        _ => true,
+    }
+}
+
+/// The classes of the box around a formatted text; none if it needs no box.
 pub(super) fn box_classes(nodes: &[Node]) -> Classes {
+    if !needs_box(nodes) {
+        return Classes::new();
+    }
     let is_paragraph =
         |it: &Node| matches!(it, Node::Element(Element::Paragraph | Element::Takeaway, _));
     let is_long = nodes.len() > 2 || !nodes.iter().all(is_paragraph) || length(nodes) > LONG;
-    classes!(
-        (!nodes.is_empty()).then_some("formatted"),
-        is_long.then_some("lengthy")
-    )
+    classes!("formatted", is_long.then_some("lengthy"))
 }
 
 /// In bytes, since a Chinese character takes about the room of its three bytes in English.

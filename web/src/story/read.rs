@@ -5,7 +5,7 @@ use zablab_lab::Telling;
 use zablab_lab::lesson::Node;
 use zablab_view::{Lang, Text};
 
-use super::prose::{box_classes, formatted};
+use super::prose::{box_classes, formatted, needs_box};
 use super::story_words::Word;
 use super::{LessonContext, Marked, asks};
 use crate::icon::Icon;
@@ -17,7 +17,7 @@ pub(super) fn read(lang: Lang, lesson: &LessonContext, told: &Telling, scrolls: 
     // The line of a move is the engine's, and so in the page's language.
     let text_lang = lesson.lang_tag().filter(|_| !nodes.is_empty());
     html! {<>
-        <div lang={text_lang} key={key(told, nodes)} class={classes!("prose", box_classes(nodes))} tabindex={(scrolls || !nodes.is_empty()).then_some("0")}>{ prose(lang, lesson, told) }</div>
+        <div lang={text_lang} key={key(told, nodes)} class={classes!("prose", box_classes(nodes))} tabindex={(scrolls || needs_box(nodes)).then_some("0")}>{ prose(lang, lesson, told) }</div>
         if let Some(question) = question { <h2 id="stem" lang={lesson.lang_tag()}><Marked text={question.stem.get(lang).to_owned()} /></h2> }
     </>}
 }
@@ -33,9 +33,9 @@ pub(super) fn nodes(lang: Lang, told: &Telling) -> &[Node] {
 
 /// Each formatted text gets a box of its own, so that it begins at its top.
 pub(super) fn key(told: &Telling, nodes: &[Node]) -> usize {
-    match nodes {
-        [] => 0,
-        _ => 2 * told.number + usize::from(told.answer.is_some()),
+    match needs_box(nodes) {
+        false => 0,
+        true => 2 * told.number + usize::from(told.answer.is_some()),
     }
 }
 

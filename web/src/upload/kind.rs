@@ -92,7 +92,9 @@ mod tests {
 
     #[wasm_bindgen_test::wasm_bindgen_test(unsupported = test)]
     fn the_first_bytes_decide_and_the_name_only_when_they_say_nothing() {
-        let mut download = zablab_lab::Lab::open(None).download_run();
+        let mut download = zablab_lab::Lab::new(&zablab_lab::sandbox(3, 0, ""))
+            .expect("it runs")
+            .download_run();
         let tar = download.next(512).expect("a header");
         let in_members = [gzipped(&tar[..9]), gzipped(&tar[9..])].concat();
         for name in ["x.tar", "X.TAR.GZ", "x.tar (1).gz", "x.zip", "x", "log.1"] {

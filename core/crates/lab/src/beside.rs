@@ -18,7 +18,6 @@ use super::Lab;
 use super::lesson::Lesson;
 use super::run::BranchIndex;
 use super::run::BranchState;
-use super::scenarios::Scenario;
 use zablab_script::scenario::{Action, ScriptError, parse, print};
 use zablab_sim::history::{Keep, Recorded, Timeline};
 use zablab_sim::protocol::Config;
@@ -66,7 +65,7 @@ enum Way {
     /// These words of the line `ensemble` are different. With what was done in it so far, as it was done in the run.
     Rules(String, Vec<Recorded>),
     /// It has a script of its own.
-    Script(&'static Scenario),
+    Script(Arc<Lesson>),
 }
 
 impl OtherRun {
@@ -81,7 +80,7 @@ impl OtherRun {
     }
 
     /// The corrected run of a scenario with a defect.
-    fn corrected(scenario: &'static Scenario) -> Self {
+    fn corrected(scenario: Arc<Lesson>) -> Self {
         Self {
             way: Way::Script(scenario),
             names: [
@@ -118,7 +117,7 @@ impl OtherRun {
                 let lab = self.lab.get_or_insert_with(|| {
                     let mut lab =
                         Lab::new(scenario.script()).expect("built-in scenarios are tested");
-                    lab.set_lesson(Some(scenario.lesson()));
+                    lab.set_lesson(Some(Arc::clone(scenario)));
                     Box::new(lab)
                 });
                 Some(same_place(first, lab, (at, now.0)))
@@ -193,11 +192,6 @@ fn same_place(first: &Lab, other: &Lab, (at, now): (u64, u64)) -> u64 {
     other.timeline.briefs().first_at(until).clamp(there, end)
 }
 
-/// The corrected run of a scenario with a defect, as its texts name it.
-pub(super) fn corrected(lesson: &Lesson) -> Option<(&'static Scenario, bool)> {
-    Some((Scenario::find(lesson.corrected.as_ref()?)?, false))
-}
-
 impl BranchState {
     /// When the last of so many steps happened.
     pub(super) fn time_after(&self, steps: u64) -> Instant {
@@ -229,7 +223,10 @@ impl Lab {
     /// Whether the corrected run stands beside this one; nothing, when there is none.
     pub fn compares(&self) -> Option<bool> {
         let own = self.run.branch().source.is_none();
-        self.corrected.filter(|_| !own).map(|(_, wanted)| wanted)
+        self.corrected
+            .as_ref()
+            .filter(|_| !own)
+            .map(|(_, wanted)| *wanted)
     }
 
     /// Shows the corrected run beside this one, or no longer.
@@ -243,7 +240,7 @@ impl Lab {
     /// Lets the other run follow to the moment shown.
     pub(super) fn follow_beside(&mut self) {
         let is_script = |other: &mut OtherRun| matches!(other.way, Way::Script(_));
-        match (self.compares(), self.corrected) {
+        match (self.compares(), self.corrected.clone()) {
             (Some(true), Some((scenario, _))) if self.beside.is_none() => {
                 self.beside = Some(OtherRun::corrected(scenario));
             }

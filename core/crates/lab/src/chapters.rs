@@ -1,15 +1,14 @@
 //! Which chapter is shown where several stop at the same step.
 //!
-//! A chapter of a Markdown lesson need not run anything, so the step alone does not say which text the reader is at.
+//! A chapter of a lesson need not run anything, so the step alone does not say which text the reader is at.
 
 use super::Lab;
 use zablab_sim::history::Beat;
 
 impl Lab {
-    /// Is it the author's own run of a Markdown lesson, and no branch of the reader's?
-    pub(super) fn shows_markdown_lesson(&self) -> bool {
-        let is_markdown = self.run.lesson().is_some_and(|it| it.files().is_some());
-        is_markdown && self.run.branch().source.is_some()
+    /// Is it the author's own run of a lesson, and no branch of the reader's?
+    pub(super) fn shows_authors_run(&self) -> bool {
+        self.run.lesson().is_some() && self.run.branch().source.is_some()
     }
 
     fn chapters_here(&self) -> impl Iterator<Item = &Beat> {
@@ -20,7 +19,7 @@ impl Lab {
 
     /// How many chapters of this step the reader has not turned to yet. Other scripts show the last one at once.
     pub(super) fn chapters_ahead_here(&self) -> usize {
-        match self.shows_markdown_lesson() && !self.is_on_the_way() {
+        match self.shows_authors_run() && !self.is_on_the_way() {
             true => self
                 .chapters_here()
                 .count()
@@ -46,7 +45,7 @@ impl Lab {
     /// Shows this one of the chapters at the present step. The questions of those before it count as skipped.
     pub(super) fn turn_to(&mut self, name: &str) {
         let at = self.chapters_here().position(|it| it.name == name);
-        let Some(at) = at.filter(|_| self.shows_markdown_lesson()) else {
+        let Some(at) = at.filter(|_| self.shows_authors_run()) else {
             return;
         };
         self.chapters_turned = at;

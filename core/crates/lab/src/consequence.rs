@@ -1,19 +1,13 @@
 //! What a fault or a write of the reader's own did: one line, about the write that he follows.
 //!
-//! The engine's state decides which line it is. A lesson may have a better one for the same state, when what it
-//! claims besides holds as well.
+//! The engine's state decides which line it is.
 
 use super::Lab;
-use super::lesson::guide::Free;
-use zablab_script::scenario::book::Book;
-use zablab_script::scenario::claim::Scene;
 use zablab_sim::world::Command;
 use zablab_view::Text;
 use zablab_view::frame::{Answer, FollowedView, Frame, OutcomeView, Phase, Power};
 use zablab_view::writes::{Fate, Gone, WriteState};
 
-/// The values of `fate` in the texts of a lesson.
-pub(super) const FATES: [&str; 5] = ["lost", "answered", "unanswered", "stuck", "open"];
 /// How many of the newest writes are searched for one that is lost.
 const NEWEST: usize = 24;
 
@@ -26,18 +20,6 @@ pub struct Consequence {
     pub text: Text,
     /// What the reader ordered has been done.
     pub is_success: bool,
-}
-
-/// The one of [`FATES`] that describes a write, if any does.
-fn word(frame: &Frame, write: &FollowedView) -> Option<&'static str> {
-    Some(match write.fate {
-        Fate::Lost(_) | Fate::Dropped(_) | Fate::NeverProposed => "lost",
-        Fate::Kept | Fate::AtRisk if knows_success(write) => "answered",
-        Fate::Kept | Fate::AtRisk if write.is_final => "unanswered",
-        _ if is_stuck(frame) => "stuck",
-        Fate::NotSent if !is_waiting(write) => return None,
-        Fate::NotSent | Fate::OnItsWay | Fate::Open | Fate::Kept | Fate::AtRisk => "open",
-    })
 }
 
 const fn knows_success(write: &FollowedView) -> bool {
@@ -64,16 +46,28 @@ impl Lab {
         }
         let write = frame.followed.as_ref();
         let write = write.filter(|it| !matches!(it.answer, Answer::NotSent | Answer::ByLeader));
-        let word = write.and_then(|write| word(&frame, write));
-        let mut told = self.guide.iter().flat_map(|lesson| &lesson.free);
-        let fits = |line: &&Free| {
-            word.is_some_and(|word| line.fate.is_empty() || line.fate == word) && self.holds(line)
-        };
-        let own = told.find(fits).map(|line| line.said.clone());
-        own.or_else(|| self.lost_an_answered_write())
+        self.lost_an_answered_write()
             .or_else(|| self.vault_outcome())
+            .or_else(|| self.read_outcome(&frame))
             .or_else(|| Some(said(&frame, write.filter(|it| self.is_news(it))?)))
             .or_else(|| self.after_fault(&frame))
+    }
+
+    /// What the reader was told, if the last thing that he did was to read.
+    fn read_outcome(&self, frame: &Frame) -> Option<Consequence> {
+        let (_, Command::Invoke { client, .. }) = self.last_command()? else {
+            return None;
+        };
+        let client = frame.clients.iter().find(|it| it.name == *client)?;
+        let (data, server) = client.request.as_ref()?.read.as_ref()?;
+        Some(Consequence {
+            head: text!("{server} answers “{data}”.", "{server} 返回“{data}”。"; server, data),
+            text: text!(
+                "A server answers a read from its own data, without asking the leader.",
+                "服务器直接用自己的数据响应读取，不会去问领导者。"
+            ),
+            is_success: false,
+        })
     }
 
     /// Whether the ensemble serves, above the line of the last move.
@@ -136,21 +130,6 @@ impl Lab {
             text: text!("No leader will bring {zxid} back. {why}", "{zxid} 再也找不回来。{why}"; zxid, why),
             is_success: false,
         })
-    }
-
-    /// Is everything so that a line of the lesson claims?
-    fn holds(&self, line: &Free) -> bool {
-        let here = self.run.branch().timeline.fork_at(self.run.at());
-        let mut book = Book::default();
-        for step in here.steps(0..here.len()) {
-            book.note(&step);
-        }
-        let scene = Scene {
-            world: here.world(),
-            monitor: here.monitor(),
-            book: &book,
-        };
-        line.when.iter().all(|claim| scene.holds(claim))
     }
 }
 

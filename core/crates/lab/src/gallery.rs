@@ -2,8 +2,7 @@
 //!
 //! Titles and lines come from the texts of the scenarios; what they are found by, from [`super::search_words`].
 
-use super::lab::Lab;
-use super::scenarios::{SCENARIOS, Scenario};
+use super::lesson::Head;
 use super::search_words::Search;
 use zablab_store::base::{Order, Text};
 
@@ -22,6 +21,7 @@ pub struct Card {
     pub minutes: u32,
     /// Which rules it runs under, when that is the point.
     pub badge: Badge,
+    has_write: bool,
     order: u32,
     /// What it is about, although neither title nor line say so: they do not give the answer away.
     words: String,
@@ -109,12 +109,7 @@ impl Group {
         }
     }
 
-    /// The theme of a scenario.
-    pub(super) fn of(scenario: &Scenario) -> Option<Self> {
-        Self::named(scenario.head().get("group")?)
-    }
-
-    fn named(word: &str) -> Option<Self> {
+    pub(super) fn named(word: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|group| group.id() == word)
     }
 }
@@ -132,22 +127,31 @@ pub enum Badge {
 }
 
 impl Card {
-    fn of(scenario: &'static Scenario) -> Self {
-        let head = scenario.head();
-        let number = |key| head.get(key).and_then(|text| text.parse().ok());
+    /// Only what stands before the first chapter is read, so the page can list lessons that it has not fetched.
+    pub(super) fn read(id: &str, texts: [&str; 2]) -> Self {
+        let [head, translation] = texts.map(Head::read);
+        let number = |key| head.setting(key).parse().ok();
+        let badge = match head.profile() {
+            Some(release) => Badge::Shipped(release.to_owned()),
+            None if id.ends_with("-corrected") => Badge::Corrected,
+            None => Badge::None,
+        };
         Self {
-            id: scenario.id.to_owned(),
-            title: head.text("title").unwrap_or_default(),
-            about: head.text("about").unwrap_or_default(),
-            group: head
-                .get("group")
-                .and_then(Group::named)
-                .unwrap_or(Group::Sandbox),
+            id: id.to_owned(),
+            title: Text::new(head.title(), translation.title()),
+            about: Text::new(head.about(), translation.about()),
+            group: Group::named(&head.setting("group")).unwrap_or(Group::Sandbox),
             minutes: number("minutes").unwrap_or(1),
-            badge: badge(scenario),
+            badge,
+            has_write: head.has_write(),
             order: number("order").unwrap_or(0),
-            words: head.get("words").unwrap_or_default().to_owned(),
+            words: format!("{} {}", head.setting("words"), translation.setting("words")),
         }
+    }
+
+    /// Is it about a write of the reader's? Such a one opens in the story view.
+    pub const fn is_lesson(&self) -> bool {
+        self.has_write
     }
 
     /// Its place in its theme.
@@ -171,27 +175,29 @@ impl Card {
     }
 }
 
-fn badge(scenario: &Scenario) -> Badge {
-    match scenario.release {
-        Some(release) => Badge::Shipped(release.to_owned()),
-        None if scenario.id.ends_with("-corrected") => Badge::Corrected,
-        None => Badge::None,
-    }
+pub(super) fn in_order(cards: impl Iterator<Item = Card>) -> Vec<Card> {
+    let mut cards: Vec<Card> = cards.collect();
+    cards.order_by_key(|card| (card.group, card.order));
+    cards
 }
 
-impl Lab {
+#[cfg(feature = "embedded")]
+impl super::Lab {
+    /// The built-in scenarios: ids and titles.
+    pub fn scenarios() -> Vec<(String, Text)> {
+        let all = super::scenarios::SCENARIOS.iter();
+        all.map(|it| (it.id.to_owned(), it.title())).collect()
+    }
+
     /// The ids of the lessons, those of "Start here" first.
     pub fn lessons() -> Vec<String> {
-        let is_lesson = |id: &str| Scenario::find(id).is_some_and(Scenario::is_lesson);
-        let ids = Self::gallery().into_iter().map(|card| card.id);
-        ids.filter(|id| is_lesson(id)).collect()
+        let lessons = Self::gallery().into_iter().filter(Card::is_lesson);
+        lessons.map(|card| card.id).collect()
     }
 
     /// Every built-in scenario, theme by theme.
     pub fn gallery() -> Vec<Card> {
-        let mut cards: Vec<Card> = SCENARIOS.iter().map(Card::of).collect();
-        cards.order_by_key(|card| (card.group, card.order));
-        cards
+        super::Library::default().cards().to_vec()
     }
 }
 

@@ -18,12 +18,13 @@ use super::explain::InspectCache;
 use super::gallery::Group;
 use super::import::Imports;
 use super::lamps::lamps;
+use super::lesson::Beat;
 use super::lesson::Lesson;
 use super::lesson::guide::Guide;
+use super::library::Library;
 use super::open_question::Given;
 use super::playback::Playback;
 use super::run::Run;
-use super::scenarios::{Beat, Scenario};
 use super::share_link::Arrival;
 use super::space_time::SpaceTimes;
 use super::staging::Staging;
@@ -68,7 +69,8 @@ pub struct Lab {
     /// The same run by other rules, when the scenario compares them.
     pub(super) beside: Option<OtherRun>,
     /// The corrected run of a scenario with a defect, and whether the reader wants it beside this one.
-    pub(super) corrected: Option<(&'static Scenario, bool)>,
+    pub(super) corrected: Option<(Arc<Lesson>, bool)>,
+    pub(super) library: Library,
     /// What the reader's own deeds came to, while the run stands still.
     pub(super) consequence: Option<Consequence>,
     pub(super) speed: super::Speed,
@@ -109,7 +111,7 @@ pub struct Lab {
 impl Lab {
     /// The id of the scenario that is shown; none for a script of one's own.
     pub fn scenario(&self) -> Option<String> {
-        self.run.lesson()?.id.map(str::to_owned)
+        self.run.lesson()?.id.clone()
     }
 
     /// The lesson that is shown, bundled or not.
@@ -280,13 +282,8 @@ impl Lab {
             Action::Enter(client, line) => self.enter(client, line),
             Action::Interrupt(client) => self.interrupt(client),
             Action::Open(id) => {
-                if let Some(scenario) = Scenario::find(&id) {
-                    self.load(
-                        scenario.script(),
-                        Images::new(),
-                        Some(scenario.lesson()),
-                        None,
-                    );
+                if let Some(lesson) = self.library.lesson(&id) {
+                    self.dispatch(Action::OpenLesson(lesson));
                 }
             }
             Action::OpenLesson(lesson) => {

@@ -54,7 +54,7 @@ impl Lab {
             .as_ref()
             .filter(|_| self.run.shown() == 0 && !self.is_on_the_way())?;
         let mut here = self.chapters_reached_here();
-        if self.shows_markdown_lesson() {
+        if self.shows_authors_run() {
             here.drain(..here.len().saturating_sub(1));
         }
         let is_at = |question: &&Question, beat: &str| {

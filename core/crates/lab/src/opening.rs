@@ -10,47 +10,52 @@ use super::disks::Shelves;
 use super::explain::InspectCache;
 use super::import::Imports;
 use super::lesson::Lesson;
+use super::library::{Library, USUAL_SCENARIO};
 use super::run::{BranchState, Run};
-use super::scenarios::{SCENARIOS, Scenario};
 use super::space_time::SpaceTimes;
 use super::work::{ScriptRun, Slice};
-use super::{Lab, beside, breaches};
+use super::{Lab, breaches};
 use zablab_script::scenario::{Images, ScriptError};
-use zablab_view::{LogIndex, Text};
+use zablab_view::LogIndex;
 
 impl Lab {
-    /// The built-in scenarios: ids and titles.
-    pub fn scenarios() -> Vec<(String, Text)> {
-        let all = SCENARIOS.iter();
-        all.map(|s| (s.id.to_owned(), s.title())).collect()
-    }
-
     /// A built-in scenario at its opening moment; the first one when there is none of that id.
     pub fn open(id: Option<&str>) -> Self {
-        Self::opened(id, false)
+        Self::open_in(Library::default(), id, false)
     }
 
     /// The same for a view that tells a story: it begins at the first chapter where there are questions, see
     /// [`Self::ask_questions`].
     pub fn open_story(id: Option<&str>) -> Self {
-        Self::opened(id, true)
+        Self::open_in(Library::default(), id, true)
     }
 
-    fn opened(id: Option<&str>, asks: bool) -> Self {
-        let found = id.and_then(Scenario::find);
-        let scenario = found.unwrap_or_else(Scenario::first);
-        Self::with_lesson(scenario.lesson(), asks).expect("built-in scenarios are tested")
+    /// The same for a lesson of a library, which the lab keeps. If that has neither this lesson nor the usual one, the lab
+    /// begins with an empty ensemble.
+    pub fn open_in(library: Library, id: Option<&str>, asks: bool) -> Self {
+        let lesson = id.and_then(|id| library.lesson(id));
+        let lesson = lesson.or_else(|| library.lesson(USUAL_SCENARIO));
+        let opened = lesson.and_then(|it| Self::with_lesson(it, library.clone(), asks).ok());
+        opened.unwrap_or_else(|| Self {
+            library,
+            ..Self::new(&super::sandbox(3, 0, "")).expect("the sandbox is tested")
+        })
+    }
+
+    /// Gives the lab the lessons that have been fetched since it was opened.
+    pub fn set_library(&mut self, library: Library) {
+        self.library = library;
     }
 
     /// A lesson at its first chapter, for a view that tells a story. Like [`Self::new`] it runs at once; a page uses
     /// [`super::Action::OpenLesson`].
     pub fn open_lesson(lesson: Arc<Lesson>) -> Result<Self, ScriptError> {
-        Self::with_lesson(lesson, true)
+        Self::with_lesson(lesson, Library::default(), true)
     }
 
-    fn with_lesson(lesson: Arc<Lesson>, asks: bool) -> Result<Self, ScriptError> {
+    fn with_lesson(lesson: Arc<Lesson>, library: Library, asks: bool) -> Result<Self, ScriptError> {
         let mut lab = Self::new(&lesson.script)?;
-        lab.asks = asks;
+        (lab.library, lab.asks) = (library, asks);
         lab.set_lesson(Some(lesson));
         lab.hold_back();
         lab.go_to_opening();
@@ -90,6 +95,7 @@ impl Lab {
             staging: None,
             beside: None,
             corrected: None,
+            library: Library::default(),
             consequence: None,
             run: Run::new(main),
             speed: super::Speed::default(),
@@ -130,7 +136,8 @@ impl Lab {
         let lesson = lesson.as_deref();
         if before.map(Arc::as_ref) != lesson {
             self.given.clear();
-            self.corrected = lesson.and_then(beside::corrected);
+            let corrected = lesson.and_then(|it| self.library.lesson(it.corrected.as_ref()?));
+            self.corrected = corrected.map(|it| (it, false));
         }
         let guide = lesson.and_then(|it| it.guide.clone());
         self.guide = guide.filter(|it| self.asks || it.has_write());

@@ -27,9 +27,9 @@ use std::sync::Arc;
 use super::Lab;
 use super::breakpoints::Condition;
 use super::lesson::{Lesson, LessonFiles};
+use super::library::Library;
 use super::open_question::Given;
 use super::run::{BranchState, MarkedStep, RunState};
-use super::scenarios::Scenario;
 use zablab_store::base::Text;
 
 /// Beyond so many bytes only the branch that is shown is kept.
@@ -169,13 +169,13 @@ impl SavedRun {
     }
 
     /// Reads what [`Lab::saved`] wrote; `None` when it is something else.
-    pub(super) fn read(text: &str) -> Option<Self> {
+    pub(super) fn read(text: &str, library: &Library) -> Option<Self> {
         let mut lines = text.split('\n').peekable();
         if lines.next()? != HEAD {
             return None;
         }
         let id = lines.next_if(|line| line.starts_with("scenario "));
-        let scenario = id.and_then(|line| Scenario::find(&line["scenario ".len()..]));
+        let scenario = id.and_then(|line| library.lesson(&line["scenario ".len()..]));
         let lesson = match read_file("lesson ", &mut lines) {
             Some(lesson) => {
                 let translation = read_file("translation ", &mut lines);
@@ -187,7 +187,7 @@ impl SavedRun {
                     .ok()?,
                 ))
             }
-            None => scenario.map(Scenario::lesson),
+            None => scenario,
         };
         let (branch, at) = lines.next()?.strip_prefix("shown ")?.split_once(' ')?;
         let (branch, at): (usize, u64) = (branch.parse().ok()?, at.parse().ok()?);

@@ -11,7 +11,6 @@
 use std::sync::Arc;
 
 use super::lesson::{Lesson, LessonFiles};
-use super::scenarios::Scenario;
 use super::transport::NoticeKind;
 use super::{Action, Anchor, Lab};
 use zablab_script::scenario::Images;
@@ -182,7 +181,7 @@ impl Lab {
 
     /// The files of the teacher's lesson that is shown.
     pub fn lesson_files(&self) -> Option<&LessonFiles> {
-        self.run.lesson()?.files()
+        self.run.lesson().filter(|it| !it.is_bundled())?.files()
     }
 
     /// Like [`Action::OpenLesson`], at the moment and with the run that a fragment may name.
@@ -224,7 +223,7 @@ impl Lab {
 
     /// Begins to run the script of a link.
     pub(super) fn follow(&mut self, scenario: Option<&str>, script: &str, arrival: Arrival) {
-        let scenario = scenario.and_then(Scenario::find).map(Scenario::lesson);
+        let scenario = scenario.and_then(|id| self.library.lesson(id));
         self.load(script, Images::new(), scenario, Some(arrival));
     }
 

@@ -10,7 +10,6 @@ use super::glossary;
 use super::lesson::Prose;
 use super::lesson::guide::{Choice, Question, Write};
 use super::open_question::Given;
-use super::scenarios::Scenario;
 use super::staging::MoveProgress;
 use super::tools::ToolButton;
 use super::unit::Unit;
@@ -44,11 +43,11 @@ pub struct Telling {
     pub moves: MoveProgress,
     /// The reader has done something in this run: it is his own.
     pub own: bool,
-    /// What is to be read. `{word}` and `[S1]` are marks, see [`glossary`].
+    /// What is to be read.
     pub text: Text,
-    /// The same with its formatting, at a chapter of a Markdown lesson.
+    /// The same with its formatting, at a chapter of a lesson.
     pub prose: Prose,
-    /// It is the last chapter of a lesson that asks, or of a Markdown lesson, and no question is open.
+    /// It is the last chapter of a lesson that asks, or of a teacher's lesson, and no question is open.
     pub is_end: bool,
     /// What the main button says; empty for "Continue".
     pub next: Text,
@@ -64,6 +63,8 @@ pub struct Telling {
     pub plays: bool,
     /// What to try, in a run of the reader's own in which he has done nothing yet.
     pub turn: Option<Text>,
+    /// What he can ask for while he tries the lesson's task.
+    pub hints: Vec<Text>,
     /// The write may be sent: the reader plays freely and has not done so.
     pub sends: bool,
     /// How many questions the lesson asks.
@@ -129,13 +130,13 @@ impl Lab {
         let number = number.saturating_sub(self.chapters_ahead_here());
         let beat = number.checked_sub(1).map(|at| &beats[at]);
         let here = beat.is_some_and(|beat| beat.at_step == self.run.at()) && !self.is_on_the_way();
-        let is_markdown = self.shows_markdown_lesson();
+        let is_teachers = self.shows_authors_run() && self.lesson_files().is_some();
         let told = beat
             .and_then(|beat| self.beats.get(&beat.name))
             .filter(|_| here);
         let text = told
             .map(|told| told.caption.clone())
-            .filter(|text| is_markdown || !text.is_empty());
+            .filter(|text| is_teachers || !text.is_empty());
         let asked = self
             .question_here()
             .filter(|question| !matches!(self.given.get(&question.at), Some(Given::Skipped)));
@@ -176,7 +177,7 @@ impl Lab {
             },
             text: (text.or_else(|| self.move_line())).unwrap_or_else(|| self.said_by_engine()),
             prose: told.map(|told| told.prose.clone()).unwrap_or_default(),
-            is_end: last && (is_markdown || asks.is_some_and(|it| it.challenge.is_some())),
+            is_end: last && (is_teachers || asks.is_some_and(|it| it.challenge.is_some())),
             next: told.map(|told| told.next.clone()).unwrap_or_default(),
             lesson: lesson.is_some(),
             sends: own && lesson.is_some() && !self.has_sent(),
@@ -187,6 +188,10 @@ impl Lab {
                 .and_then(|lesson| lesson.challenge.clone())
                 .filter(|_| own && self.is_fresh())
                 .or(invitation),
+            hints: asks
+                .filter(|_| own)
+                .map(|it| it.hints.clone())
+                .unwrap_or_default(),
             challenge: asks
                 .and_then(|lesson| lesson.challenge.clone())
                 .filter(|_| last),
@@ -242,13 +247,15 @@ impl Lab {
     }
 
     fn next_lesson(&self) -> Option<Card> {
-        let this = self.run.lesson()?.id?;
-        let mut lessons = Self::gallery().into_iter().filter(|card| {
-            let of_start = card.group == Group::Start;
-            of_start && Scenario::find(&card.id).is_some_and(Scenario::is_lesson)
-        });
+        let this = self
+            .scenario()
+            .filter(|_| self.group == Some(Group::Start))?;
+        let cards = self.library.cards();
+        let mut lessons = cards
+            .iter()
+            .filter(|it| it.group == Group::Start && it.is_lesson());
         lessons.find(|card| card.id == this)?;
-        lessons.next()
+        lessons.next().cloned()
     }
 
     /// Has the reader done nothing yet in his own run?

@@ -1,6 +1,6 @@
 //! What a reader can do to each server in a run of his own: one button for each tool that the lesson gives him.
 //!
-//! The scenario's texts name them: `tools = ['power', 'network']`. A button does the opposite where its deed is done
+//! A task names them by their verbs: `allow: crash, partition`. A button does the opposite where its deed is done
 //! already, and is not there where it makes no sense.
 
 use std::sync::Arc;
@@ -48,7 +48,7 @@ impl Tool {
         Self::Wipe,
     ];
 
-    /// Its word in the texts of a lesson, and on the page.
+    /// Its word in a lesson folder, and on the page.
     pub const fn word(self) -> &'static str {
         match self {
             Self::Power => "power",
@@ -59,12 +59,33 @@ impl Tool {
         }
     }
 
+    /// The verb of the script language that stands for it in a task.
+    pub(super) const fn verb(self) -> &'static str {
+        match self {
+            Self::Power => "crash",
+            Self::Network => "partition",
+            Self::Ask => "get",
+            Self::Restore => "restore",
+            Self::Wipe => "wipe",
+        }
+    }
+
+    /// The buttons for these verbs. If one of them has no button, the reader needs the stage's menus and gets none.
+    pub(super) fn for_verbs(verbs: &[String]) -> Vec<Self> {
+        let verbs = verbs.iter().map(|it| it.to_lowercase());
+        let verbs = verbs.filter(|it| !matches!(&**it, "restart" | "heal"));
+        let tools = verbs.map(|verb| Self::ALL.into_iter().find(|it| it.verb() == verb));
+        tools.collect::<Option<_>>().unwrap_or_default()
+    }
+
     /// The tool of that word.
+    #[cfg(feature = "embedded")]
     pub(super) fn named(word: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|tool| tool.word() == word)
     }
 
     /// All words.
+    #[cfg(feature = "embedded")]
     pub(super) fn words() -> String {
         Self::ALL.map(Self::word).join(", ")
     }

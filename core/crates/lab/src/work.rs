@@ -301,7 +301,7 @@ impl Lab {
 
     /// Begins to run again what was kept.
     pub(super) fn restore(&mut self, saved: &str) {
-        match SavedRun::read(saved) {
+        match SavedRun::read(saved, &self.library) {
             Some(saved) => self.restore_next(Box::new(saved)),
             None => self.say_unreadable(),
         }

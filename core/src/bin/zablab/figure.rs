@@ -139,7 +139,7 @@ fn open(source: &Path) -> Result<(Lab, Text, bool), Failure> {
     let texts = path.with_extension("toml");
     if texts.is_file() {
         eprintln!(
-            "{}: not used; only scenarios that are built in have their texts in a figure",
+            "{}: not used; for a figure with its texts, run `zablab lesson convert` on the folder",
             texts.display()
         );
     }

@@ -1,4 +1,4 @@
-//! `zablab lesson`: looks whether lessons are right, and begins a new one.
+//! `zablab lesson`: checks lessons, begins a new one, and converts a lesson folder to Markdown.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 
 use serde::Serialize;
 use zablab_core::lab::course::Report;
+use zablab_core::lab::lesson::convert_lesson;
 use zablab_core::lab::scenarios::SCENARIOS;
 use zablab_core::lab::{Flaw, check_lesson};
 use zablab_core::scenario::decode;
@@ -73,6 +74,7 @@ pub fn run(verb: &LessonVerb) -> Result<bool, Failure> {
     match verb {
         LessonVerb::New(file) if is_markdown(file) => begin_markdown(file).map(|()| true),
         LessonVerb::New(dir) => begin(dir).map(|()| true),
+        LessonVerb::Convert { dir, file } => convert(dir, file.as_deref()).map(|()| true),
         LessonVerb::Check { lessons, json } => check(lessons, *json),
     }
 }
@@ -121,17 +123,26 @@ fn check(lessons: &[PathBuf], json: bool) -> Result<bool, Failure> {
     Ok(right)
 }
 
-fn begin_markdown(path: &Path) -> Result<(), Failure> {
-    let name = path.display();
+fn already_there(path: &Path) -> Failure {
+    Failure::Input(format!(
+        "{}: is there already; nothing was written",
+        path.display()
+    ))
+}
+
+fn write_new(path: &Path, text: &str) -> Result<(), Failure> {
     let folder = fs::create_dir_all(path.parent().unwrap_or(Path::new("")));
     let file = folder.and_then(|()| fs::File::create_new(path));
-    let written = file.and_then(|mut it| it.write_all(EXAMPLE.as_bytes()));
+    let written = file.and_then(|mut it| it.write_all(text.as_bytes()));
     written.map_err(|error| match error.kind() {
-        ErrorKind::AlreadyExists => {
-            Failure::Input(format!("{name}: is there already; nothing was written"))
-        }
-        _ => Failure::Input(format!("{name}: {error}")),
-    })?;
+        ErrorKind::AlreadyExists => already_there(path),
+        _ => Failure::Input(format!("{}: {error}", path.display())),
+    })
+}
+
+fn begin_markdown(path: &Path) -> Result<(), Failure> {
+    write_new(path, EXAMPLE)?;
+    let name = path.display();
     output::print(&format!(
         "{name} is a small lesson that works. Change it, drop it on the page, and check it with\n  zablab lesson check {name}\n"
     ))
@@ -143,10 +154,19 @@ fn one(lesson: &Path) -> Result<Vec<Flaw>, Failure> {
     if let Some(own) = of_ours.filter(|_| !lesson.exists()) {
         return Ok(own.check());
     }
-    let dir = match lesson.is_file() {
+    let [script, texts] = read_folder(folder_of(lesson))?;
+    Ok(check_lesson(&script, &texts))
+}
+
+fn folder_of(lesson: &Path) -> &Path {
+    match lesson.is_file() {
         true => lesson.parent().unwrap_or(lesson),
         false => lesson,
-    };
+    }
+}
+
+/// The script and the texts of a lesson folder.
+fn read_folder(dir: &Path) -> Result<[String; 2], Failure> {
     let read = |name: &str| {
         let path = dir.join(name);
         let bytes = fs::read(&path);
@@ -161,7 +181,46 @@ fn one(lesson: &Path) -> Result<Vec<Flaw>, Failure> {
         let text = decode(&bytes).map(|text| text.replace("\r\n", "\n").replace('\r', "\n"));
         text.ok_or_else(|| failed("this is no UTF-8 text; save it as UTF-8".to_owned()))
     };
-    Ok(check_lesson(&read(SCRIPT)?, &read(TEXTS)?))
+    Ok([read(SCRIPT)?, read(TEXTS)?])
+}
+
+/// The folder stays as it is, and no file is overwritten.
+fn convert(dir: &Path, file: Option<&Path>) -> Result<(), Failure> {
+    let dir = folder_of(dir);
+    let [script, texts] = read_folder(dir)?;
+    let files = convert_lesson(&script, &texts)
+        .map_err(|flaw| Failure::Input(format!("{}", dir.join(flaw.to_string()).display())))?;
+    let lesson = match file {
+        Some(file) if is_markdown(file) => file.to_owned(),
+        Some(file) => {
+            return Err(Failure::Input(format!(
+                "{}: let the name end in .md",
+                file.display()
+            )));
+        }
+        None => beside(dir)?,
+    };
+    let ending = lesson.extension().unwrap_or_default().display();
+    let translation = lesson.with_extension(format!("zh.{ending}"));
+    if let Some(taken) = [&lesson, &translation].into_iter().find(|it| it.exists()) {
+        return Err(already_there(taken));
+    }
+    write_new(&lesson, &files.lesson)?;
+    write_new(&translation, &files.translation.unwrap_or_default())?;
+    let (lesson, translation) = (lesson.display(), translation.display());
+    output::print(&format!(
+        "Wrote {lesson} and {translation}. Check them with\n  zablab lesson check {lesson}\n"
+    ))
+}
+
+/// `week7.md` for the folder `week7`, also if that is named as `.`.
+fn beside(dir: &Path) -> Result<PathBuf, Failure> {
+    let whole = match dir.file_name() {
+        Some(_) => Ok(dir.components().collect()),
+        None => dir.join(".").canonicalize(),
+    };
+    let whole = whole.map_err(|error| Failure::Input(format!("{}: {error}", dir.display())))?;
+    Ok(whole.with_added_extension("md"))
 }
 
 fn begin(dir: &Path) -> Result<(), Failure> {
@@ -169,11 +228,7 @@ fn begin(dir: &Path) -> Result<(), Failure> {
     fs::create_dir_all(dir).map_err(failed)?;
     for (name, _) in NEW {
         if dir.join(name).exists() {
-            let what = "is there already; nothing was written";
-            return Err(Failure::Input(format!(
-                "{}: {what}",
-                dir.join(name).display()
-            )));
+            return Err(already_there(&dir.join(name)));
         }
     }
     for (name, text) in NEW {

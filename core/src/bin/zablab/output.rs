@@ -9,6 +9,8 @@ use zablab_core::scenario::parser::{SCRIPT_BYTES_MAX, parse_bytes};
 use zablab_core::scenario::{Program, ScriptError, Show, decode_any};
 use zablab_core::view::text::Filter;
 
+use super::lesson_file::{LessonPaths, is_markdown};
+
 /// Why a command ends early.
 #[derive(Debug)]
 pub enum Failure {
@@ -57,11 +59,16 @@ pub fn script_bytes(path: &Path) -> Result<Vec<u8>, Failure> {
     Ok(bytes)
 }
 
-/// Reads and parses a script; errors look like `file:line:column: message`.
+/// Reads and parses a script, or that of a lesson; errors look like `file:line:column: message`.
 pub fn read_script(path: &Path) -> Result<Script, Failure> {
-    let bytes = script_bytes(path)?;
-    let program = parse_bytes(&bytes).map_err(|e| bad_script(path, &e))?;
-    let text = decode_any(&bytes);
+    let (program, text) = if is_markdown(path) {
+        let lesson = LessonPaths::of(path).read()?;
+        (lesson.program(), lesson.script().to_owned())
+    } else {
+        let bytes = script_bytes(path)?;
+        (parse_bytes(&bytes), decode_any(&bytes).to_string())
+    };
+    let program = program.map_err(|e| bad_script(path, &e))?;
     let show = Show::of_script(&text, &program).map_err(|e| bad_script(path, &e))?;
     let show = show.unwrap_or_else(|| Show::new(Filter::notable()));
     Ok(Script { program, show })

@@ -7,9 +7,8 @@ use serde::Serialize;
 use zablab_core::history::Keep;
 use zablab_core::scenario::runner::Options;
 use zablab_core::scenario::transcript::tell as tell_all;
-use zablab_core::scenario::{Progress, Runner, Show};
+use zablab_core::scenario::{Progress, Runner};
 use zablab_core::view::moves;
-use zablab_core::view::text::Filter;
 
 use super::args::RunOptions;
 use super::boot;
@@ -98,16 +97,7 @@ fn collect(dir: &Path, found: &mut Vec<PathBuf>) -> std::io::Result<()> {
 fn run_file(path: &Path, options: &RunOptions) -> Result<(bool, Report), Failure> {
     let paths = is_markdown(path).then(|| LessonPaths::of(path));
     let path = paths.as_ref().map_or(path, LessonPaths::lesson);
-    let script = match &paths {
-        Some(paths) => output::Script {
-            program: paths
-                .read()?
-                .program()
-                .map_err(|e| output::bad_script(path, &e))?,
-            show: Show::new(Filter::notable()),
-        },
-        None => output::read_script(path)?,
-    };
+    let script = output::read_script(path)?;
     let run_options = Options {
         keep: Keep::NoHistory,
         profile: options.profile,

@@ -4,6 +4,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 use zablab_core::base::Text;
+use zablab_core::lab::Library;
 use zablab_core::lab::course::{Course, Report, Source, bundled, is_unit, without_waiting};
 use zablab_core::lab::lesson::Lesson;
 
@@ -22,7 +23,7 @@ impl Source for Folder<'_> {
     }
 
     async fn built_in(&self, id: &str) -> Result<Arc<Lesson>, Text> {
-        bundled(id)
+        bundled(&Library::default(), id)
     }
 }
 

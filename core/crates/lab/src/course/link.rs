@@ -53,7 +53,7 @@ impl Source for CourseFiles {
     }
 
     async fn built_in(&self, id: &str) -> Result<Arc<Lesson>, Text> {
-        bundled(id)
+        bundled(&crate::Library::default(), id)
     }
 }
 

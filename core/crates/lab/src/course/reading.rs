@@ -8,7 +8,7 @@ use std::task::{Context, Poll, Waker};
 use super::listing::{Entry, Listing, around_lists, is_unit};
 use super::{COURSE_BYTES_MAX, Course, CourseFiles, Part, Target};
 use crate::lesson::{Introduction, Lesson, LessonFiles, Problem, original_name, translation_names};
-use crate::scenarios::Scenario;
+use crate::library::Library;
 use zablab_store::base::{Order, Text};
 use zablab_view::Lang;
 
@@ -47,12 +47,12 @@ pub struct Report {
     pub holds: bool,
 }
 
-/// The lesson of this id among those that are compiled in.
+/// The lesson of this id in a library.
 ///
 /// # Errors
 /// If there is none.
-pub fn bundled(id: &str) -> Result<Arc<Lesson>, Text> {
-    Scenario::find(id).map(Scenario::lesson).ok_or_else(|| {
+pub fn bundled(library: &Library, id: &str) -> Result<Arc<Lesson>, Text> {
+    library.lesson(id).ok_or_else(|| {
         text!(
             "There is no built-in lesson “{id}”. Open the lesson that you mean, and copy ?s=… from its address.",
             "没有名为“{id}”的内置课程。请打开想要的那一课，从地址里复制 ?s=…。"; id

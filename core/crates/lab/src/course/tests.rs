@@ -76,7 +76,7 @@ fn a_unit_has_its_title_its_text_and_its_lessons_in_order() {
     let titles: Vec<&str> = course.parts.iter().map(|it| &*it.title.en).collect();
     assert_eq!(titles, ["Disks", "Leader", "Short"]);
     assert_eq!(course.parts[0].note.en, "due Monday");
-    assert_eq!(course.parts[1].lesson.id, Some("leader-dies"));
+    assert_eq!(course.parts[1].lesson.id.as_deref(), Some("leader-dies"));
     assert_eq!(course.parts[2].lesson.title().zh, "短课");
     let text = |it: &Prose| format!("{:?}", it.get(Lang::En));
     assert!(text(&course.above).contains("Read first.") && !text(&course.above).contains("luck"));
@@ -157,7 +157,7 @@ fn a_web_site_is_asked_only_for_files_that_a_link_names() {
             false
         }
         async fn built_in(&self, id: &str) -> Result<Arc<Lesson>, Text> {
-            bundled(id)
+            bundled(&crate::Library::default(), id)
         }
     }
     for (unit, translation, titles) in [

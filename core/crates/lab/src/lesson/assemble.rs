@@ -1,6 +1,6 @@
 //! Makes a lesson of the outlines of its file and of its translation.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use super::check::AnswerClaims;
 use super::guide::{Choice, Guide, Question};
@@ -8,37 +8,39 @@ use super::markdown::is_chinese;
 use super::outline::{self, Outline, Section};
 use super::problem::{Problem, Problems};
 use super::prose::{Element, Node, Prose, plain};
-use super::script::Script;
-use super::settings::Setting;
+use super::script::{Script, beat_of};
+use super::settings::{Setting, Settings};
 use super::translation::{language, read_translation};
-use super::{Lesson, LessonFiles, OtherRules, Source};
-use crate::beside::with_rules;
-use crate::scenarios::Beat;
+use super::{Beat, Lesson, LessonFiles, Source};
+use crate::tools::Tool;
+use zablab_script::scenario::Program;
 use zablab_script::scenario::parser::is_name;
-use zablab_script::scenario::{Action, Program};
-use zablab_sim::world::Command;
 use zablab_store::base::Text;
 use zablab_view::Lang;
 
 /// More answers do not fit below the picture.
 const ANSWERS_MAX: usize = 8;
+/// They are shown together, in one small box.
+const HINTS_MAX: usize = 8;
 /// The name of the stop at the end of the set-up.
 const OPENING: &str = "start";
 
 /// A part of the lesson, with the same part of the translation if there is one.
-type Pair<'a, T> = (&'a T, Option<&'a T>);
+pub(super) type Pair<'a, T> = (&'a T, Option<&'a T>);
 
-struct Assembly {
+pub(super) struct Assembly {
     lang: Lang,
-    lesson: Lesson,
-    guide: Guide,
+    pub(super) lesson: Lesson,
+    pub(super) guide: Guide,
     script: Script,
     claims: Vec<AnswerClaims>,
     /// The ids that the author wrote. One that we make up must not take any of them.
     reserved: BTreeSet<String>,
+    /// The chapters that questions name, with the lines that do. They can be looked for only when all have been added.
+    named_chapters: Vec<(u32, String)>,
     /// The chapter that was added last.
     previous: Option<String>,
-    problems: Problems,
+    pub(super) problems: Problems,
 }
 
 pub(super) fn lesson(files: LessonFiles) -> Result<Lesson, Vec<Problem>> {
@@ -56,6 +58,7 @@ pub(super) fn lesson(files: LessonFiles) -> Result<Lesson, Vec<Problem>> {
         script: outline.top.script.clone(),
         claims: Vec::new(),
         reserved: ids.collect(),
+        named_chapters: Vec::new(),
         previous: None,
         problems,
     };
@@ -68,25 +71,36 @@ pub(super) fn lesson(files: LessonFiles) -> Result<Lesson, Vec<Problem>> {
     if assembly.problems.has_error() {
         return Err(assembly.problems.sorted());
     }
+    let about = assembly.text(top, |it| plain(&it.prose));
     Ok(Lesson {
         script: assembly.script.text().into(),
-        wording: wording(&files),
+        wording: wording(&assembly.lesson, &assembly.guide, &about),
         guide: Some(assembly.guide),
-        source: Some(Source {
+        source: Source {
             files,
             lang: translation.is_none().then_some(assembly.lang),
             script: assembly.script,
             checks: outline.checks,
             claims: assembly.claims,
             warnings: assembly.problems.sorted(),
-        }),
+        },
         ..assembly.lesson
     })
 }
 
 /// The picture looks for English words, so a Chinese text gets those of its terms added.
-fn wording(files: &LessonFiles) -> String {
-    let mut wording = files.lesson.to_ascii_lowercase();
+fn wording(lesson: &Lesson, guide: &Guide, about: &Text) -> String {
+    let chapters = lesson.chapters.values();
+    let mut texts = vec![&lesson.title, about];
+    texts.extend(chapters.flat_map(|it| [&it.name, &it.caption, &it.next]));
+    for question in &guide.questions {
+        texts.extend([&question.stem, &question.hint, &question.head]);
+        texts.extend(question.answers.iter().flat_map(|it| [&it.text, &it.why]));
+    }
+    texts.extend(lesson.beside.iter().flat_map(|it| &it.names));
+    texts.extend(&guide.challenge);
+    let mut wording: String = texts.iter().flat_map(|it| [&*it.en, " "]).collect();
+    wording.make_ascii_lowercase();
     for (zh, en) in [("纪元", " epoch"), ("快照", " snapshot")] {
         if wording.contains(zh) {
             wording.push_str(en);
@@ -97,7 +111,7 @@ fn wording(files: &LessonFiles) -> String {
 
 impl Assembly {
     /// The two versions in the order of [`Lang`], each with its language. What was not translated stays as it is.
-    fn both<T, U: Default + PartialEq>(
+    pub(super) fn both<T, U: Default + PartialEq>(
         &self,
         (own, other): Pair<T>,
         of: impl Fn(&T) -> U,
@@ -111,7 +125,7 @@ impl Assembly {
         }
     }
 
-    fn text<T>(&self, pair: Pair<T>, of: impl Fn(&T) -> String) -> Text {
+    pub(super) fn text<T>(&self, pair: Pair<T>, of: impl Fn(&T) -> String) -> Text {
         let [(_, en), (_, zh)] = self.both(pair, of);
         Text::new(en, zh)
     }
@@ -144,10 +158,18 @@ impl Assembly {
             let name = self.text(*pair, |it| it.heading.clone());
             self.add_chapter(*pair, id, name, at + 1 == chapters.len());
         }
-        for claims in &self.claims {
-            if !self.lesson.chapters.contains_key(&claims.chapter) {
-                let what = no_chapter(&claims.chapter, &self.lesson);
-                self.problems.warn(claims.chapter_line, what);
+        let chapters_of_claims = self.claims.iter().map(|it| (&it.chapter_line, &it.chapter));
+        for (line, id) in
+            chapters_of_claims.chain(self.named_chapters.iter().map(|(line, id)| (line, id)))
+        {
+            if !self.lesson.chapters.contains_key(id) {
+                self.problems.warn(*line, no_chapter(id, &self.lesson));
+            }
+        }
+        // A reply must not wait for a chapter that never comes.
+        for question in &mut self.guide.questions {
+            if !self.lesson.chapters.contains_key(&question.then) {
+                question.then.clear();
             }
         }
         for (at, task) in tasks.into_iter().enumerate() {
@@ -217,10 +239,7 @@ impl Assembly {
             name,
             caption: prose.plain(),
             prose,
-            spotlight: section
-                .settings
-                .value("show")
-                .replace([',', '，', '、'], " "),
+            spotlight: section.settings.list("show").join(" "),
             goes_by_moves,
             next: Text::default(),
         };
@@ -230,9 +249,16 @@ impl Assembly {
                 // The text has been read, and repeating it for every question would multiply the lesson's size.
                 (chapter.prose, chapter.caption) = Default::default();
             }
-            self.script
+            // An author who wants lines behind the stop writes its `beat` himself.
+            if !section
+                .script
                 .lines
-                .push((section.line.max(1), format!("beat {id}")));
+                .iter()
+                .any(|(_, it)| at == 0 && beat_of(it) == Some(&id))
+            {
+                let line = (section.line.max(1), format!("beat {id}"));
+                self.script.lines.push(line);
+            }
             self.lesson.chapters.insert(id.clone(), chapter.clone());
             if let Some(question) = section.questions.get(at) {
                 self.add_question((question, pair.1.map(|it| &it.questions[at])), &id);
@@ -279,22 +305,30 @@ impl Assembly {
                     line: answer.line,
                     is_right: answer.is_right,
                     claims: answer.claims.clone(),
+                    asked_at: chapter.to_owned(),
                     chapter: checked_at.map_or(chapter, chapter_named).to_owned(),
                     chapter_line: checked_at.map_or(answer.line, |it| it.line),
                 });
             }
         }
         let right = answers.iter().find(|it| it.right).map(|it| it.text.clone());
+        let summary = Some(self.text(pair, |it| it.settings.value("summary")));
+        let usual =
+            || text!("The answer: {right}", "答案：{right}"; right = right.unwrap_or_default());
+        let explained_at = question.settings.get("explained-at");
+        self.named_chapters
+            .extend(explained_at.map(|it| (it.line, chapter_named(it).to_owned())));
+        let quiet = question.settings.is_on("hide-data", &mut self.problems);
         self.guide.questions.push(Question {
             at: chapter.to_owned(),
             stem: self.text(pair, |it| it.stem.clone()),
             hint: self.text(pair, |it| it.settings.value("hint")),
-            then: String::new(),
-            quiet: false,
+            then: explained_at.map_or("", chapter_named).to_owned(),
+            quiet,
             answers,
-            head: text!("The answer: {right}", "答案：{right}"; right = right.unwrap_or_default()),
-            joins: Vec::new(),
-            joined: Text::default(),
+            head: summary.filter(|it| !it.is_empty()).unwrap_or_else(usual),
+            joins: question.settings.list("bracket"),
+            joined: self.text(pair, |it| it.settings.value("bracket-text")),
         });
     }
 
@@ -318,14 +352,20 @@ impl Assembly {
             true => it.heading.clone(),
             false => plain(&it.prose),
         }));
-        let Some(from) = section.task.as_ref().and_then(|it| it.get("from")) else {
+        let Some(task) = &section.task else {
             return;
         };
-        let id = chapter_named(from);
-        match self.lesson.chapters.contains_key(id) {
-            true => self.guide.from = Some(id.to_owned()),
-            false => self.problems.warn(from.line, no_chapter(id, &self.lesson)),
-        }
+        self.guide.from = self.chapter_in(task, "from");
+        self.guide.tools = Tool::for_verbs(&task.list("allow"));
+        let hint = |at: usize| {
+            self.text(pair, |it| {
+                let hint = it.task.as_ref().and_then(|it| it.all("hint").nth(at));
+                hint.map(|it| it.value.clone()).unwrap_or_default()
+            })
+        };
+        self.guide.hints = (0..task.all("hint").count().min(HINTS_MAX))
+            .map(hint)
+            .collect();
     }
 
     fn add_top(&mut self, pair: Pair<Section>, program: Option<&Program>) {
@@ -348,65 +388,21 @@ impl Assembly {
                 ),
             );
         }
-        let Some(program) = program else {
-            return;
-        };
-        if let Some(beside) = settings.get("beside") {
-            let rules = beside.value.clone();
-            let name = |key: &str, usual: Text| {
-                let name = self.text(pair, |it| it.settings.value(key));
-                if name.is_empty() { usual } else { name }
-            };
-            let names = [
-                name("here", text!("This run", "本次运行")),
-                name("there", Text::same(&*rules)),
-            ];
-            match with_rules(&program.config(), &rules) {
-                Ok(_) => self.lesson.beside = Some(OtherRules { rules, names }),
-                Err(error) => self.problems.warn(beside.line, error.problem.text()),
-            }
+        if let Some(program) = program {
+            self.add_settings(pair, program);
         }
-        self.add_names(pair, program);
     }
 
-    fn add_names(&mut self, pair: Pair<Section>, program: &Program) {
-        let clients = program.actions().filter_map(|action| match action {
-            Action::Perform(command) => match &**command {
-                Command::Client { name, .. } => Some(name.as_str()),
-                _ => None,
-            },
-            _ => None,
-        });
-        let clients: BTreeSet<&str> = clients.collect();
-        match pair.0.settings.get("you") {
-            Some(you) if clients.contains(you.value.as_str()) => {
-                self.guide.people.push((you.value.clone(), Text::default()));
-            }
-            Some(you) => self.problems.warn(
-                you.line,
-                text!(
-                    "The script has no client “{name}”. Use a name from one of its client lines.",
-                    "脚本中没有客户端“{name}”。请使用 client 命令中的名称。"; name = you.value
-                ),
-            ),
-            None => {}
+    /// The chapter that a key names, if the lesson has it.
+    pub(super) fn chapter_in(&mut self, settings: &Settings, key: &str) -> Option<String> {
+        let setting = settings.get(key)?;
+        let id = chapter_named(setting);
+        if !self.lesson.chapters.contains_key(id) {
+            self.problems
+                .warn(setting.line, no_chapter(id, &self.lesson));
+            return None;
         }
-        let names = self.both(pair, |it| {
-            let all = it.settings.all("name");
-            all.map(|it| (it.subject.clone(), it.value.clone()))
-                .collect::<BTreeMap<_, _>>()
-        });
-        for setting in pair.0.settings.all("name") {
-            let id = &setting.subject;
-            let [en, zh] = [0, 1].map(|at| names[at].1.get(id).unwrap_or(&setting.value));
-            // A backup policy makes up the names of its backups, so the script need not contain them.
-            let list = match id {
-                id if id.starts_with('/') => &mut self.guide.znodes,
-                id if clients.contains(id.as_str()) => &mut self.guide.people,
-                _ => &mut self.guide.backups,
-            };
-            list.push((id.clone(), Text::new(en, zh)));
-        }
+        Some(id.to_owned())
     }
 }
 

@@ -1,10 +1,10 @@
-//! Plays a Markdown lesson and judges its claims: with its own seed, and with others to see whether it was only lucky.
+//! Plays a lesson and judges its claims: with its own seed, and with others to see whether it was only lucky.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::problem::{Problem, Problems};
-use super::script::Script;
+use super::script::{Script, beat_of};
 use super::{Lesson, Source};
 use zablab_script::scenario::{Action, Options, Program, Progress, Runner, ScriptError};
 use zablab_store::base::Text;
@@ -18,6 +18,8 @@ pub(super) struct AnswerClaims {
     pub(super) line: u32,
     pub(super) is_right: bool,
     pub(super) claims: Vec<String>,
+    /// The chapter of the question.
+    pub(super) asked_at: String,
     /// The chapter at which they are judged, and the line that says so.
     pub(super) chapter: String,
     pub(super) chapter_line: u32,
@@ -48,14 +50,12 @@ impl Lesson {
     /// # Errors
     /// Never for a lesson that [`Self::read`] has accepted.
     pub fn program(&self) -> Result<Program, ScriptError> {
-        let Some(source) = &self.source else {
-            return zablab_script::scenario::parse(&self.script);
-        };
+        let source = &self.source;
         let lines = [&source.script.lines[..], &source.checks.lines].concat();
         Script { lines }.program()
     }
 
-    /// Plays a Markdown lesson once, and if all is well again with [`OTHER_SEEDS`] other seeds.
+    /// Plays it once, and if all is well again with [`OTHER_SEEDS`] other seeds.
     pub fn check(&self) -> Checked {
         self.check_within(u64::MAX)
     }
@@ -63,12 +63,13 @@ impl Lesson {
     /// The same in at most so many steps for all runs together, for a page that must not freeze. What those steps do not
     /// reach is not judged.
     pub fn check_within(&self, steps: u64) -> Checked {
+        self.check_with(OTHER_SEEDS, steps)
+    }
+
+    pub(super) fn check_with(&self, other_seeds: u64, steps: u64) -> Checked {
         let mut problems = Problems::default();
         problems.all.extend_from_slice(self.warnings());
-        let holds = self
-            .source
-            .as_ref()
-            .is_none_or(|it| check(it, steps, &mut problems));
+        let holds = check(&self.source, other_seeds, steps, &mut problems);
         Checked {
             problems: problems.sorted(),
             holds,
@@ -76,7 +77,7 @@ impl Lesson {
     }
 }
 
-fn check(source: &Source, mut steps: u64, problems: &mut Problems) -> bool {
+fn check(source: &Source, other_seeds: u64, mut steps: u64, problems: &mut Problems) -> bool {
     let (mut script, answers) = with_claims(source);
     let mut unread = Problems::default();
     let program = script.parse_leniently(&mut unread);
@@ -105,7 +106,7 @@ fn check(source: &Source, mut steps: u64, problems: &mut Problems) -> bool {
         return false;
     }
     let mut unlucky: BTreeMap<u32, (u64, u64, Text)> = BTreeMap::new();
-    for seed in (1..=OTHER_SEEDS).map(|n| program.config().seed.wrapping_add(n)) {
+    for seed in (1..=other_seeds).map(|n| program.config().seed.wrapping_add(n)) {
         let run = play(reseeded(&program, seed));
         if run.is_cut_short {
             return true;
@@ -119,7 +120,7 @@ fn check(source: &Source, mut steps: u64, problems: &mut Problems) -> bool {
         problems.warn(line, text!(
             "This depends on luck: it fails with {count} of {all} other seeds. Wait with “until” for what you need, or fix the delays with latency= and fsync=. With seed={seed}: {what}",
             "这里靠的是运气：换 {all} 个种子，有 {count} 个不成立。请用 until 等待需要的条件，或用 latency= 和 fsync= 固定延迟。seed={seed} 时：{what}";
-            count, all = OTHER_SEEDS, seed, what
+            count, all = other_seeds, seed, what
         ));
     }
     true
@@ -129,7 +130,7 @@ fn check(source: &Source, mut steps: u64, problems: &mut Problems) -> bool {
 fn with_claims(source: &Source) -> (Script, BTreeMap<u32, &AnswerClaims>) {
     let (mut script, mut answers) = (Script::default(), BTreeMap::new());
     for line in source.script.lines.iter().chain(&source.checks.lines) {
-        if let Some(chapter) = line.1.strip_prefix("beat ") {
+        if let Some(chapter) = beat_of(&line.1) {
             for answer in source.claims.iter().filter(|it| it.chapter == chapter) {
                 for claim in &answer.claims {
                     script.lines.push((answer.line, claim.clone()));

@@ -11,7 +11,7 @@ const DEPTH_MAX: usize = 12;
 pub(super) enum Block {
     /// Its level, from 1, and its words.
     Heading(usize, String),
-    /// A `zab`, `lesson` or `task` block: the words behind the fence in lower case, and the text.
+    /// A `zab`, `lesson`, `task` or `write` block: the words behind the fence in lower case, and the text.
     Fence(String, String),
     Answers(Vec<Answer>),
     Prose(Node),
@@ -125,7 +125,7 @@ fn our_fence(tag: &Tag) -> Option<String> {
     };
     let info = info.to_lowercase();
     let words: Vec<&str> = info.split_whitespace().collect();
-    matches!(words.first(), Some(&("zab" | "lesson" | "task"))).then(|| words.join(" "))
+    matches!(words.first(), Some(&("zab" | "lesson" | "task" | "write"))).then(|| words.join(" "))
 }
 
 fn block(open: Open, problems: &mut Problems) -> Option<Block> {

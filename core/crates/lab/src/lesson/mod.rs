@@ -1,37 +1,44 @@
-//! A lesson: a script with its chapters, texts and questions, whichever file it was read from.
+//! A lesson: a script with its chapters, texts and questions.
 //!
 //! ```text
-//!   NAME.md ──► markdown ──► outline ──► assemble ──┐
-//!               blocks       sections    + NAME.zh.md ├──► Lesson ──► a Lab plays it
-//!   scenario.zab, scenario.toml ──► bundled ─────────┘        └─────► check: do its claims hold?
+//!   NAME.md ──► markdown ──► outline ──► assemble ──► Lesson ──► a Lab plays it
+//!     ▲         blocks       sections    + NAME.zh.md    └─────► check: do its claims hold?
+//!     └── convert ◄── scenario.zab, scenario.toml
 //! ```
 
 mod assemble;
-mod bundled;
 mod check;
 mod file;
+#[cfg(feature = "embedded")]
+mod folder;
 pub(crate) mod guide;
+mod head;
+#[cfg(feature = "embedded")]
+pub(crate) mod house_rules;
 mod introduction;
 mod markdown;
 mod outline;
 mod problem;
 mod prose;
-mod script;
+pub(crate) mod script;
 mod settings;
 #[cfg(test)]
 mod tests;
+mod top_settings;
 mod translation;
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use crate::gallery::Group;
-use crate::scenarios::Beat;
 pub use check::{Checked, OTHER_SEEDS};
 pub use file::{is_markdown, original_name, text_of, too_large, translation_names};
+#[cfg(feature = "embedded")]
+pub use folder::{check_lesson, convert_lesson};
 use guide::Guide;
+pub(crate) use head::Head;
 pub(crate) use introduction::Introduction;
-pub use problem::Problem;
+pub use problem::{Flaw, Problem};
 pub use prose::{Element, Node, Prose};
 use zablab_store::base::Text;
 use zablab_view::Lang;
@@ -52,7 +59,7 @@ pub struct LessonFiles {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Lesson {
     /// Only a bundled lesson has an id, by which links name it.
-    pub(crate) id: Option<&'static str>,
+    pub(crate) id: Option<String>,
     pub(crate) title: Text,
     pub(crate) script: Arc<str>,
     pub(crate) group: Option<Group>,
@@ -68,7 +75,24 @@ pub struct Lesson {
     /// The id of a bundled lesson with the same chapters and without the defect.
     pub(crate) corrected: Option<String>,
     pub(crate) guide: Option<Guide>,
-    source: Option<Source>,
+    source: Source,
+}
+
+/// A named moment, as its author tells it.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Beat {
+    /// The name of the chapter.
+    pub name: Text,
+    /// What is to be seen there.
+    pub caption: Text,
+    /// The same with its formatting.
+    pub prose: Prose,
+    /// The way to it takes one press for each move.
+    pub goes_by_moves: bool,
+    /// What the main button of the story says there; empty for "Continue".
+    pub next: Text,
+    /// What is to be looked at: words of [`zablab_view::Target::named`], with spaces between.
+    pub spotlight: String,
 }
 
 /// A second run of the same script, beside the first.
@@ -80,8 +104,8 @@ pub(crate) struct OtherRules {
     pub(crate) names: [Text; 2],
 }
 
-/// What a Markdown lesson keeps of its files, to be shared and checked.
-#[derive(Clone, Debug, PartialEq, Eq)]
+/// What a lesson keeps of its files, to be shared and checked.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Source {
     files: LessonFiles,
     lang: Option<Lang>,
@@ -101,6 +125,27 @@ impl Lesson {
         assemble::lesson(files)
     }
 
+    /// Reads a bundled lesson. One that asks nothing leaves its reader free to act, as a bare script does.
+    pub(crate) fn read_bundled(
+        id: &str,
+        [lesson, translation]: [&str; 2],
+    ) -> Result<Self, Vec<Problem>> {
+        let mut lesson = Self::read(LessonFiles {
+            lesson: lesson.to_owned(),
+            translation: Some(translation.to_owned()),
+        })?;
+        lesson.id = Some(id.to_owned());
+        lesson
+            .guide
+            .take_if(|it| it.questions.is_empty() && !it.has_write());
+        Ok(lesson)
+    }
+
+    /// Is it one of ours, and not a teacher's file?
+    pub const fn is_bundled(&self) -> bool {
+        self.id.is_some()
+    }
+
     /// Its title; the same in both languages if it has only one.
     pub const fn title(&self) -> &Text {
         &self.title
@@ -111,24 +156,24 @@ impl Lesson {
         &self.script
     }
 
-    /// The files that it was read from; none for a bundled lesson.
+    /// The files that it was read from.
     pub fn files(&self) -> Option<&LessonFiles> {
-        self.source.as_ref().map(|it| &it.files)
+        Some(&self.source.files)
     }
 
     /// Its language, if it has only one.
-    pub fn lang(&self) -> Option<Lang> {
-        self.source.as_ref()?.lang
+    pub const fn lang(&self) -> Option<Lang> {
+        self.source.lang
     }
 
     /// What looked wrong when it was read.
     pub fn warnings(&self) -> &[Problem] {
-        self.source.as_ref().map_or(&[], |it| &it.warnings)
+        &self.source.warnings
     }
 
     /// The line of the Markdown file on which a line of [`Self::script`] stands.
     pub fn line_in_file(&self, line: u32) -> Option<u32> {
-        Some(self.source.as_ref()?.script.line_in_file(line))
+        Some(self.source.script.line_in_file(line))
     }
 
     /// Is it about one write of the reader's, which the picture follows?

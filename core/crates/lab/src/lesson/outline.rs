@@ -29,6 +29,8 @@ pub(super) struct Section {
     pub(super) questions: Vec<Question>,
     /// The keys of its `task` block, if it has one.
     pub(super) task: Option<Settings>,
+    /// Its `write` blocks with their lines. Only the top has any.
+    pub(super) writes: Vec<(u32, Settings)>,
 }
 
 #[derive(Debug, Default)]
@@ -120,6 +122,11 @@ impl Outline {
                     let task = section.task.get_or_insert_default();
                     task.read(&text, line, Place::Task, problems);
                 }
+                ("write", _) => {
+                    let mut write = Settings::default();
+                    write.read(&text, line, Place::Write, problems);
+                    self.top.writes.push((line, write));
+                }
                 ("lesson", Some(question)) => {
                     question.settings.read(&text, line, Place::Question, problems);
                 }
@@ -129,8 +136,8 @@ impl Outline {
                 }
                 ("zab", _) => section.script.add_block(line, &text),
                 _ => problems.warn(line, text!(
-                    "This block is ignored. Write zab, zab check, zab solution, lesson or task behind its fence.",
-                    "这个代码块被忽略了。它的类型应为 zab、zab check、zab solution、lesson 或 task。"
+                    "This block is ignored. Write zab, zab check, zab solution, lesson, task or write behind its fence.",
+                    "这个代码块被忽略了。它的类型应为 zab、zab check、zab solution、lesson、task 或 write。"
                 )),
             },
             Block::Answers(answers) => {

@@ -1,5 +1,7 @@
 //! What is wrong with a lesson file, and on which line.
 
+use std::fmt;
+
 use zablab_store::base::{Order, Text};
 
 /// A file with more problems than this is no lesson, and the first ones say so well enough.
@@ -53,5 +55,31 @@ impl Problems {
     pub(super) fn sorted(mut self) -> Vec<Problem> {
         self.all.order_by_key(|it| (it.in_translation, it.line));
         self.all
+    }
+}
+
+/// Something that is wrong with a bundled lesson or a lesson folder, in English.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Flaw {
+    /// A file with a line, a key or a chapter.
+    pub place: String,
+    /// What is wrong, and what to do.
+    pub what: String,
+}
+
+impl fmt::Display for Flaw {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{}: {}", self.place, self.what)
+    }
+}
+
+#[cfg(feature = "embedded")]
+impl Problem {
+    pub(crate) fn in_lesson(&self, id: &str) -> Flaw {
+        let ending = if self.in_translation { "zh.md" } else { "md" };
+        Flaw {
+            place: format!("{id}.{ending}:{}", self.line),
+            what: self.what.en.clone(),
+        }
     }
 }

@@ -18,8 +18,10 @@ impl Script {
         self.lines.extend((fence + 1..).zip(lines));
     }
 
+    /// Is there something to run before the first stop?
     pub(super) fn has_commands(&self) -> bool {
-        let mut lines = self.lines.iter().map(|(_, text)| text.trim_start());
+        let lines = self.lines.iter().map(|(_, text)| text.trim_start());
+        let mut lines = lines.take_while(|it| beat_of(it).is_none());
         lines.any(|it| !it.is_empty() && !it.starts_with('#'))
     }
 
@@ -65,4 +67,11 @@ impl Script {
         }
         None
     }
+}
+
+/// The name in a `beat` line.
+pub(crate) fn beat_of(line: &str) -> Option<&str> {
+    let mut words = line.split('#').next()?.split_whitespace();
+    words.next().filter(|it| it.eq_ignore_ascii_case("beat"))?;
+    words.next()
 }

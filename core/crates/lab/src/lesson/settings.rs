@@ -1,4 +1,4 @@
-//! The `key: value` lines of `lesson` and `task` blocks.
+//! The `key: value` lines of `lesson`, `task` and `write` blocks.
 
 use super::problem::Problems;
 use zablab_script::scenario::error::nearest;
@@ -11,19 +11,52 @@ pub(super) enum Place {
     Chapter,
     Question,
     Task,
+    Write,
 }
 
 impl Place {
-    const ALL: [Self; 4] = [Self::Top, Self::Chapter, Self::Question, Self::Task];
+    const ALL: [Self; 5] = [
+        Self::Top,
+        Self::Chapter,
+        Self::Question,
+        Self::Task,
+        Self::Write,
+    ];
 
     const fn keys(self) -> &'static [&'static str] {
         match self {
             Self::Top => &[
-                "format", "lang", "minutes", "words", "you", "name", "beside", "here", "there",
+                "format",
+                "lang",
+                "minutes",
+                "words",
+                "you",
+                "name",
+                "beside",
+                "here",
+                "there",
+                "group",
+                "order",
+                "start",
+                "bare",
+                "value",
+                "read",
+                "corrected",
             ],
             Self::Chapter => &["button", "pace", "show"],
-            Self::Question => &["hint", "checked-at"],
+            Self::Question => &[
+                "hint",
+                "checked-at",
+                "summary",
+                "explained-at",
+                "hide-data",
+                "bracket",
+                "bracket-text",
+            ],
             Self::Task => &["from", "goal", "faults", "allow", "hint", "vary"],
+            Self::Write => &[
+                "client", "path", "data", "name", "row", "label", "after", "together",
+            ],
         }
     }
 
@@ -33,6 +66,7 @@ impl Place {
             Self::Chapter => text!("below a ## heading", "## 标题之下"),
             Self::Question => text!("below a ### question", "### 问题之下"),
             Self::Task => text!("in a task block", "task 代码块中"),
+            Self::Write => text!("in a write block", "write 代码块中"),
         }
     }
 }
@@ -95,6 +129,23 @@ impl Settings {
     /// The value of a key; empty if it is not set.
     pub(super) fn value(&self, key: &str) -> String {
         self.get(key).map(|it| it.value.clone()).unwrap_or_default()
+    }
+
+    /// The items of a value that is a list, with commas or spaces between them.
+    pub(super) fn list(&self, key: &str) -> Vec<String> {
+        let value = self.value(key).replace([',', '，', '、'], " ");
+        value.split_whitespace().map(str::to_owned).collect()
+    }
+
+    pub(super) fn is_on(&self, key: &str, problems: &mut Problems) -> bool {
+        let Some(setting) = self.get(key) else {
+            return false;
+        };
+        let value = setting.value.to_lowercase();
+        if !matches!(&*value, "yes" | "true" | "no" | "false") {
+            problems.warn(setting.line, text!("Write yes or no.", "请写 yes 或 no。"));
+        }
+        matches!(&*value, "yes" | "true")
     }
 }
 

@@ -26,11 +26,7 @@ impl Lab {
             None if self.run.shown() == 0 => self.pointed_at(timeline),
             None => Vec::new(),
         };
-        if let Some(lesson) = source
-            .guide
-            .as_ref()
-            .filter(|it| it.has_write() || source.files().is_some())
-        {
+        if let Some(lesson) = &source.guide {
             let called = |(id, name): &(String, Text)| match name.is_empty() {
                 true => (id.clone(), text!("You", "你")),
                 false => (id.clone(), name.clone()),

@@ -14,6 +14,7 @@ fn free(id: &str) -> Lab {
     }
     lab.dispatch(Action::FreePlay);
     assert!(lab.telling().turn.is_some(), "{id}: nothing was done yet");
+    assert_eq!(lab.telling().hints.len(), 1, "{id}");
     lab
 }
 
@@ -39,6 +40,7 @@ fn comes_to(lab: &mut Lab, wanted: &str) {
 }
 
 const SEND: Action = Action::SendWrite { watch: false };
+const WON: &str = "You did it: a write is lost, although its client got an OK.";
 const NEXT: Action = Action::Next { watch: false };
 
 #[test]
@@ -46,13 +48,13 @@ fn the_seat_goes_to_the_side_with_a_majority() {
     let mut lab = free("two-leaders");
     press(&mut lab, Tool::Network, 1);
     lab.dispatch(SEND);
-    assert_eq!(consequence(&lab), "You have the seat.");
+    assert_eq!(consequence(&lab), "The write is done.");
 
     let mut lab = free("two-leaders");
     press(&mut lab, Tool::Network, 3);
     lab.dispatch(NEXT);
     lab.dispatch(SEND);
-    comes_to(&mut lab, "Your colleague has the seat.");
+    comes_to(&mut lab, "The write is lost.");
 }
 
 #[test]
@@ -60,12 +62,12 @@ fn a_server_is_asked_before_and_after_it_has_heard() {
     let mut lab = free("old-value");
     lab.dispatch(SEND);
     press(&mut lab, Tool::Ask, 1);
-    assert_eq!(consequence(&lab), "You got the old code.");
+    assert_eq!(consequence(&lab), "S1 answers “1111”.");
     for _ in 0..200 {
         lab.dispatch(Action::Step(1));
     }
     press(&mut lab, Tool::Ask, 1);
-    assert_eq!(consequence(&lab), "You got the new code.");
+    assert_eq!(consequence(&lab), "S1 answers “2222”.");
 }
 
 #[test]
@@ -82,18 +84,15 @@ fn two_empty_disks_take_everything_with_them() {
     }
     assert_eq!(
         consequence(&lab),
-        "S1 and S2 are empty, and they are a majority."
+        "The write is committed, but it can still be lost."
     );
     press(&mut lab, Tool::Power, 3);
-    comes_to(&mut lab, "All orders are gone.");
+    comes_to(&mut lab, WON);
 }
 
 #[test]
 fn who_starts_first_decides_what_a_backup_costs() {
-    for (order, wanted) in [
-        ([1, 2, 3], "Order 1 is back, order 2 is lost."),
-        ([1, 3, 2], "Order 2 is safe, and order 1 is still deleted."),
-    ] {
+    for (order, wanted) in [([1, 2, 3], WON), ([1, 3, 2], "The write is done.")] {
         let mut lab = free("backup");
         for server in 1..=3 {
             press(&mut lab, Tool::Power, server);

@@ -3,8 +3,9 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use crate::lesson_check::{CHARACTERS_MAX, WORDS_MAX};
-use crate::scenarios::SCENARIOS;
+use crate::lesson::Head;
+use crate::lesson::house_rules::{CHARACTERS_MAX, WORDS_MAX};
+use crate::scenarios::{SCENARIOS, Scenario};
 use crate::{Action, Badge, Card, Given, Group, Lab, Search, Story, glossary, sandbox};
 use zablab_sim::protocol::Switch;
 use zablab_store::base::Gather;
@@ -153,9 +154,10 @@ fn every_scenario_has_a_place_in_the_gallery() {
     let mut wrong = Vec::new();
     for card in &cards {
         let id = &card.id;
-        let scenario = SCENARIOS.iter().find(|s| s.id == id).expect("it is one");
-        for key in ["group", "order", "minutes", "start"] {
-            if scenario.entries().get(key).is_none() {
+        let lesson = Scenario::find(id).map(Scenario::lesson).expect("it is one");
+        let head = Head::read(&lesson.files().expect("it has files").lesson);
+        for key in ["group", "order", "minutes"] {
+            if head.setting(key).is_empty() {
                 wrong.push(format!("{id} has no {key}"));
             }
         }

@@ -140,14 +140,14 @@ fn broken(after_us: u64, server: u8) -> Lab {
 #[test]
 fn a_fault_of_the_readers_own_is_told_with_what_it_did() {
     let lost = broken(300_000, 3);
-    assert_eq!(consequence(&lost), "Your write is lost.");
+    assert_eq!(consequence(&lost), "The write is lost.");
     assert!(followed(&lost).is_gone);
     // The lesson is as it was.
     let mut lab = lost;
     lab.dispatch(Action::BackToLesson);
     let told = lab.telling();
     assert_eq!((told.number, told.own), (6, false));
-    assert_eq!(consequence(&broken(1_800_000, 2)), "You got an OK.");
+    assert_eq!(consequence(&broken(1_800_000, 2)), "The write is done.");
 }
 
 #[test]

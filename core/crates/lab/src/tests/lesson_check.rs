@@ -9,9 +9,8 @@ const TEXTS: &str = include_str!("../../../../../static/lesson-template/scenario
 #[test]
 fn our_lessons_are_right_and_so_is_what_a_new_one_begins_with() {
     assert_eq!(check_lesson(SCRIPT, TEXTS), []);
-    let lessons = SCENARIOS.iter().filter(|scenario| scenario.has_questions());
     let mut count = 0;
-    for lesson in lessons {
+    for lesson in SCENARIOS {
         assert_eq!(lesson.check(), [], "{}", lesson.id);
         count += 1;
     }

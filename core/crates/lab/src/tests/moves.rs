@@ -204,7 +204,7 @@ fn what_the_reader_does_is_a_move_and_takes_what_is_on_its_way() {
     assert_eq!(sends.collect::<Vec<_>>(), [("request", Course::Lost)]);
     play_out(&mut lab);
     assert!(
-        consequence(&lab).starts_with("Your write is lost"),
+        consequence(&lab).starts_with("The write is lost"),
         "{}",
         consequence(&lab)
     );

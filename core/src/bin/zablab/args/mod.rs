@@ -104,8 +104,10 @@ usage: zablab VERB [options]
       --class A|B        A: faults that ZooKeeper must survive (default); B: any fault
       --save DIR         write failing scenarios here as scripts
   shrink FILE.zab      the smallest script that still fails
-  lesson new FILE.md   begin a lesson with a small one that works; a DIR gets the form of the bundled ones
+  lesson new FILE.md   begin a lesson with a small one that works; a DIR gets the earlier form, a folder
   lesson check [FILE]  play a lesson and see whether it says what happens; also a DIR, or all of ours
+  lesson convert DIR [FILE.md]
+                       write a lesson folder as Markdown, to DIR.md and DIR.zh.md unless FILE.md is named
   bench                figures of the engine beside their budgets
       --runs N           runs that a speed is the median of (5)
       --backup DIR       backups of a gigabyte that is made in DIR, beside cp and sync, instead
@@ -160,6 +162,13 @@ pub enum Verb {
 /// What `lesson` can do.
 #[derive(Debug)]
 pub enum LessonVerb {
+    /// Write a lesson folder as Markdown.
+    Convert {
+        /// The folder.
+        dir: PathBuf,
+        /// The lesson file, if it is not to stand beside the folder.
+        file: Option<PathBuf>,
+    },
     /// `new`: where it begins.
     New(PathBuf),
     /// `check`.
@@ -303,8 +312,14 @@ fn lesson(mut parser: lexopt::Parser) -> Result<Verb, Failure> {
             json,
         },
         Some((verb, [dir])) if verb.as_os_str() == "new" => LessonVerb::New(dir.clone()),
+        Some((verb, [dir, file @ ..])) if verb.as_os_str() == "convert" && file.len() < 2 => {
+            LessonVerb::Convert {
+                dir: dir.clone(),
+                file: file.first().cloned(),
+            }
+        }
         _ => {
-            let what = "zablab lesson: `new FILE.md` or `check [FILE.md]`";
+            let what = "zablab lesson: `new FILE.md`, `check [FILE.md]` or `convert DIR [FILE.md]`";
             return Err(Failure::Input(what.to_owned()));
         }
     };

@@ -1,0 +1,42 @@
+//! What stands before the first chapter of a lesson file, which is all that a list of lessons needs.
+
+use super::outline::{Outline, Section};
+use super::problem::Problems;
+use super::prose::plain;
+
+pub(crate) struct Head(Section);
+
+impl Head {
+    /// The text may end before its first chapter. Problems are reported when the whole lesson is read.
+    pub(crate) fn read(text: &str) -> Self {
+        let head = text.split("\n## ").next().unwrap_or_default();
+        let outline = Outline::read(head, &mut Problems::default());
+        Self(outline.unwrap_or_default().top)
+    }
+
+    pub(crate) fn title(&self) -> &str {
+        &self.0.heading
+    }
+
+    /// The first paragraph.
+    pub(crate) fn about(&self) -> String {
+        plain(self.0.prose.get(..1).unwrap_or_default())
+    }
+
+    /// Empty if the key is not set.
+    pub(crate) fn setting(&self, key: &str) -> String {
+        self.0.settings.value(key)
+    }
+
+    pub(crate) fn has_write(&self) -> bool {
+        !self.0.writes.is_empty()
+    }
+
+    /// The release of ZooKeeper whose rules the script asks for.
+    pub(crate) fn profile(&self) -> Option<&str> {
+        let mut lines = self.0.script.lines.iter();
+        let (_, ensemble) = lines.find(|(_, it)| it.starts_with("ensemble"))?;
+        let mut words = ensemble.split_whitespace();
+        words.find_map(|it| it.strip_prefix("profile="))
+    }
+}

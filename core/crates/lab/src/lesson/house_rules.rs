@@ -1,0 +1,101 @@
+//! The stricter rules for bundled lessons: two languages, short texts, and answers that the run proves.
+
+use super::guide::Question;
+use super::markdown::is_chinese;
+use super::{Flaw, Lesson};
+use crate::anchor::Anchor;
+use zablab_store::base::Text;
+
+/// The most words of an English text.
+pub(crate) const WORDS_MAX: usize = 45;
+/// The most characters of a Chinese one.
+pub(crate) const CHARACTERS_MAX: usize = 80;
+
+impl Lesson {
+    /// Every warning of its own run counts here, and so does every breach of these rules. Luck does not.
+    pub(crate) fn flaws(&self, id: &str) -> Vec<Flaw> {
+        let problems = self.check_with(0, u64::MAX).problems;
+        let mut flaws: Vec<Flaw> = problems.iter().map(|it| it.in_lesson(id)).collect();
+        let mut add = |part: &str, all: Vec<String>| {
+            let place = format!("{id}.md, {part}");
+            flaws.extend(all.into_iter().map(|what| Flaw {
+                place: place.clone(),
+                what,
+            }));
+        };
+        let questions = self.guide.iter().flat_map(|it| &it.questions);
+        let last = self.script.lines().rev().find_map(super::script::beat_of);
+        for (name, chapter) in &self.chapters {
+            let mut wrong = text_flaws([&chapter.name, &chapter.caption, &chapter.next]);
+            let is_last = last == Some(name);
+            if !is_last
+                && self.guide.is_some()
+                && matches!(&*chapter.next.en, "" | "Next" | "Continue")
+            {
+                wrong.push("the button that leads on must say what will happen".to_owned());
+            }
+            for question in questions.clone() {
+                if question.at == *name {
+                    wrong.extend(self.question_flaws(question));
+                }
+                if is_last && question.then == *name {
+                    wrong.push(
+                        "an explanation would take the place of the last text: add a chapter"
+                            .to_owned(),
+                    );
+                }
+            }
+            add(&Anchor::Beat(name.clone()).to_string(), wrong);
+        }
+        if let Some(guide) = &self.guide {
+            add(
+                "task",
+                text_flaws(guide.challenge.iter().chain(&guide.hints)),
+            );
+            let writes = guide.writes.iter();
+            add(
+                "write",
+                text_flaws(writes.flat_map(|it| [&it.name, &it.head, &it.label])),
+            );
+        }
+        flaws
+    }
+
+    fn question_flaws(&self, question: &Question) -> Vec<String> {
+        let own = [
+            &question.stem,
+            &question.hint,
+            &question.head,
+            &question.joined,
+        ];
+        let answers = question.answers.iter().flat_map(|it| [&it.text, &it.why]);
+        let mut wrong = text_flaws(own.into_iter().chain(answers));
+        if question.answers.iter().any(|it| it.why.is_empty()) {
+            wrong.push("every answer needs a reply".to_owned());
+        }
+        let mut claims = self.source.claims.iter();
+        if !claims.any(|it| it.is_right && it.asked_at == question.at) {
+            wrong.push("the right answer needs an `expect` span that proves it".to_owned());
+        }
+        wrong
+    }
+}
+
+fn text_flaws<'a>(texts: impl IntoIterator<Item = &'a Text>) -> Vec<String> {
+    /// A name or a value may be the same in both languages; a sentence cannot.
+    const SHARED_WORDS_MAX: usize = 3;
+    let flaw = |text: &Text| {
+        let (words, characters) = (text.en.split_whitespace().count(), text.zh.chars().count());
+        let what = if words > WORDS_MAX {
+            format!("{words} words; at most {WORDS_MAX} are read")
+        } else if characters > CHARACTERS_MAX {
+            format!("{characters} characters in Chinese; at most {CHARACTERS_MAX} are read")
+        } else if words > SHARED_WORDS_MAX && !text.zh.contains(is_chinese) {
+            "it has no translation".to_owned()
+        } else {
+            return None;
+        };
+        Some(format!("“{}”: {what}", text.en))
+    };
+    texts.into_iter().filter_map(flaw).collect()
+}

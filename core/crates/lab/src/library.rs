@@ -1,0 +1,111 @@
+//! The bundled lessons that a lab can open by their ids.
+//!
+//! With the feature `embedded`, an empty library stands for those that are compiled in. The page is built without it, and
+//! fills its library from the files that `cargo xtask lessons` writes. Each is a series of lessons, and a lesson is three
+//! parts that begin with a form feed: its id, its Markdown, and the translation.
+//!
+//! ```text
+//!   index.txt   every lesson, up to its first chapter
+//!   ID.txt      one lesson, and the corrected one that can stand beside it
+//!   all.txt     every lesson, for a page that is saved as one file
+//! ```
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use crate::gallery::{Card, in_order};
+use crate::lesson::Lesson;
+#[cfg(feature = "embedded")]
+use crate::scenarios::{SCENARIOS, Scenario};
+
+/// The scenario that is shown when none is asked for.
+pub const USUAL_SCENARIO: &str = "happy-path";
+
+/// A list of lessons, and those of them that have been read. It is cheap to clone.
+#[derive(Clone, Debug, Default)]
+pub struct Library {
+    cards: Arc<[Card]>,
+    lessons: BTreeMap<String, Arc<Lesson>>,
+}
+
+impl Library {
+    /// None if the text is no index, but perhaps a host's error page.
+    pub fn from_index(text: &str) -> Option<Self> {
+        let cards = in_order(lessons_in(text).map(|(id, texts)| Card::read(id, texts)));
+        (!cards.is_empty()).then(|| Self {
+            cards: cards.into(),
+            lessons: BTreeMap::new(),
+        })
+    }
+
+    /// Reads the lesson of this id from a file, and the corrected one that it names. Returns false if the file lacks one
+    /// of them, or it has errors.
+    pub fn add_lesson(&mut self, id: &str, text: &str) -> bool {
+        let mut add = |id: &str| {
+            let (_, texts) = lessons_in(text).find(|(it, _)| *it == id)?;
+            let lesson = Arc::new(Lesson::read_bundled(id, texts).ok()?);
+            self.lessons.insert(id.to_owned(), Arc::clone(&lesson));
+            Some(lesson)
+        };
+        add(id).is_some_and(|it| it.corrected.as_deref().is_none_or(|id| add(id).is_some()))
+    }
+
+    /// Every lesson, group by group.
+    pub fn cards(&self) -> Arc<[Card]> {
+        #[cfg(feature = "embedded")]
+        if self.cards.is_empty() {
+            return in_order(SCENARIOS.iter().map(Scenario::card)).into();
+        }
+        Arc::clone(&self.cards)
+    }
+
+    /// None if there is no such lesson, or it has not been added yet.
+    pub fn lesson(&self, id: &str) -> Option<Arc<Lesson>> {
+        #[cfg(feature = "embedded")]
+        if self.cards.is_empty() {
+            return Scenario::find(id).map(|it| Arc::new(it.lesson()));
+        }
+        self.lessons.get(id).cloned()
+    }
+}
+
+fn lessons_in(text: &str) -> impl Iterator<Item = (&str, [&str; 2])> {
+    let text = text.strip_prefix('\u{c}').unwrap_or_default();
+    let mut parts = text.split('\u{c}');
+    std::iter::from_fn(move || Some((parts.next()?.trim(), [parts.next()?, parts.next()?])))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{Action, Lab};
+
+    fn file(ids: &[&str]) -> String {
+        let entry = |id: &&str| {
+            let [lesson, translation] = Scenario::find(id).expect("it is bundled").texts;
+            format!("\u{c}{id}\n\u{c}{lesson}\u{c}{translation}")
+        };
+        ids.iter().map(entry).collect()
+    }
+
+    #[test]
+    fn a_lab_opens_what_its_library_was_given_and_nothing_else() {
+        let all = file(&["old-backup-shipped", "old-backup-corrected", "purge"]);
+        let mut library = Library::from_index(&all).expect("it is an index");
+        assert_eq!((library.cards().len(), library.lesson("purge")), (3, None));
+        assert!(library.add_lesson("old-backup-shipped", &all));
+        let mut lab = Lab::open_in(library, Some("old-backup-shipped"), true);
+        assert_eq!(lab.compares(), Some(false));
+        lab.dispatch(Action::Open("purge".to_owned()));
+        while lab.work(u64::MAX) {}
+        assert_eq!(lab.scenario().as_deref(), Some("old-backup-shipped"));
+    }
+
+    #[test]
+    fn an_error_page_or_half_a_file_is_no_lesson() {
+        assert!(Library::from_index("<!DOCTYPE html>\u{c}a\u{c}b\u{c}c").is_none());
+        let mut library = Library::default();
+        assert!(!library.add_lesson("purge", "<!DOCTYPE html>"));
+        assert!(!library.add_lesson("old-backup-shipped", &file(&["old-backup-shipped"])));
+    }
+}

@@ -1,0 +1,41 @@
+//! Opening a bundled lesson that the page has to fetch first.
+
+use wasm_bindgen_futures::spawn_local;
+use zablab_lab::Action;
+
+use super::App;
+use crate::bundled;
+use crate::place::Complaint;
+
+impl App {
+    /// Begins to fetch the lesson that the action opens, if that is not there yet. Only the latest choice is opened.
+    pub(super) fn waits_for_lesson(&mut self, action: &Action) -> bool {
+        match action {
+            Action::Open(id) if bundled::is_missing(id) => {
+                let (id, fetched) = (id.clone(), self.callbacks.fetched.clone());
+                self.notes.awaited = Some(id.clone());
+                spawn_local(async move {
+                    let has_come = bundled::load(&id).await;
+                    fetched.emit((id, has_come));
+                });
+                return true;
+            }
+            Action::Open(_) | Action::Load(_) => {
+                self.notes.awaited = None;
+                self.lab.borrow_mut().set_library(bundled::library());
+            }
+            _ => {}
+        }
+        false
+    }
+
+    pub(super) fn open_fetched(&mut self, id: String, has_come: bool) {
+        if self.notes.awaited.take_if(|it| *it == id).is_none() {
+            return;
+        }
+        match has_come {
+            true => self.act(Action::Open(id)),
+            false => self.notes.complaints.push(Complaint::NotFetched),
+        }
+    }
+}

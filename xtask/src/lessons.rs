@@ -1,0 +1,105 @@
+//! The bundled lessons as the page fetches them. `library.rs` in the lab describes the files and reads them.
+//!
+//! They end in `.txt`, because site generators turn every `.md` file of a copied folder into a web page.
+
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+use std::{env, fs, io};
+
+use crate::places;
+
+/// `cargo xtask lessons [FOLDER]`. Trunk runs it after each build and names the folder in its environment.
+pub(crate) fn run(args: &[String]) -> Result<(), String> {
+    let page = match (args, env::var_os("TRUNK_STAGING_DIR")) {
+        ([folder], _) => PathBuf::from(folder),
+        ([], Some(folder)) => PathBuf::from(folder),
+        _ => return Err("lessons takes one argument: the folder of a built page".to_owned()),
+    };
+    let lessons = read(&places::root().join("static/scenarios"))?;
+    let folder = page.join("scenarios");
+    fs::create_dir_all(&folder).map_err(failed(&folder))?;
+    for (name, text) in files(&lessons) {
+        let path = folder.join(format!("{name}.txt"));
+        fs::write(&path, text).map_err(failed(&path))?;
+    }
+    Ok(())
+}
+
+/// Each lesson and its translation, by their id.
+type Lessons = BTreeMap<String, [String; 2]>;
+
+fn failed(path: &Path) -> impl Fn(io::Error) -> String {
+    move |error| format!("{}: {error}", path.display())
+}
+
+fn read(folder: &Path) -> Result<Lessons, String> {
+    let mut lessons = Lessons::new();
+    for entry in fs::read_dir(folder).map_err(failed(folder))? {
+        let name = entry.map_err(failed(folder))?.file_name();
+        let id = name.to_str().and_then(|it| it.strip_suffix(".md"));
+        if let Some(id) = id.filter(|it| !it.contains('.')) {
+            let [lesson, translation] = ["md", "zh.md"].map(|ending| {
+                let path = folder.join(format!("{id}.{ending}"));
+                fs::read_to_string(&path).map_err(failed(&path))
+            });
+            lessons.insert(id.to_owned(), [lesson?, translation?]);
+        }
+    }
+    Ok(lessons)
+}
+
+fn files(lessons: &Lessons) -> Vec<(&str, String)> {
+    let entry = |id: &str, [lesson, translation]: &[String; 2]| {
+        format!("\u{c}{id}\n\u{c}{lesson}\u{c}{translation}")
+    };
+    let whole = |id: &str| lessons.get(id).map(|it| entry(id, it)).unwrap_or_default();
+    let heads = lessons
+        .iter()
+        .map(|(id, it)| entry(id, &it.each_ref().map(|it| head(it))));
+    let mut files = vec![
+        ("index", heads.collect()),
+        ("all", lessons.keys().map(|id| whole(id)).collect()),
+    ];
+    for (id, [lesson, _]) in lessons {
+        let corrected = lesson.lines().find_map(|it| it.strip_prefix("corrected:"));
+        files.push((id, whole(id) + &whole(corrected.unwrap_or_default().trim())));
+    }
+    files
+}
+
+/// What stands before the first chapter. Of its blocks only the lines remain that the list of lessons needs.
+fn head(text: &str) -> String {
+    const NEEDED: [&str; 5] = ["group:", "order:", "minutes:", "words:", "ensemble "];
+    let mut is_in_block = false;
+    let lines = text.lines().take_while(|it| !it.starts_with("## "));
+    let kept = lines.filter(|line| {
+        let is_fence = line.starts_with("```");
+        is_in_block ^= is_fence;
+        is_fence || !is_in_block || NEEDED.iter().any(|it| line.starts_with(it))
+    });
+    kept.flat_map(|line| [line, "\n"]).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_index_has_only_heads_and_a_lesson_brings_its_corrected_one() {
+        let a = "# A\n```lesson\norder: 1\ncorrected: b\n```\n## One\n";
+        let lessons = [("a", [a, "# 甲\n"]), ("b", ["# B\n", "# 乙\n"])];
+        let lessons = lessons
+            .map(|(id, it)| (id.to_owned(), it.map(str::to_owned)))
+            .into();
+        let files: BTreeMap<&str, String> = files(&lessons).into_iter().collect();
+        let b = "\u{c}b\n\u{c}# B\n\u{c}# 乙\n";
+        assert_eq!(files["b"], b);
+        assert_eq!(files["a"], format!("\u{c}a\n\u{c}{a}\u{c}# 甲\n{b}"));
+        assert_eq!(
+            files["index"],
+            files["all"]
+                .replace("corrected: b\n", "")
+                .replace("## One\n", "")
+        );
+    }
+}
