@@ -8,6 +8,7 @@ use zablab_tests::browser::{Browser, Site, View, in_browser, skip};
 use zablab_tests::stills::{FILE, SIZES, stills};
 
 use super::lessons::play;
+use super::share::copy_page;
 use super::stage::PLAY_TO_REST;
 use super::story::{RIGHT, without_motion};
 
@@ -36,13 +37,7 @@ fn is(file: &Path, start: &str, end: &str) -> bool {
 /// The built page in a folder of its own, without what makes it run.
 fn halted(name: &str, halt: impl Fn(&Path)) -> (Site, PathBuf) {
     let folder = std::env::temp_dir().join(format!("zablab-{name}-{}", std::process::id()));
-    fs::create_dir_all(&folder).expect("a folder for the page");
-    let dist = std::env::var_os("ZABLAB_DIST").expect("a page was built");
-    for entry in fs::read_dir(dist).expect("the page is a folder").flatten() {
-        if entry.path().is_file() {
-            fs::copy(entry.path(), folder.join(entry.file_name())).expect("a file is copied");
-        }
-    }
+    copy_page(&folder);
     for entry in fs::read_dir(&folder).expect("it was made").flatten() {
         halt(&entry.path());
     }

@@ -283,3 +283,28 @@ fn on_paper_the_page_is_light_and_says_where_it_comes_from() {
         assert!(page.text(".printed").await.contains("s=leader-power-loss"));
     });
 }
+
+#[test]
+fn a_lesson_that_cannot_be_fetched_says_so_and_opens_at_the_next_try() {
+    in_browser(async |_, browser| {
+        let folder = tempfile::tempdir().expect("a folder");
+        super::share::copy_page(folder.path());
+        let file = folder.path().join("scenarios/sandbox-3.txt");
+        let lesson = std::fs::read(&file).expect("it was built");
+        // Many hosts answer so for a file that they do not have.
+        std::fs::write(&file, "<!DOCTYPE html>").expect("it can be written");
+        let site = zablab_tests::browser::Site::new(folder.path());
+        let page = browser.blank(&super::teachers_lesson::still_view()).await;
+        page.go(&site.page()).await;
+        let choose = "document.querySelector('[data-kind=gallery][data-id=challenge]').click()";
+        page.press("tool", "gallery").await;
+        page.value(choose).await;
+        page.wait_until("document.body.innerText.includes('The lesson did not load')")
+            .await;
+        std::fs::write(&file, lesson).expect("it can be written");
+        page.press("tool", "gallery").await;
+        page.value(choose).await;
+        page.wait_until("location.search.includes('s=sandbox-3')")
+            .await;
+    });
+}

@@ -160,16 +160,26 @@ fn the_page_as_one_file_opens_without_a_network_at_its_own_moment() {
     });
 }
 
+/// Copies what the built page needs to run.
+pub(super) fn copy_page(folder: &Path) {
+    let dist = std::env::var_os("ZABLAB_DIST").expect("there is a built page");
+    for part in ["", "scenarios"] {
+        let to = folder.join(part);
+        fs::create_dir_all(&to).expect("a folder can be made");
+        let entries = fs::read_dir(Path::new(&dist).join(part)).expect("it is a folder");
+        for entry in entries.flatten().filter(|it| it.path().is_file()) {
+            fs::copy(entry.path(), to.join(entry.file_name())).expect("it can be copied");
+        }
+    }
+}
+
 /// A copy of the built page with three style sheets, as `trunk serve` links many. Returns the names of the files that a
 /// saved page is made of.
 pub(super) fn deploy(folder: &Path) -> Vec<String> {
-    let dist = std::env::var_os("ZABLAB_DIST").expect("there is a built page");
+    copy_page(folder);
     let mut parts = Vec::new();
-    for entry in fs::read_dir(dist).expect("it is a folder").flatten() {
+    for entry in fs::read_dir(folder).expect("it is a folder").flatten() {
         let name = entry.file_name().to_string_lossy().into_owned();
-        if entry.path().is_file() {
-            fs::copy(entry.path(), folder.join(&name)).expect("it can be copied");
-        }
         parts.extend(Some(name).filter(|name| name.starts_with("zablab-web")));
     }
     let index = fs::read_to_string(folder.join("index.html")).expect("it was copied");

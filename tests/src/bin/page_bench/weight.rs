@@ -38,14 +38,15 @@ pub(crate) fn figures() -> Vec<Figure> {
         file.file_name()
             .is_some_and(|name| name.to_string_lossy().starts_with("zablab-web"))
     };
-    let (code, picture): (Vec<_>, Vec<_>) = first.into_iter().partition(is_code);
+    let (mut code, picture): (Vec<_>, Vec<_>) = first.into_iter().partition(is_code);
+    code.extend(["index", "leader-dies"].map(|it| dist.join(format!("scenarios/{it}.txt"))));
     let [Some(picture), Some(code), Some(rest)] = [picture, code, rest].map(|it| weigh(&it)) else {
         eprintln!("(neither brotli nor node is here: the page is not weighed)");
         return Vec::new();
     };
     vec![
         Figure::new("first picture and text, brotli", picture, "KB").within(60.0, 60.0),
-        Figure::new("first lesson, brotli", picture + code, "KB").within(600.0, 350.0),
+        Figure::new("first lesson, brotli", picture + code, "KB").within(550.0, 300.0),
         Figure::new("  the rest, behind it", rest, "KB"),
     ]
 }
