@@ -38,6 +38,7 @@ mod coverage;
 mod disk_names;
 mod disks;
 pub mod drill;
+pub mod editor;
 mod edits;
 mod event_filter;
 mod events;

@@ -1,0 +1,224 @@
+//! The facts that an author is offered at a moment. The script language's own judge picks them from candidates.
+
+use super::lines::LineKind;
+use super::played::Replay;
+use super::{Draft, Moment};
+use zablab_script::scenario::ast::{Claim, Fact, On, ReplyOutcome, Target};
+use zablab_script::scenario::print;
+use zablab_sim::protocol::zab::state::Role;
+use zablab_sim::world::client::{ClientState, RequestOutcome};
+use zablab_store::base::{Order, ServerId, Text};
+use zablab_store::model::ErrorCode;
+
+const OFFERED_MAX: usize = 16;
+/// Longer data would make a line that nobody reads.
+const DATA_BYTES_MAX: usize = 24;
+
+/// Something that holds at a moment.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TrueFact {
+    pub(super) claim: Claim,
+    /// The same as a sentence.
+    pub words: Text,
+}
+
+impl TrueFact {
+    /// What follows `expect` or `until` in a script.
+    pub fn code(&self) -> String {
+        print::claim(&self.claim)
+    }
+}
+
+/// What can be claimed at the cursor.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Facts {
+    /// The chapter at which they hold, if the cursor is on an answer that is judged at another one than its own.
+    pub checked_at: Option<String>,
+    /// First those that did not hold at the stop before.
+    pub all: Vec<TrueFact>,
+}
+
+impl Draft {
+    /// The facts for a cursor on `line` of the lesson while the preview shows `moment`.
+    pub fn facts(&self, moment: &Moment, line: u32) -> Facts {
+        let checked_at = self.answer_at(moment, line).and_then(|answer| {
+            let mut question = self.lines.question(answer)?.rev();
+            let id = question.find_map(|it| self.lines.setting(it, "checked-at"))?;
+            Some(id.trim_matches(['#', '"']).to_owned())
+        });
+        let moment = checked_at.clone().map_or(moment.clone(), Moment::Chapter);
+        let all = self.step_of(&moment).and_then(|it| self.facts_after(it));
+        Facts {
+            checked_at,
+            all: all.unwrap_or_default(),
+        }
+    }
+
+    fn facts_after(&self, steps: u64) -> Option<Vec<TrueFact>> {
+        let (_, run) = self.run()?;
+        let mut all = true_facts(&run.after(steps)?);
+        let earlier = self
+            .stops()
+            .filter_map(|it| it.step)
+            .rfind(|it| *it < steps);
+        if let Some(before) = earlier.and_then(|it| run.after(it)) {
+            let held: Vec<TrueFact> = true_facts(&before);
+            all.order_by_key(|it| held.contains(it));
+        }
+        all.truncate(OFFERED_MAX);
+        Some(all)
+    }
+
+    /// The first line of the answer that the cursor is in, if its question is asked at this moment.
+    pub(super) fn answer_at(&self, moment: &Moment, line: u32) -> Option<u32> {
+        let is_in_answer = matches!(self.lines.kind(line), LineKind::Answer | LineKind::Reply);
+        let is_shown = self.moment_at(line, false)?.chapter() == moment.chapter();
+        let mut answers = self.lines.of_kind(LineKind::Answer, 1..line + 1);
+        answers.next_back().filter(|_| is_in_answer && is_shown)
+    }
+}
+
+/// The writes come first, then what clients know, then the servers.
+pub(super) fn true_facts(replay: &Replay) -> Vec<TrueFact> {
+    let mut list = List {
+        replay,
+        all: Vec::new(),
+    };
+    for path in replay.paths() {
+        list.add_write(path);
+    }
+    list.add_clients();
+    list.add_servers();
+    list.offer(
+        Fact::Lost(None),
+        text!(
+            "No write that had an OK is lost",
+            "返回过 OK 的写入都没有丢失"
+        ),
+    );
+    list.all
+}
+
+struct List<'a> {
+    replay: &'a Replay,
+    all: Vec<TrueFact>,
+}
+
+impl List<'_> {
+    fn offer(&mut self, fact: Fact, words: Text) {
+        self.offer_claim(Claim { not: false, fact }, words);
+    }
+
+    fn offer_claim(&mut self, claim: Claim, words: Text) {
+        // A backtick would end the code span of an answer.
+        if self.replay.scene().holds(&claim) && !print::claim(&claim).contains('`') {
+            self.all.push(TrueFact { claim, words });
+        }
+    }
+
+    /// Offers a fact for all the servers at which it holds.
+    fn offer_where(&mut self, fact: impl Fn(On) -> Fact, words: impl Fn(Text) -> Text) {
+        let scene = self.replay.scene();
+        let holds = |server: &ServerId| {
+            let fact = fact(On::Servers(vec![*server]));
+            scene.holds(&Claim { not: false, fact })
+        };
+        let all = scene.world.hosts().iter().map(|it| it.id);
+        let servers: Vec<ServerId> = all.filter(holds).collect();
+        if !servers.is_empty() {
+            let words = words(Text::list(&servers));
+            self.offer(fact(On::Servers(servers)), words);
+        }
+    }
+
+    fn add_write(&mut self, path: &str) {
+        let target = || Target::Path(path.to_owned());
+        self.offer_where(
+            |on| Fact::Stored { target: target(), on },
+            |on| text!("The last write to {path} is on disk at {on}", "对 {path} 的最后一次写入已在 {on} 落盘"; path, on),
+        );
+        let committed = text!("{path} is committed", "{path} 已提交"; path);
+        self.offer(Fact::Committed(target()), committed);
+        let fact = Fact::Committed(target());
+        let open = text!("{path} is not committed", "{path} 尚未提交"; path);
+        self.offer_claim(Claim { not: true, fact }, open);
+        self.offer(
+            Fact::Lost(Some(target())),
+            text!("A write to {path} had an OK and is lost", "对 {path} 的写入返回过 OK，却丢失了"; path),
+        );
+        let hosts = self.replay.scene().world.hosts().iter();
+        let nodes = hosts.filter_map(|it| it.process.as_ref()?.db().tree.node(path));
+        let mut values: Vec<Vec<u8>> = Vec::new();
+        for value in nodes.filter_map(|it| it.data.as_deref()) {
+            if value.len() <= DATA_BYTES_MAX && !values.iter().any(|it| it == value) {
+                values.push(value.to_vec());
+            }
+        }
+        for data in values {
+            let value = print::bytes(&data);
+            self.offer_where(
+                |on| Fact::Data { path: path.to_owned(), data: Some(data.clone()), on },
+                |on| text!("{path} is {value} at {on}", "在 {on} 上，{path} 的值是 {value}"; path, value, on),
+            );
+        }
+        self.offer_where(
+            |on| Fact::Absent {
+                path: path.to_owned(),
+                on,
+            },
+            |on| text!("{path} does not exist at {on}", "{on} 上没有 {path}"; path, on),
+        );
+    }
+
+    fn add_clients(&mut self) {
+        for client in self.replay.scene().world.clients() {
+            let name = client.name.to_string();
+            let last = client.last().and_then(|it| match &it.outcome {
+                RequestOutcome::Pending => Some((
+                    ReplyOutcome::Pending,
+                    text!("Client {name} is waiting for its answer", "客户端 {name} 还在等待响应"; name),
+                )),
+                RequestOutcome::Unknown { .. } => Some((
+                    ReplyOutcome::Unknown,
+                    text!("Client {name} lost its connection before the answer", "客户端 {name} 在收到响应前断开了连接"; name),
+                )),
+                RequestOutcome::Told { .. } => Some((
+                    ReplyOutcome::Told(ErrorCode::Ok),
+                    text!("Client {name} got OK", "客户端 {name} 收到了 OK"; name),
+                )),
+                RequestOutcome::Expired { .. } => None,
+            });
+            if let Some((outcome, words)) = last {
+                let fact = Fact::Reply {
+                    client: name.clone(),
+                    outcome: Some(outcome),
+                    path: None,
+                    data: None,
+                    czxid: None,
+                };
+                self.offer(fact, words);
+            }
+            let words = text!("The session of client {name} has expired", "客户端 {name} 的会话已过期"; name);
+            let fact = Fact::Session {
+                client: name,
+                state: ClientState::Expired,
+                on: None,
+            };
+            self.offer(fact, words);
+        }
+    }
+
+    fn add_servers(&mut self) {
+        let none = text!("There is no leader", "当前没有领导者");
+        self.offer(Fact::Leader(Some(None)), none);
+        for s in self.replay.scene().world.hosts().iter().map(|it| it.id) {
+            let leads = text!("{s} is the leader", "{s} 是领导者"; s);
+            self.offer(Fact::Leader(Some(Some(s))), leads);
+            self.offer(Fact::Role(s, None), text!("{s} is down", "{s} 已宕机"; s));
+            let looks = text!("{s} is looking for a leader", "{s} 正在选举"; s);
+            self.offer(Fact::Role(s, Some(Role::Looking)), looks);
+            let follows = text!("{s} is a follower", "{s} 是跟随者"; s);
+            self.offer(Fact::Role(s, Some(Role::Following)), follows);
+        }
+    }
+}

@@ -1,0 +1,233 @@
+//! A run of one's own as a Markdown lesson: its script, cut into a set-up and chapters.
+
+use std::sync::Arc;
+
+use super::played::STEPS_MAX;
+use crate::Lab;
+use crate::lesson::LessonFiles;
+use zablab_script::scenario::ast::{Claim, Fact};
+use zablab_script::scenario::runner::CALM;
+use zablab_script::scenario::{Action, Options, Program, Runner, parse, print, recorded};
+use zablab_sim::world::Command;
+use zablab_view::Lang;
+
+/// Commands begin no further chapters than these; the script's own `beat` lines always do.
+const CHAPTERS_MAX: usize = 12;
+const HEADING_CHARS_MAX: usize = 48;
+
+/// An action and the lines that say it.
+type Written = (Action, String);
+
+#[derive(Default)]
+struct Chapter {
+    id: Option<String>,
+    /// Its first command, which names it if no `beat` does.
+    command: Option<String>,
+    script: String,
+    notes: Vec<String>,
+    has_waited: bool,
+}
+
+impl Lab {
+    /// The files of the lesson that is shown, unless the reader is in a run of his own.
+    pub fn files_to_copy(&self) -> Option<&LessonFiles> {
+        let is_authors = self.run.branch().source.is_some();
+        let lesson = self.lesson().filter(|_| is_authors)?;
+        let script = self.run.branch().whole().source.as_deref();
+        lesson.files().filter(|_| script == Some(lesson.script()))
+    }
+
+    /// The run that is shown as a lesson, with words in `lang` for its author to replace.
+    pub fn as_lesson(&self, lang: Lang) -> LessonFiles {
+        let branch = self.run.branch().whole();
+        let actions = branch.source.as_deref().and_then(as_written);
+        let actions = actions.unwrap_or_else(|| {
+            let program = recorded(&branch.timeline);
+            match branch.timeline.len() <= STEPS_MAX {
+                true => with_relative_waits(&program),
+                false => program.actions().map(printed).collect(),
+            }
+        });
+        let begins_story =
+            |(action, _): &Written| matches!(action, Action::Beat(_)) || is_deed(action);
+        let is_ensemble = |(action, _): &&Written| matches!(action, Action::Ensemble(_));
+        let first = actions.iter().position(begins_story);
+        let (set_up, story) =
+            actions.split_at(first.unwrap_or(actions.iter().filter(is_ensemble).count()));
+        let mut set_up: String = set_up.iter().map(|(_, text)| &**text).collect();
+        if !actions.iter().any(|it| is_ensemble(&it)) {
+            set_up.insert_str(
+                0,
+                &printed(&Action::Ensemble(Program::default().config())).1,
+            );
+        }
+        let top = lang.pick(
+            "# My lesson\n\nSay what this lesson is about.",
+            "# 我的课程\n\n在这里写下这节课要讲什么。",
+        );
+        let mut lesson = format!("{top}\n\n```zab\n{set_up}```\n");
+        let chapters = chapters(story);
+        for (at, chapter) in chapters.iter().enumerate() {
+            let is_first_of_id = !chapters[..at].iter().any(|it| it.id == chapter.id);
+            lesson += &match (&chapter.id, &chapter.command) {
+                (Some(id), _) if is_first_of_id => {
+                    let name = self.beats.get(id).map(|it| it.name.get(lang));
+                    let name = name.filter(|it| !it.is_empty()).unwrap_or(id);
+                    format!("\n## {} {{#{id}}}\n", escaped(name))
+                }
+                (_, Some(command)) => format!("\n## {}\n", escaped(command)),
+                _ => format!(
+                    "\n## {}\n",
+                    say!(lang, "Chapter {n}", "第 {n} 章"; n = at + 1)
+                ),
+            };
+            if !chapter.script.is_empty() {
+                lesson += &format!("\n```zab\n{}```\n", chapter.script);
+            }
+            let blank = lang.pick(
+                "Say what the picture shows.",
+                "在这里说明画面上发生了什么。",
+            );
+            let prose = Some(chapter.notes.join(" ")).filter(|it| !it.trim().is_empty());
+            lesson += &format!("\n{}\n", escaped(prose.as_deref().unwrap_or(blank).trim()));
+        }
+        LessonFiles {
+            lesson,
+            translation: None,
+        }
+    }
+}
+
+/// Is it something that a reader would want to watch? That a client connects is not.
+fn is_deed(action: &Action) -> bool {
+    matches!(action, Action::Perform(it) if !matches!(**it, Command::Client { .. }))
+}
+
+/// A chapter ends at a `beat`. Behind the last one, it ends when the next command follows a wait.
+fn chapters(story: &[Written]) -> Vec<Chapter> {
+    let last_beat = story
+        .iter()
+        .rposition(|(it, _)| matches!(it, Action::Beat(_)));
+    let (mut all, mut open) = (Vec::new(), Chapter::default());
+    for (at, (action, text)) in story.iter().enumerate() {
+        let is_free = last_beat.is_none_or(|it| it < at) && all.len() + 1 < CHAPTERS_MAX;
+        if is_free && is_deed(action) && open.command.is_some() && open.has_waited {
+            all.push(std::mem::take(&mut open));
+        }
+        match action {
+            Action::Beat(id) => {
+                open.id = Some(id.clone());
+                all.push(std::mem::take(&mut open));
+                continue;
+            }
+            Action::Note(note) => {
+                open.notes.push(note.clone());
+                continue;
+            }
+            Action::Perform(command) if is_deed(action) && open.command.is_none() => {
+                let words = print::command(command);
+                let line = words.lines().next().unwrap_or_default();
+                let line = line.trim_end_matches([' ', '{']).chars();
+                open.command = Some(line.take(HEADING_CHARS_MAX).collect());
+                open.has_waited = false;
+            }
+            Action::Run(_) | Action::Step(_) | Action::At { .. } | Action::Until { .. } => {
+                open.has_waited = true;
+            }
+            _ => {}
+        }
+        open.script += text;
+    }
+    if !open.script.is_empty() || !open.notes.is_empty() {
+        all.push(open);
+    }
+    // A lesson has a stop at the end of its set-up anyway, with the text below the title.
+    let is_idle = |it: &Chapter| {
+        it.script.is_empty() && it.notes.is_empty() && it.id.as_deref() != Some(CALM)
+    };
+    if all.len() > 1 && is_idle(&all[0]) {
+        all.remove(0);
+    }
+    all
+}
+
+fn printed(action: &Action) -> Written {
+    (action.clone(), print::action(action) + "\n")
+}
+
+/// The actions of a script in its author's spelling, each with the comments above it.
+fn as_written(script: &str) -> Option<Vec<Written>> {
+    let program = parse(script).ok()?;
+    let lines: Vec<&str> = script.lines().map(str::trim_end).collect();
+    let mut next = 0;
+    let written = program.lines.into_iter().map(|line| {
+        let first = (line.at.line as usize).clamp(next + 1, lines.len().max(next + 1)) - 1;
+        let above = lines.iter().take(first).skip(next);
+        let comments = above.filter(|it| it.trim_start().starts_with('#'));
+        let comments: String = comments.flat_map(|it| [*it, "\n"]).collect();
+        next = first + 1;
+        let (action, plain) = printed(&line.action);
+        let own = lines.get(first).filter(|_| plain.lines().count() == 1);
+        (
+            action,
+            comments + &own.map_or(plain, |it| format!("{it}\n")),
+        )
+    });
+    Some(written.collect())
+}
+
+/// A recording names the instant of each command, and fails as soon as a line is added above. So each `at` becomes the
+/// first of a few other waits that ends at the same place.
+fn with_relative_waits(program: &Program) -> Vec<Written> {
+    let start = Program::of([Action::Ensemble(program.config())]);
+    let mut runner = Runner::new(Arc::new(start), Options::default());
+    let place = |it: &Runner| (it.timeline().len(), it.timeline().now());
+    let mut all = Vec::new();
+    for action in program.actions() {
+        let before = matches!(action, Action::At { .. }).then(|| runner.clone());
+        if runner.play(action.clone(), &mut ()).is_err() {
+            // It loads a disk, which this run does not have.
+            return program.actions().map(printed).collect();
+        }
+        let Some(before) = before else {
+            all.push(printed(action));
+            continue;
+        };
+        let (from, to) = (place(&before), place(&runner));
+        if from == to {
+            continue;
+        }
+        let within = to.1.since(from.1);
+        let arrives = |wait: &Action| {
+            let mut trial = before.clone();
+            trial.play(wait.clone(), &mut ()).is_ok() && place(&trial) == to && trial.all_held()
+        };
+        let claim = Claim {
+            not: false,
+            fact: Fact::Quiet,
+        };
+        let others = [Action::Run(within), Action::Step(to.0 - from.0)];
+        all.push(
+            match others.iter().find(|it| arrives(it)).unwrap_or(action) {
+                wait if within.as_ms() < 60_000 && arrives(&Action::Until { claim, within }) => {
+                    (wait.clone(), "until quiet\n".to_owned())
+                }
+                wait => printed(wait),
+            },
+        );
+    }
+    all
+}
+
+/// Words that Markdown shows as they are.
+fn escaped(words: &str) -> String {
+    let mut out = String::new();
+    for (at, sign) in words.chars().enumerate() {
+        let begins_block = at == 0 && "-+=".contains(sign);
+        if begins_block || "\\`*_[]<>#&|~".contains(sign) {
+            out.push('\\');
+        }
+        out.push(if sign.is_control() { ' ' } else { sign });
+    }
+    out
+}

@@ -1,0 +1,238 @@
+//! What the insert buttons write: a chapter, a question or a fact, at a moment of the run.
+//!
+//! A moment on the way to a chapter usually lies inside a line that waits. That line is then split in two:
+//!
+//! ```text
+//!   run 20ms   ──►   until stored /x on=5     or "step 3", where no fact becomes true at that step
+//!                    ← the new chapter or fact
+//!                    run 13ms
+//! ```
+//! The run has the same events afterwards.
+
+use std::ops::Range;
+
+use super::facts::{TrueFact, true_facts};
+use super::lines::{Edit, LineKind, Selected};
+use super::played::Played;
+use super::problems::is_ticked;
+use super::{Draft, Moment};
+use zablab_script::scenario::ast::{Claim, Line};
+use zablab_script::scenario::{Action, print};
+use zablab_store::base::Duration;
+
+/// Over a longer wait, no fact is looked for: each would be judged at every step of it.
+const SEARCHED_STEPS_MAX: u64 = 2_000;
+/// How long `until` waits unless it says otherwise.
+const USUAL_WAIT: Duration = Duration::from_s(60);
+
+/// Where a moment is in the text.
+enum Spot<T> {
+    /// Behind all commands of the section on these lines.
+    EndOf(Range<u32>),
+    /// At a line of the script, or within it.
+    Inside(T),
+}
+
+struct Split {
+    /// The first line of the script that is not over at the moment.
+    line: u32,
+    /// A command that waits from the beginning of that line up to the moment, with its line break; or nothing.
+    before: String,
+    /// What is left of that line.
+    after: String,
+}
+
+impl Draft {
+    /// A new chapter that ends at this moment. At a chapter, it follows that one and has an empty `zab` block.
+    pub fn insert_chapter(&self, moment: &Moment) -> Option<Edit> {
+        let heading = self.lang.pick("New chapter", "新的一章");
+        Some(self.chapter(&self.spot(moment)?, "", Selected::Words(heading)))
+    }
+
+    /// A question that is asked at this moment. On the way to a chapter, it comes with a chapter of its own.
+    pub fn insert_question(&self, moment: &Moment) -> Option<Edit> {
+        let stem = self.lang.pick("What happens next?", "接下来会发生什么？");
+        let answers = self.lang.pick(
+            "- [x] The right answer\n  > Why it is right.\n- [ ] A wrong answer\n  > Why it is wrong.",
+            "- [x] 正确的选项\n  > 说明为什么正确。\n- [ ] 错误的选项\n  > 说明错在哪里。",
+        );
+        let (question, stem) = (format!("### {stem}\n\n{answers}\n"), Selected::Words(stem));
+        match self.spot(moment)? {
+            Spot::EndOf(section) => Some(self.append(&section, &question, stem)),
+            inside => Some(self.chapter(&inside, &format!("{question}\n"), stem)),
+        }
+    }
+
+    /// One of [`Self::facts`] as a claim: in the answer on `line`, or else in the script at this moment. A wrong answer
+    /// gets its opposite, because the claim of a wrong answer has to fail.
+    pub fn insert_fact(&self, moment: &Moment, line: u32, fact: &TrueFact) -> Option<Edit> {
+        if let Some(answer) = self.answer_at(moment, line) {
+            let text = self.lines.text(answer).trim_end();
+            let claim = print::claim(&Claim {
+                not: fact.claim.not == is_ticked(text),
+                fact: fact.claim.fact.clone(),
+            });
+            let text = format!("{text} `expect {claim}`\n");
+            return Some((self.lines).replace(answer..answer + 1, &text, Selected::Behind("`")));
+        }
+        let claim = format!("expect {}", fact.code());
+        let (replaced, text) = match self.spot(moment)? {
+            Spot::Inside(it) => (
+                it.line..it.line + 1,
+                format!("{}{claim}\n{}\n", it.before, it.after),
+            ),
+            Spot::EndOf(section) => {
+                let mut script = self.lines.of_kind(LineKind::Script, section.clone());
+                let Some(last) = script.next_back() else {
+                    let block = format!("```zab\n{claim}\n```\n");
+                    return Some(self.append(&section, &block, Selected::Behind(&claim)));
+                };
+                (last + 1..last + 1, format!("{claim}\n"))
+            }
+        };
+        Some(
+            self.lines
+                .replace(replaced, &text, Selected::Behind(&claim)),
+        )
+    }
+
+    /// Has the moment a place in the text? One at an error has none, nor one beyond what the editor plays.
+    pub fn can_insert_at(&self, moment: &Moment) -> bool {
+        self.rough_spot(moment).is_some()
+    }
+
+    fn rough_spot(&self, moment: &Moment) -> Option<Spot<(usize, &Line)>> {
+        let step = self.step_of(moment)?;
+        let mut here = (self.stops_of(self.lines.all())).filter(|it| it.step == Some(step));
+        let stop = here.find(|it| moment.chapter().is_none_or(|shown| shown == it.id));
+        let is_over = |index| self.steps_of(index).is_some_and(|it| it.end <= step);
+        let open = self.program_lines().find(|(index, _)| !is_over(*index));
+        if let (None, Some((index, line))) = (stop, open) {
+            // The reader does not watch the set-up, so it has no moments.
+            let is_watched =
+                self.lines.kind(self.lines.section(line.at.line).start) == LineKind::Chapter;
+            return (is_watched && self.steps_of(index).is_some())
+                .then_some(Spot::Inside((index, line)));
+        }
+        let section = self
+            .lines
+            .section(stop.or_else(|| self.stops().next_back())?.line);
+        // The line with the error, and what follows it, would come between the moment and the new text.
+        let is_whole = self.ends_before.is_none_or(|it| it >= section.end);
+        is_whole.then_some(Spot::EndOf(section))
+    }
+
+    fn spot(&self, moment: &Moment) -> Option<Spot<Split>> {
+        let (index, line) = match self.rough_spot(moment)? {
+            Spot::EndOf(section) => return Some(Spot::EndOf(section)),
+            Spot::Inside(open) => open,
+        };
+        let step = self.step_of(moment)?;
+        let (_, run) = self.run()?;
+        let (start, end) = run.span(index)?;
+        let now = run.after(step)?.place().now;
+        let text = self.lines.text(line.at.line).to_owned();
+        let after = match &line.action {
+            _ if start.step == step => text,
+            Action::Run(_) => print::action(&Action::Run(end.now.since(now))),
+            Action::Step(_) => print::action(&Action::Step(end.step - step)),
+            // A wait that runs out must do so at the same instant.
+            Action::Until { claim, within } if end.now.since(start.now) == *within => {
+                let (claim, within) = (claim.clone(), end.now.since(now));
+                print::action(&Action::Until { claim, within })
+            }
+            _ => text,
+        };
+        let is_short =
+            now.since(start.now) <= USUAL_WAIT && step - start.step <= SEARCHED_STEPS_MAX;
+        let before = match step - start.step {
+            0 => String::new(),
+            _ if is_short && let Some(fact) = first_true_at(run, start.step..step) => {
+                format!("until {}\n", fact.code())
+            }
+            steps => format!("step {steps}\n"),
+        };
+        Some(Spot::Inside(Split {
+            line: line.at.line,
+            before,
+            after,
+        }))
+    }
+
+    /// `question` is empty, or ends in an empty line.
+    fn chapter(&self, spot: &Spot<Split>, question: &str, selected: Selected) -> Edit {
+        let heading = self.lang.pick("## New chapter", "## 新的一章");
+        let prose = (self.lang).pick(
+            "Say what the picture shows.",
+            "在这里说明画面上发生了什么。",
+        );
+        let split = match spot {
+            Spot::EndOf(section) => {
+                let text = format!("{heading}\n\n```zab\n```\n\n{prose}\n");
+                return self.append(section, &text, selected);
+            }
+            Spot::Inside(split) => split,
+        };
+        let (lines, section) = (&self.lines, self.lines.section(split.line));
+        let passed = section.start..split.line;
+        let with_break = |line: u32| format!("{}\n", lines.text(line));
+        let sets = |line: u32, key: &str| lines.setting(line, key).is_some();
+        // The button leads to the first half now, and the pace and the picture are those of both.
+        let is_shared = |it: &u32| ["button", "pace", "show"].iter().any(|key| sets(*it, key));
+        let settings: String = passed.clone().filter(is_shared).map(with_break).collect();
+        let script = lines.of_kind(LineKind::Script, passed.clone());
+        let script = script.map(with_break).collect::<String>() + &split.before;
+        let mut text = format!("{heading}\n\n");
+        if !settings.is_empty() {
+            text += &format!("```lesson\n{settings}```\n\n");
+        }
+        text += &format!("```zab\n{script}```\n\n{prose}\n\n{question}");
+        let stays = |it: &u32| lines.kind(*it) != LineKind::Script && !sets(*it, "button");
+        let mut left: Vec<u32> = Vec::new();
+        let mut is_in_block = false;
+        for line in passed.filter(stays) {
+            let is_fence = lines.kind(line) == LineKind::Fence;
+            let last = left.last().copied().unwrap_or(section.start);
+            if is_fence && is_in_block && lines.kind(last) == LineKind::Fence {
+                // Nothing is left in this block.
+                left.pop();
+            } else if !(lines.text(line).is_empty() && lines.text(last).is_empty()) {
+                left.push(line);
+            }
+            is_in_block ^= is_fence;
+        }
+        text.extend(left.into_iter().map(with_break));
+        text += &format!("{}\n", split.after);
+        lines.replace(section.start..split.line + 1, &text, selected)
+    }
+
+    /// Adds a block at the end of a section, with an empty line on both sides.
+    fn append(&self, section: &Range<u32>, block: &str, selected: Selected) -> Edit {
+        let is_filled = |line: &u32| !self.lines.text(*line).trim().is_empty();
+        let behind = section
+            .clone()
+            .rfind(is_filled)
+            .map_or(section.start, |it| it + 1);
+        let gap = if section.end < self.lines.all().end {
+            "\n"
+        } else {
+            ""
+        };
+        let text = format!("\n{block}{gap}");
+        self.lines.replace(behind..section.end, &text, selected)
+    }
+}
+
+/// A fact that holds after the last of these steps and at no moment since the first.
+fn first_true_at(run: &Played, steps: Range<u64>) -> Option<TrueFact> {
+    let mut facts = true_facts(&run.after(steps.end)?);
+    let just_before = run.after(steps.end - 1)?;
+    facts.retain(|it| !just_before.scene().holds(&it.claim));
+    let mut replay = run.after(steps.start)?;
+    for _ in steps {
+        facts.first()?;
+        facts.retain(|it| !replay.scene().holds(&it.claim));
+        replay.advance(1);
+    }
+    facts.into_iter().next()
+}

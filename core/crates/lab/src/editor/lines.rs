@@ -1,0 +1,213 @@
+//! A lesson's text as numbered lines, each with its part in the format, and changes to that text.
+
+use std::ops::Range;
+
+use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag};
+
+/// The part that a line has in a lesson.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum LineKind {
+    /// Prose, or nothing.
+    #[default]
+    Text,
+    /// The first `#` heading.
+    Title,
+    /// The heading of a chapter or of a task.
+    Chapter,
+    /// A heading with answers below it.
+    Question,
+    /// The first line of an answer.
+    Answer,
+    /// A line of the quote below an answer.
+    Reply,
+    /// The first or the last line of a code block.
+    Fence,
+    /// A line of a `zab` block.
+    Script,
+    /// A line of a `zab check` block.
+    Check,
+    /// A line of a `lesson` or `task` block.
+    Setting,
+    /// A line of any other code block.
+    Code,
+}
+
+/// The kind of each line of a text whose lines end in `\n`.
+pub fn line_kinds(text: &str) -> Vec<LineKind> {
+    Lines::of(text).kinds
+}
+
+/// One replacement, so that a single undo takes it back. A browser counts in UTF-16, and so do these ranges.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Edit {
+    /// What goes, in the text before the edit.
+    pub replaced: Range<u32>,
+    /// What comes in its place.
+    pub text: String,
+    /// What the author will want to type over, in the text after the edit.
+    pub selected: Range<u32>,
+}
+
+/// The line, from 1, of an offset in UTF-16.
+pub fn line_at_offset(text: &str, offset: u32) -> u32 {
+    let before = text.encode_utf16().take(offset as usize);
+    before.filter(|it| *it == u16::from(b'\n')).count() as u32 + 1
+}
+
+/// The offset in UTF-16 of the end of a line.
+pub fn end_of_line(text: &str, line: u32) -> u32 {
+    let lines = text.split('\n').take(line as usize);
+    let with_breaks: u32 = lines.map(|it| units(it) + 1).sum();
+    with_breaks.saturating_sub(1)
+}
+
+fn units(text: &str) -> u32 {
+    text.encode_utf16().count() as u32
+}
+
+/// Lines are counted from 1.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Lines {
+    texts: Vec<String>,
+    kinds: Vec<LineKind>,
+}
+
+impl Lines {
+    pub(super) fn of(text: &str) -> Self {
+        let texts: Vec<String> = text.split('\n').map(str::to_owned).collect();
+        let ends: Vec<usize> = text.match_indices('\n').map(|(at, _)| at).collect();
+        let index = |offset| ends.partition_point(|end| *end < offset);
+        let mut kinds = vec![LineKind::Text; texts.len()];
+        let options = Options::ENABLE_TABLES
+            | Options::ENABLE_TASKLISTS
+            | Options::ENABLE_YAML_STYLE_METADATA_BLOCKS;
+        let (mut depth, mut has_begun, mut minor_heading) = (0_usize, false, None);
+        let (mut block, mut is_in_question) = (None, false);
+        for (event, range) in Parser::new_ext(text, options).into_offset_iter() {
+            let (first, last) = (index(range.start), index(range.end.max(1) - 1));
+            let rows = first..=last.max(first);
+            match &event {
+                Event::Start(Tag::Heading { level, .. }) if depth == 0 => {
+                    (minor_heading, is_in_question) = (None, false);
+                    match *level as usize {
+                        1 if !has_begun => kinds[first] = LineKind::Title,
+                        1 | 2 => kinds[first] = LineKind::Chapter,
+                        _ => minor_heading = Some(first),
+                    }
+                    has_begun |= minor_heading.is_none();
+                }
+                Event::Start(Tag::CodeBlock(CodeBlockKind::Fenced(info))) if depth == 0 => {
+                    kinds[rows].fill(LineKind::Fence);
+                    block = Some(kind_in_block(info));
+                }
+                Event::Text(_) if let Some(kind) = block => kinds[rows].fill(kind),
+                Event::TaskListMarker(_) => {
+                    (kinds[first], is_in_question) = (LineKind::Answer, true);
+                    if let Some(heading) = minor_heading {
+                        kinds[heading] = LineKind::Question;
+                    }
+                }
+                Event::Start(Tag::BlockQuote(_)) if is_in_question => {
+                    let quoted = kinds[rows].iter_mut().filter(|it| **it == LineKind::Text);
+                    quoted.for_each(|it| *it = LineKind::Reply);
+                }
+                _ => {}
+            }
+            match event {
+                Event::Start(_) => depth += 1,
+                Event::End(_) => (depth, block) = (depth.saturating_sub(1), None),
+                _ => {}
+            }
+        }
+        Self { texts, kinds }
+    }
+
+    /// All line numbers.
+    pub(super) fn all(&self) -> Range<u32> {
+        1..self.texts.len() as u32 + 1
+    }
+
+    pub(super) fn text(&self, line: u32) -> &str {
+        let found = self.texts.get((line as usize).wrapping_sub(1));
+        found.map_or("", String::as_str)
+    }
+
+    pub(super) fn kind(&self, line: u32) -> LineKind {
+        let found = self.kinds.get((line as usize).wrapping_sub(1));
+        found.copied().unwrap_or_default()
+    }
+
+    /// Those of some lines that are of one kind.
+    pub(super) fn of_kind(
+        &self,
+        kind: LineKind,
+        among: Range<u32>,
+    ) -> impl DoubleEndedIterator<Item = u32> {
+        among.filter(move |it| self.kind(*it) == kind)
+    }
+
+    /// The chapter that a line belongs to, from its heading to the next one; or all that precedes the first.
+    pub(super) fn section(&self, line: u32) -> Range<u32> {
+        let all = self.all();
+        let start = self.of_kind(LineKind::Chapter, 1..line + 1).next_back();
+        let end = self.of_kind(LineKind::Chapter, line + 1..all.end).next();
+        start.unwrap_or(all.start)..end.unwrap_or(all.end)
+    }
+
+    /// The question that a line belongs to, from its heading to the next question or chapter.
+    pub(super) fn question(&self, line: u32) -> Option<Range<u32>> {
+        let section = self.section(line);
+        let mut before = self.of_kind(LineKind::Question, section.start..line + 1);
+        let mut after = self.of_kind(LineKind::Question, line + 1..section.end);
+        Some(before.next_back()?..after.next().unwrap_or(section.end))
+    }
+
+    /// The value of a setting, if the line sets that key.
+    pub(super) fn setting(&self, line: u32, key: &str) -> Option<&str> {
+        let (found, value) = self.text(line).split_once([':', '：'])?;
+        let is_it = self.kind(line) == LineKind::Setting && found.trim().eq_ignore_ascii_case(key);
+        is_it.then(|| value.trim())
+    }
+
+    /// Puts `text` in place of whole lines, or before a line if the range is empty. It ends in a line break.
+    pub(super) fn replace(&self, lines: Range<u32>, text: &str, wanted: Selected) -> Edit {
+        let offset = |line: u32| -> u32 { (1..line).map(|it| units(self.text(it)) + 1).sum() };
+        let end_of_text = offset(self.all().end) - 1;
+        let (start, end) = (offset(lines.start), offset(lines.end));
+        // The last line has no break behind it.
+        let text = match start > end_of_text {
+            true => format!("\n{text}"),
+            false => text.to_owned(),
+        };
+        let start = start.min(end_of_text);
+        let (found, len) = match wanted {
+            Selected::Words(words) => (text.find(words), units(words)),
+            Selected::Behind(words) => (text.rfind(words).map(|at| at + words.len()), 0),
+        };
+        let from = start + units(&text[..found.unwrap_or_default()]);
+        Edit {
+            replaced: start..end.min(end_of_text),
+            text,
+            selected: from..from + len,
+        }
+    }
+}
+
+/// Where the cursor is after an edit.
+#[derive(Clone, Copy, Debug)]
+pub(super) enum Selected<'a> {
+    /// On these words, where they first stand in the new text.
+    Words(&'a str),
+    /// Behind these, where they last stand in it.
+    Behind(&'a str),
+}
+
+fn kind_in_block(info: &str) -> LineKind {
+    let info = info.to_lowercase();
+    match info.split_whitespace().collect::<Vec<_>>()[..] {
+        ["zab"] => LineKind::Script,
+        ["zab", "check"] => LineKind::Check,
+        ["lesson" | "task"] => LineKind::Setting,
+        _ => LineKind::Code,
+    }
+}

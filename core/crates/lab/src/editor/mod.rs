@@ -1,0 +1,212 @@
+//! Writing a lesson in the page: what a draft's text means, and the edits that buttons make to it.
+//!
+//! ```text
+//!   text ──► read ──► work … work ──► playable() ──► Lab::preview
+//!            reader   its script runs  the draft, or what is left of it before an error
+//!                                 └──► check: its claims, also with other seeds ──► problems()
+//!
+//!   line of the cursor ◄──► Moment ──► facts; a new chapter, question or fact as an Edit
+//! ```
+//! The page owns the text. Nothing here changes it, and a change to prose alone plays nothing again.
+
+mod facts;
+mod from_run;
+mod insert;
+mod lines;
+mod moments;
+mod played;
+mod problems;
+#[cfg(test)]
+mod tests;
+
+use std::sync::Arc;
+
+use crate::lesson::{Lesson, LessonFiles, Problem};
+pub use facts::{Facts, TrueFact};
+use lines::Lines;
+pub use lines::{Edit, LineKind, end_of_line, line_at_offset, line_kinds};
+pub use moments::Moment;
+use played::Played;
+use problems::Verdict;
+use zablab_script::scenario::Program;
+use zablab_view::Lang;
+
+/// The lesson that a new draft begins with.
+pub const EXAMPLE: &str = include_str!("../../../../../static/examples/two-disks.md");
+
+/// Each attempt leaves out what failed in the one before. A text that needs more of them has no preview.
+const ATTEMPTS_MAX: usize = 12;
+/// A script with a line that fails is played twice: whole, and up to that line.
+const RUNS_KEPT: usize = 2;
+const STEM_CHARS_MAX: usize = 40;
+
+/// A lesson that is being written, as it was last read.
+#[derive(Clone, Debug, Default)]
+pub struct Draft {
+    title: String,
+    lines: Lines,
+    translated_lines: Lines,
+    lang: Lang,
+    /// What the reader says of the whole text, and the line at which its script cannot go on.
+    problems: Vec<Problem>,
+    playable: Option<Playable>,
+    ends_before: Option<u32>,
+    /// The newest is the last, and is that of `playable`.
+    runs: Vec<Played>,
+    verdict: Option<Verdict>,
+}
+
+#[derive(Clone, Debug)]
+struct Playable {
+    lesson: Arc<Lesson>,
+    /// Its lines have the numbers that they have in the draft.
+    program: Program,
+    lines: Lines,
+}
+
+impl LessonFiles {
+    /// The files as a text field holds them: without a byte order mark, and with `\n` between lines.
+    #[must_use]
+    pub fn normalized(&self) -> Self {
+        let plain = |text: &String| {
+            let text = text.trim_start_matches('\u{feff}');
+            text.replace("\r\n", "\n").replace('\r', "\n")
+        };
+        Self {
+            lesson: plain(&self.lesson),
+            translation: self.translation.as_ref().map(plain),
+        }
+    }
+
+    /// The words of the first `#` heading, also of a text that has errors.
+    pub fn title(&self) -> &str {
+        let mut lines = self.lesson.split('\n').zip(line_kinds(&self.lesson));
+        let title = lines.find(|(_, kind)| *kind == LineKind::Title);
+        title.map_or("", |(text, _)| text.trim_matches(['#', ' ']))
+    }
+}
+
+impl Draft {
+    /// Takes the text as it is now, see [`LessonFiles::normalized`]. [`Self::work`] must follow.
+    pub fn read(&mut self, files: LessonFiles) {
+        self.lines = Lines::of(&files.lesson);
+        self.translated_lines = Lines::of(files.translation.as_deref().unwrap_or_default());
+        self.ends_before = None;
+        let read = Lesson::read(files.clone());
+        self.problems = read
+            .as_ref()
+            .map_or_else(Vec::clone, |it| it.warnings().to_vec());
+        files.title().clone_into(&mut self.title);
+        self.salvage(files, read);
+        let original = self.playable.as_ref().and_then(|it| it.lesson.files());
+        let alone = original.map(|it| LessonFiles {
+            lesson: it.lesson.clone(),
+            translation: None,
+        });
+        let lang = alone.and_then(|it| Lesson::read(it).ok()?.lang());
+        self.lang = lang.unwrap_or(self.lang);
+    }
+
+    /// Plays a few hundred steps of the script. True while there is more to do.
+    pub fn work(&mut self) -> bool {
+        let (Some(playable), Some(run)) = (&self.playable, self.runs.last_mut()) else {
+            return false;
+        };
+        if run.is_working() {
+            run.play_slice();
+            return true;
+        }
+        let Some(what) = run.failure() else {
+            return false;
+        };
+        let failed = Problem {
+            in_translation: false,
+            line: playable.program.lines[run.last_line()].at.line,
+            is_error: true,
+            what,
+        };
+        self.problems.push(failed.clone());
+        let files = playable.lesson.files().cloned().unwrap_or_default();
+        self.salvage(files, Err(vec![failed]));
+        true
+    }
+
+    /// Is there more for [`Self::work`] to do?
+    pub fn is_working(&self) -> bool {
+        self.run()
+            .is_some_and(|(_, run)| run.is_working() || run.failure().is_some())
+    }
+
+    /// Makes a lesson of as much of the files as can be read, and begins to play it.
+    fn salvage(&mut self, mut files: LessonFiles, mut read: Result<Lesson, Vec<Problem>>) {
+        for _ in 0..ATTEMPTS_MAX {
+            let Err(problems) = &read else {
+                break;
+            };
+            let (left, cut) = problems::without_errors(&files, problems);
+            if left == files {
+                break;
+            }
+            (files, self.ends_before) = (left, cut.or(self.ends_before));
+            read = Lesson::read(files.clone());
+        }
+        self.playable = read.ok().and_then(|lesson| {
+            Some(Playable {
+                program: lesson.program().ok()?,
+                lesson: Arc::new(lesson),
+                lines: Lines::of(&files.lesson),
+            })
+        });
+        let Some(Playable { program, .. }) = &self.playable else {
+            return;
+        };
+        let known = self.runs.iter().position(|it| it.is_of(program));
+        let run = known.map_or_else(|| Played::begin(program.clone()), |at| self.runs.remove(at));
+        self.runs.push(run);
+        self.runs.drain(..self.runs.len().saturating_sub(RUNS_KEPT));
+    }
+
+    /// The names under which the lesson and its translation are saved. They are made of the title, up to its colon.
+    pub fn file_names(&self) -> [String; 2] {
+        let title = self
+            .title
+            .split([':', '：'])
+            .next()
+            .unwrap_or_default()
+            .to_lowercase();
+        let words = title.split(|it: char| !it.is_alphanumeric());
+        let words: Vec<&str> = words.filter(|it| !it.is_empty()).collect();
+        let stem: String = words.join("-").chars().take(STEM_CHARS_MAX).collect();
+        let stem = if stem.is_empty() {
+            "lesson"
+        } else {
+            stem.trim_end_matches('-')
+        };
+        let other = self.lang.other().pick("en", "zh");
+        [format!("{stem}.md"), format!("{stem}.{other}.md")]
+    }
+
+    /// The language of the lesson itself. Its translation is in the other one.
+    pub const fn lang(&self) -> Lang {
+        self.lang
+    }
+
+    /// What the preview shows: the draft without its faulty questions, up to the first error in its script.
+    pub fn playable(&self) -> Option<&Arc<Lesson>> {
+        self.playable.as_ref().map(|it| &it.lesson)
+    }
+
+    /// The line of that error.
+    pub const fn ends_before(&self) -> Option<u32> {
+        self.ends_before
+    }
+
+    /// Is the run longer than what the editor checks?
+    pub fn is_cut_short(&self) -> bool {
+        self.run().is_some_and(|(_, run)| run.is_cut_short())
+    }
+
+    fn run(&self) -> Option<(&Playable, &Played)> {
+        self.playable.as_ref().zip(self.runs.last())
+    }
+}

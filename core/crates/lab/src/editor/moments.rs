@@ -1,0 +1,217 @@
+//! Which moment of the run belongs to a line of the draft, and the other way round; and the lab as the preview.
+
+use std::ops::Range;
+use std::sync::Arc;
+
+use super::Draft;
+use super::lines::{LineKind, Lines};
+use crate::lesson::Lesson;
+use crate::share_link::Arrival;
+use crate::{Action, Anchor, Given, Lab};
+use zablab_script::scenario::ast::Line;
+use zablab_script::scenario::{self, Images};
+
+/// What the preview shows.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Moment {
+    /// The stop of this id. Its question, if it has one, is open.
+    Chapter(String),
+    /// The same after the answer of this index was given.
+    Reply(String, usize),
+    /// So many steps have happened, on the way to a chapter.
+    Step(u64),
+}
+
+impl Moment {
+    pub(super) fn chapter(&self) -> Option<&str> {
+        match self {
+            Self::Chapter(id) | Self::Reply(id, _) => Some(id),
+            Self::Step(_) => None,
+        }
+    }
+
+    fn anchor(&self) -> Anchor {
+        match self {
+            Self::Chapter(id) | Self::Reply(id, _) => Anchor::Beat(id.clone()),
+            Self::Step(steps) => Anchor::Step(*steps),
+        }
+    }
+}
+
+/// A `beat` of the script. The reader writes one on the line of a chapter's heading for each of its questions.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Stop<'a> {
+    pub(super) id: &'a str,
+    pub(super) line: u32,
+    /// Unknown beyond what the editor plays.
+    pub(super) step: Option<u64>,
+}
+
+impl Draft {
+    pub(super) fn program_lines(&self) -> impl DoubleEndedIterator<Item = (usize, &Line)> {
+        let lines = self.playable.as_ref().map(|it| &it.program.lines[..]);
+        lines.unwrap_or_default().iter().enumerate()
+    }
+
+    pub(super) fn stops(&self) -> impl DoubleEndedIterator<Item = Stop<'_>> {
+        self.program_lines()
+            .filter_map(|(index, it)| match &it.action {
+                scenario::Action::Beat(id) => Some(Stop {
+                    id,
+                    line: it.at.line,
+                    step: self.steps_of(index).map(|it| it.start),
+                }),
+                _ => None,
+            })
+    }
+
+    /// The steps before a line of the program, and after it.
+    pub(super) fn steps_of(&self, index: usize) -> Option<Range<u64>> {
+        let (start, end) = self.run()?.1.span(index)?;
+        Some(start.step..end.step)
+    }
+
+    pub(super) fn step_of(&self, moment: &Moment) -> Option<u64> {
+        match moment {
+            Moment::Step(steps) => Some(*steps),
+            _ => {
+                self.stops()
+                    .find(|it| moment.chapter() == Some(it.id))?
+                    .step
+            }
+        }
+    }
+
+    /// The stops at the end of a section.
+    pub(super) fn stops_of(&self, section: Range<u32>) -> impl Iterator<Item = Stop<'_>> {
+        let is_of_heading = |it: &Stop| self.lines.kind(it.line) != LineKind::Script;
+        (self.stops().filter(is_of_heading)).filter(move |it| section.contains(&it.line))
+    }
+
+    /// The moment to show while the cursor is on a line: that behind a command, or else the end of its chapter.
+    pub fn moment_at(&self, line: u32, in_translation: bool) -> Option<Moment> {
+        let lines = &self.playable.as_ref()?.lines;
+        let line = match in_translation {
+            true => counterpart(line, &self.translated_lines, &self.lines),
+            false => line,
+        };
+        let section = lines.section(line);
+        let questions = lines.of_kind(LineKind::Question, section.start..line + 1);
+        let of_section = self.stops_of(section.clone());
+        let Some(stop) = of_section.take(questions.count().max(1)).last() else {
+            let before = self.stops().rfind(|it| it.line <= line);
+            let nearest = before.or_else(|| self.stops().next())?;
+            return Some(Moment::Chapter(nearest.id.to_owned()));
+        };
+        let is_watched = lines.kind(section.start) == LineKind::Chapter;
+        let id = stop.id.to_owned();
+        Some(match lines.kind(line) {
+            LineKind::Script if is_watched => {
+                let is_done = |at: u32| (section.start + 1..=line).contains(&at);
+                let last = self.program_lines().rfind(|(_, it)| {
+                    is_done(it.at.line) && lines.kind(it.at.line) == LineKind::Script
+                });
+                let steps = last.and_then(|(index, _)| self.steps_of(index));
+                let on_the_way = steps.filter(|it| Some(it.end) != stop.step);
+                on_the_way.map_or(Moment::Chapter(id), |it| Moment::Step(it.end))
+            }
+            LineKind::Reply if let Some(question) = lines.question(line) => {
+                let answers = lines.of_kind(LineKind::Answer, question.start..line);
+                Moment::Reply(id, answers.count().saturating_sub(1))
+            }
+            _ => Moment::Chapter(id),
+        })
+    }
+
+    /// The line that says what is shown at a moment: a text, a question, a reply, or the command that is under way.
+    pub fn line_of(&self, moment: &Moment, in_translation: bool) -> Option<u32> {
+        let line = self.line_in_lesson(moment)?;
+        Some(match in_translation {
+            true => counterpart(line, &self.lines, &self.translated_lines),
+            false => line,
+        })
+    }
+
+    fn line_in_lesson(&self, moment: &Moment) -> Option<u32> {
+        let lines = &self.playable.as_ref()?.lines;
+        let Some(id) = moment.chapter() else {
+            let step = self.step_of(moment)?;
+            let reaches = |index| self.steps_of(index).is_some_and(|it| it.end >= step);
+            let (_, line) = self.program_lines().find(|(index, _)| reaches(*index))?;
+            return Some(line.at.line);
+        };
+        let stop = self.stops().find(|it| it.id == id)?;
+        let section = lines.section(stop.line);
+        let Some(nth) = self.stops_of(section.clone()).position(|it| it.id == id) else {
+            return Some(stop.line);
+        };
+        let Some(question) = lines.of_kind(LineKind::Question, section.clone()).nth(nth) else {
+            let mut prose = lines.of_kind(LineKind::Text, section);
+            let first = prose.find(|it| *it > stop.line && !lines.text(*it).trim().is_empty());
+            return first.or(Some(stop.line));
+        };
+        let Moment::Reply(_, given) = moment else {
+            return Some(question);
+        };
+        let mut answers = lines.of_kind(LineKind::Answer, question..section.end);
+        let answer = answers.nth(*given)?;
+        Some(answer + u32::from(lines.kind(answer + 1) == LineKind::Reply))
+    }
+}
+
+/// The line of the other file that has the same place among headings, answers and replies.
+fn counterpart(line: u32, from: &Lines, to: &Lines) -> u32 {
+    fn landmarks(lines: &Lines) -> impl Iterator<Item = u32> {
+        let kinds = [LineKind::Chapter, LineKind::Question, LineKind::Answer];
+        lines
+            .all()
+            .filter(move |it| kinds.contains(&lines.kind(*it)))
+    }
+    let passed = landmarks(from).take_while(|it| *it <= line).count();
+    let found = landmarks(to).take(passed).last().unwrap_or(1);
+    let both_reply = [from.kind(line), to.kind(found + 1)] == [LineKind::Reply; 2];
+    found + u32::from(both_reply)
+}
+
+impl Lab {
+    /// Shows a lesson at a moment. Its script runs again, as work, only if it is not that of the run.
+    pub fn preview(&mut self, lesson: &Arc<Lesson>, moment: &Moment) {
+        let anchor = moment.anchor().to_string();
+        let main = self.run.branches()[0].whole();
+        if self.run.branches().len() > 1 || main.source.as_deref() != Some(lesson.script()) {
+            self.dispatch(Action::Pause);
+            self.given.clear();
+            let arrival = Some(Arrival::Named(anchor));
+            return self.load(
+                lesson.script(),
+                Images::new(),
+                Some(lesson.clone()),
+                arrival,
+            );
+        }
+        // The stage has looked ahead as far as the questions allowed, which are all open again.
+        (self.job, self.staging, self.playing) = (None, None, false);
+        if self.lesson() != Some(lesson) {
+            self.set_lesson(Some(lesson.clone()));
+            self.run.next_edition();
+        }
+        self.given.clear();
+        self.chapters_turned = 0;
+        self.hold_back();
+        self.dispatch(Action::Go(anchor));
+        if let Moment::Reply(_, answer) = moment {
+            self.dispatch(Action::Give(Given::Answer(*answer)));
+        }
+    }
+
+    /// The moment that is shown; none in a run of the reader's own.
+    pub fn previewed(&self) -> Option<Moment> {
+        let told = Some(self.telling()).filter(|it| !it.own)?;
+        let chapter = told.chapters.get(told.number.wrapping_sub(1));
+        Some(match (chapter.filter(|_| told.here), told.answer) {
+            (Some(it), Some((answer, _))) => Moment::Reply(it.id.clone(), answer),
+            (Some(it), None) => Moment::Chapter(it.id.clone()),
+            (None, _) => Moment::Step(self.run.at()),
+        })
+    }
+}

@@ -1,0 +1,163 @@
+//! A draft's script, played in slices: at which step each line begins, and the world at any step.
+
+use std::sync::Arc;
+
+use zablab_script::scenario::ast::Line;
+use zablab_script::scenario::book::Book;
+use zablab_script::scenario::claim::Scene;
+use zablab_script::scenario::{Options, Program, Progress, Runner, Witness};
+use zablab_sim::history::Timeline;
+use zablab_sim::protocol::Effect;
+use zablab_sim::world::{Outcome, Step};
+use zablab_store::base::{Instant, Text};
+
+/// The editor plays and checks no more steps than these. The preview itself has no such limit.
+pub(super) const STEPS_MAX: u64 = 42_000;
+/// A slice of work, and the most that is played again to look at a step.
+const SLICE: u64 = 400;
+
+/// A place in a run. Time can pass without a step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Place {
+    pub(super) step: u64,
+    pub(super) now: Instant,
+}
+
+#[derive(Clone, Debug)]
+pub(super) struct Played {
+    /// The run after 0, [`SLICE`], twice as many, … steps. The last one is where the work has got to.
+    checkpoints: Vec<Replay>,
+    /// Where each line of the program begins, as far as it was played.
+    beginnings: Vec<Place>,
+    progress: Progress,
+}
+
+/// A run that can be asked what holds in it.
+#[derive(Clone, Debug)]
+pub(super) struct Replay {
+    runner: Runner,
+    notes: Notes,
+}
+
+#[derive(Clone, Debug, Default)]
+struct Notes {
+    book: Book,
+    steps: u64,
+    /// The znodes that were written last, the newest first.
+    paths: Vec<String>,
+    /// The lines that have begun in this slice.
+    beginnings: Vec<Place>,
+}
+
+impl Witness for Notes {
+    fn line(&mut self, now: Instant, _: &Line) {
+        let step = self.steps;
+        self.beginnings.push(Place { step, now });
+    }
+
+    fn step(&mut self, step: &Step, timeline: &Timeline) {
+        const PATHS_MAX: usize = 3;
+        self.steps = timeline.len();
+        self.book.note(step);
+        for outcome in &step.outcomes {
+            if let Outcome::Effect(Effect::Propose(record)) = outcome
+                && let Some(path) = record.txn.body.path()
+            {
+                self.paths.retain(|it| it != path);
+                self.paths.insert(0, path.to_owned());
+                self.paths.truncate(PATHS_MAX);
+            }
+        }
+    }
+}
+
+impl Replay {
+    pub(super) fn advance(&mut self, steps: u64) -> Progress {
+        self.runner.advance_with(steps, &mut self.notes)
+    }
+
+    pub(super) fn scene(&self) -> Scene<'_> {
+        Scene {
+            world: self.runner.world(),
+            monitor: self.runner.timeline().monitor(),
+            book: &self.notes.book,
+        }
+    }
+
+    pub(super) fn paths(&self) -> &[String] {
+        &self.notes.paths
+    }
+
+    pub(super) fn place(&self) -> Place {
+        let timeline = self.runner.timeline();
+        Place {
+            step: timeline.len(),
+            now: timeline.now(),
+        }
+    }
+}
+
+impl Played {
+    pub(super) fn begin(program: Program) -> Self {
+        let runner = Runner::new(Arc::new(program), Options::default()).without_causes();
+        let notes = Notes::default();
+        Self {
+            checkpoints: vec![Replay { runner, notes }],
+            beginnings: Vec::new(),
+            progress: Progress::More,
+        }
+    }
+
+    fn head(&self) -> &Replay {
+        &self.checkpoints[self.checkpoints.len() - 1]
+    }
+
+    pub(super) fn is_of(&self, program: &Program) -> bool {
+        self.head().runner.program() == program
+    }
+
+    pub(super) fn is_working(&self) -> bool {
+        self.progress == Progress::More && !self.is_cut_short()
+    }
+
+    pub(super) fn is_cut_short(&self) -> bool {
+        self.progress == Progress::More && self.head().place().step >= STEPS_MAX
+    }
+
+    pub(super) fn play_slice(&mut self) {
+        let mut head = self.head().clone();
+        self.progress = head.advance(SLICE);
+        self.beginnings.append(&mut head.notes.beginnings);
+        self.checkpoints.push(head);
+    }
+
+    /// The index in the program of the line that was played last.
+    pub(super) fn last_line(&self) -> usize {
+        self.beginnings.len().saturating_sub(1)
+    }
+
+    /// Why that line cannot be carried out.
+    pub(super) fn failure(&self) -> Option<Text> {
+        match &self.progress {
+            Progress::Failed(error) => Some(error.problem.text()),
+            _ => None,
+        }
+    }
+
+    /// Where the line of that index in the program begins and ends.
+    pub(super) fn span(&self, index: usize) -> Option<(Place, Place)> {
+        let last = (self.progress == Progress::Finished).then(|| self.head().place());
+        let end = self.beginnings.get(index + 1).copied().or(last);
+        Some((*self.beginnings.get(index)?, end?))
+    }
+
+    /// The run right after so many steps, before any further time has passed.
+    pub(super) fn after(&self, steps: u64) -> Option<Replay> {
+        let reached = self.checkpoints.get((steps / SLICE) as usize);
+        let mut replay = reached
+            .filter(|_| steps <= self.head().place().step)?
+            .clone();
+        replay.advance(steps.checked_sub(replay.place().step)?);
+        Some(replay)
+    }
+}
