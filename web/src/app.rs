@@ -9,6 +9,7 @@
 
 mod bundled_lesson;
 mod deferred_render;
+mod editing;
 mod framed;
 mod keyboard;
 mod looks;
@@ -38,6 +39,7 @@ use self::time::Time;
 use crate::bench::Definitions;
 use crate::bundled;
 use crate::desk::{Desk, Layout, window_size};
+use crate::editor::Request;
 use crate::figure::Figures;
 use crate::gallery::note_done;
 use crate::host::{self, Asked};
@@ -105,6 +107,8 @@ pub enum Msg {
     Brought,
     /// The page that shows this one in a frame asks for something.
     Host(Asked),
+    /// The editor is to open, or asks for something.
+    Editor(Request),
     /// Something in the story.
     Tell(Tell),
 }
@@ -125,6 +129,7 @@ pub struct App {
     room: Room,
     looks: Looks,
     story: StoryState,
+    editing: Option<editing::Editing>,
     lesson: TeachersLesson,
     /// What the page that shows this one in a frame was told.
     host: RefCell<host::Told>,
@@ -211,6 +216,7 @@ struct Callbacks {
     take_lesson: Callback<Picked>,
     brought: Callback<()>,
     fetched: Callback<(String, bool)>,
+    editor: Callback<Request>,
     tell: Callback<Tell>,
 }
 
@@ -231,6 +237,7 @@ impl Callbacks {
             take_lesson: link.callback(Msg::TakeLesson),
             brought: link.callback(|()| Msg::Brought),
             fetched: link.callback(|(id, has_come)| Msg::Fetched(id, has_come)),
+            editor: link.callback(Msg::Editor),
             tell: link.callback(Msg::Tell),
         }
     }
@@ -276,6 +283,7 @@ impl Component for App {
             lab,
             room: Room::measure(place.ui),
             looks: Looks::default(),
+            editing: None,
             story: StoryState::remembered(),
             lesson: TeachersLesson::default(),
             host: RefCell::default(),
@@ -303,6 +311,7 @@ impl Component for App {
         if app.lesson.home.is_some() {
             app.finish_first_work();
         }
+        app.resume_editing();
         app
     }
 
@@ -325,6 +334,7 @@ impl Component for App {
             Msg::Inspect(target) => self.inspect(target),
             Msg::Show(panel) => self.looks.panel = panel,
             Msg::Tell(tell) => return self.tell(tell),
+            Msg::Editor(request) => self.obey_editor(request),
             Msg::Lang => {
                 self.place.lang = self.place.lang.other();
                 place::remember("lang", self.place.lang.tag());
@@ -348,6 +358,7 @@ impl Component for App {
             Msg::Go => self.notes.summons += 1,
             Msg::Key(event) => return self.key(ctx, &event),
             Msg::Moved => {
+                self.close_editor();
                 self.notes.complaints.clear();
                 let scenario = self.lab.borrow().scenario();
                 // Following the address may rewrite it.
@@ -416,6 +427,7 @@ impl Component for App {
             width: self.room.width,
             still: is_still(),
             asks: lab.is_asking(),
+            editor: self.editor_entry(&lab),
             act: self.callbacks.act.clone(),
             selected: self.looks.selected,
             select: self.callbacks.select.clone(),
@@ -425,7 +437,7 @@ impl Component for App {
             lesson: self.lesson.context(&lab),
         };
         let inside = match self.place.ui {
-            Ui::Story | Ui::Present | Ui::Embed => self.tale(&lab, &frame),
+            Ui::Story | Ui::Present | Ui::Embed => self.in_editor(&desk, self.tale(&lab, &frame)),
             Ui::Full | Ui::Min => self.workbench(&desk, &lab, &frame),
         };
         html! {

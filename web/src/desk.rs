@@ -55,6 +55,8 @@ pub(crate) struct Desk {
     pub(crate) still: bool,
     /// A question waits for its answer: nothing may tell how the run ends.
     pub(crate) asks: bool,
+    /// The way into the editor, where the page has one.
+    pub(crate) editor: Option<crate::editor::Entry>,
     /// Actions for the lab.
     pub(crate) act: Callback<Action>,
     /// The server that the actions are about.

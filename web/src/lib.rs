@@ -24,6 +24,7 @@
 //! own_files  the served files that go into it     stage      the picture of a story, mounted
 //! figure     that picture as a file, or on paper   lesson_source  a teacher's lesson comes in
 //! bundled    our own lessons come in
+//! editor     a lesson's text beside its preview
 //! ```
 
 #[macro_use]
@@ -37,6 +38,7 @@ mod bench;
 mod bundled;
 mod desk;
 mod download;
+mod editor;
 mod figure;
 mod focus;
 mod gallery;

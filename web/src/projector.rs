@@ -42,6 +42,18 @@ pub(crate) fn set_up() {
     }
 }
 
+/// Adds a style sheet that came with the code. Unlike a `<style>`, it is allowed by a strict content security policy.
+pub(crate) fn adopt(css: &str) -> Result<(), JsValue> {
+    let sheet = Sheet::new()?;
+    match SCALE.get() > 1.0 {
+        true => sheet.replace(&resized(css))?,
+        false => sheet.replace(css)?,
+    }
+    let (document, key) = (gloo_utils::document(), "adoptedStyleSheets".into());
+    let all = Array::from(&Reflect::get(&document, &key)?).concat(&Array::of1(&sheet));
+    Reflect::set(&document, &key, &all).map(drop)
+}
+
 /// A length on the screen in pixels of the layout.
 pub(crate) fn own(pixels: f64) -> f64 {
     pixels / SCALE.get()

@@ -5,6 +5,7 @@ use zablab_view::Text;
 use zablab_view::frame::Lamp;
 
 use crate::desk::{Layout, use_desk};
+use crate::editor::edit_button;
 use crate::gallery::Gallery;
 use crate::help::Help;
 use crate::icon::{Icon, icon_button};
@@ -52,6 +53,7 @@ pub(crate) fn Top(props: &Props) -> Html {
             <div class="tools">
                 if roomy {
                     { tool(Icon::Disks, desk.word(Word::OpenDisks), "files", props.on_files.clone()) }
+                    { edit_button(&desk, false) }
                     <Share title={props.title.clone()} lab={props.lab.clone()} />
                 }
                 <button type="button" class="tool" onclick={props.on_lang.clone()} lang={desk.lang.other().tag()}

@@ -8,6 +8,7 @@ mod console;
 mod course;
 mod disk_pane;
 mod disks;
+mod editor;
 mod examples;
 mod faults;
 mod figure;

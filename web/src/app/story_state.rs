@@ -147,8 +147,8 @@ impl App {
     /// Does what a reader of the story asks. True when something else is to be drawn.
     pub(super) fn tell(&mut self, tell: Tell) -> bool {
         let grows = matches!(tell, Tell::More | Tell::Less | Tell::View(_));
-        if grows && self.place.ui == Ui::Embed {
-            // A host has chosen what stands in its frame; no key changes it.
+        if grows && (self.place.ui == Ui::Embed || self.editing.is_some()) {
+            // A host has chosen what stands in its frame, and so has the editor; no key changes it.
             return false;
         }
         if grows && !self.story.grows.replace(false) {
@@ -259,6 +259,7 @@ impl App {
         } else {
             Size::of(self.room.width, self.room.height)
         };
+        let (size, lang) = self.preview_looks().unwrap_or((size, lang));
         // The smallest frame has room for one run only.
         let beside = lab.beside().filter(|_| size != Size::Card);
         let pictures = story::pictures(
@@ -282,7 +283,8 @@ impl App {
             };
         }
         // Two runs side by side leave no room for the timeline.
-        let shows_timeline = (!embedded && beside.is_none()).then_some(self.story.timeline);
+        let shows_timeline = (!embedded && beside.is_none() && self.editing.is_none())
+            .then_some(self.story.timeline);
         let timeline = (shows_timeline == Some(true)).then(|| self.panel(Panel::Time, lab, frame));
         let whole = embedded.then(|| {
             let wanted = Wanted {
@@ -294,7 +296,7 @@ impl App {
         let footer = html! { <Stops told={told.clone()} is_lesson={told.lesson || lab.lesson_files().is_some()} timeline={shows_timeline} home={embedded.then_some(self.story.moved)} tell={tell.clone()} /> };
         html! {
             <div class={classes!(class, embedded.then_some("reader"))} ref={self.root.clone()}>
-                if !embedded { <Top scenario={lab.scenario()} {size} help={self.notes.help} title={told.title.clone()} lab={LabHandle::new(&self.lab, |_| ())}
+                if !embedded && self.editing.is_none() { <Top scenario={lab.scenario()} {size} help={self.notes.help} title={told.title.clone()} lab={LabHandle::new(&self.lab, |_| ())}
                     on_lang={self.callbacks.lang.clone()} on_theme={self.callbacks.theme.clone()}
                     on_present={tell.reform(|_: MouseEvent| Tell::View(Ui::Present))} /> }
                 <Story {told} {size} {chosen} {playing} {tell} {pictures} {timeline} {footer} {whole} />

@@ -36,6 +36,7 @@ pub(super) fn LessonFile(props: &Props) -> Html {
             <input ref={&field} class="hide" type="file" multiple=true accept=".md,.markdown,.txt" {onchange}
                 aria-label={Word::OpenFile.get(lang)} tabindex="-1" data-kind="field" data-id="lesson" />
             <button type="button" class="btn" onclick={pressing(&field)} data-kind="gallery" data-id="lesson">{ Word::OpenFile.get(lang) }</button>
+            <crate::editor::WriteButtons />
         </section>
     }
 }

@@ -170,7 +170,7 @@ pub(crate) async fn from_files(mut picked: Vec<(String, File)>) -> Outcome {
 }
 
 /// The shorter name comes first.
-fn is_one_lesson(names: &[&str]) -> bool {
+pub(crate) fn is_one_lesson(names: &[&str]) -> bool {
     match names {
         [_] => true,
         [lesson, translation] => {
@@ -182,7 +182,7 @@ fn is_one_lesson(names: &[&str]) -> bool {
     }
 }
 
-async fn bytes(file: &File) -> Result<Vec<u8>, Text> {
+pub(crate) async fn bytes(file: &File) -> Result<Vec<u8>, Text> {
     let unreadable = |_| {
         text!(
             "The browser cannot read this file. Choose it again.",

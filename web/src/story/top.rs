@@ -6,6 +6,7 @@ use zablab_view::Text;
 use super::Size;
 use super::story_words::Word;
 use crate::desk::use_desk;
+use crate::editor::edit_button;
 use crate::gallery::Gallery;
 use crate::help::Help;
 use crate::icon::{Icon, icon_button};
@@ -39,6 +40,7 @@ pub(crate) fn Top(props: &Props) -> Html {
             <span class="tag">{ Word::Tag.get(desk.lang) }</span>
             <div class="tools">
                 <Gallery scenario={props.scenario.clone()} label={Word::AllLessons.get(desk.lang)} />
+                if !matches!(props.size, Size::Frame | Size::Phone) { { edit_button(&desk, true) } }
                 <Share title={props.title.clone()} lab={props.lab.clone()} />
                 <button type="button" class="tool" onclick={props.on_lang.clone()} lang={desk.lang.other().tag()}
                     data-kind="tool" data-id="lang">{ desk.word(Page::OtherLanguage) }</button>

@@ -1,0 +1,121 @@
+//! The sheet with all drafts, and the ways to a new one.
+
+use js_sys::Date;
+use wasm_bindgen::JsValue;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+use zablab_lab::lesson::{LessonFiles, text_of};
+use zablab_view::{Lang, Text};
+
+use super::storage::{self, Stored};
+use super::words::{self, Word};
+use super::{confirms, example};
+use crate::desk::use_desk;
+use crate::icon::{Icon, icon_button};
+use crate::lesson_source;
+use crate::panels::pressing;
+use crate::sheet::{self, Sheet, use_sheet};
+use crate::upload::Picked;
+
+/// Properties of [`Drafts`].
+#[derive(PartialEq, Properties)]
+pub(super) struct Props {
+    /// The sheet opens whenever this becomes another number than 0.
+    pub(super) calls: u32,
+    /// The key of the draft that is open.
+    pub(super) open: String,
+    /// Why the last files did not open.
+    pub(super) refusal: Option<Text>,
+    pub(super) on_open: Callback<Stored>,
+    pub(super) on_files: Callback<Picked>,
+}
+
+/// The sheet.
+#[component]
+pub(super) fn Drafts(props: &Props) -> Html {
+    let lang = use_desk().lang;
+    let (node, field, redraw) = (use_sheet(props.calls), use_node_ref(), use_force_update());
+    let on_open = callback!([node, props.on_open], move |stored| {
+        sheet::close(&node);
+        on_open.emit(stored);
+    });
+    let onchange = callback!([node, props.on_files], move |event: Event| {
+        let field: HtmlInputElement = event.target_unchecked_into();
+        sheet::close(&node);
+        on_files.emit(Picked::listed(field.files().as_ref()));
+        field.set_value("");
+    });
+    let row = |stored: Stored| {
+        let title = title(&stored.files, lang).to_owned();
+        let key = stored.key.clone();
+        let on_delete = callback!([title, key, redraw], move |_: MouseEvent| {
+            if confirms(&words::really_delete(lang, &title)) {
+                storage::delete(&key);
+                redraw.force_update();
+                crate::focus::focus_on("[data-kind=editor][data-id=new]");
+            }
+        });
+        let saved =
+            Date::new(&stored.saved_ms.into()).to_locale_string(lang.tag(), &JsValue::UNDEFINED);
+        let is_open = key == props.open;
+        let when = if is_open {
+            Word::IsOpen.get(lang).to_owned()
+        } else {
+            saved.into()
+        };
+        html! {
+            <li key={&*key}>
+                <button type="button" onclick={on_open.reform(move |_| stored.clone())} data-kind="draft" data-id={key.clone()}>
+                    <b>{ &title }</b><small>{ when }</small></button>
+                if !is_open {
+                    { icon_button("tool i", Icon::Trash.html(), format!("{}: {title}", Word::Delete.get(lang)), "delete-draft", key.clone(), on_delete) }
+                }
+            </li>
+        }
+    };
+    html! {
+        <Sheet node={node.clone()} id="drafts" title={Word::Drafts.get(lang)}>
+            if props.calls > 0 {
+                <div class="drafts-inside">
+                    if let Some(refusal) = &props.refusal { <p class="editor-note" role="alert">{ refusal.get(lang) }</p> }
+                    <p>
+                        <button type="button" class="btn" onclick={on_open.reform(|_| Stored::of(&example()))} data-kind="editor" data-id="new">
+                            { Icon::Plus.html() }{ Word::NewLesson.get(lang) }</button>
+                        <button type="button" class="btn" onclick={pressing(&field)} data-kind="editor" data-id="open">{ Word::OpenFile.get(lang) }</button>
+                        <input ref={&field} class="hide" type="file" multiple=true accept=".md,.markdown,.txt" {onchange}
+                            aria-label={Word::OpenFile.get(lang)} tabindex="-1" data-kind="field" data-id="draft" />
+                    </p>
+                    <ul>{ for storage::all().into_iter().map(row) }</ul>
+                    <small>{ Word::AboutDrafts.get(lang) }</small>
+                </div>
+            }
+        </Sheet>
+    }
+}
+
+fn title(files: &LessonFiles, lang: Lang) -> &str {
+    let title = Some(files.title()).filter(|it| !it.is_empty());
+    title.unwrap_or(Word::Untitled.get(lang))
+}
+
+/// The text of a lesson's files, whatever errors it has.
+pub(super) async fn read(picked: Picked) -> Result<LessonFiles, Text> {
+    let mut picked = picked.plain_files().await;
+    picked.sort_by_key(|(name, _)| name.len());
+    let names: Vec<&str> = picked.iter().map(|(name, _)| &**name).collect();
+    if !lesson_source::is_one_lesson(&names) {
+        return Err(text!(
+            "Choose one lesson: NAME.md alone, or together with its translation NAME.zh.md.",
+            "请只选一课：单独的 NAME.md，或者连同它的译文 NAME.zh.md。"
+        ));
+    }
+    let mut texts = Vec::new();
+    for (_, file) in &picked {
+        texts.push(text_of(&lesson_source::bytes(file).await?)?);
+    }
+    let mut texts = texts.into_iter();
+    Ok(LessonFiles {
+        lesson: texts.next().unwrap_or_default(),
+        translation: texts.next(),
+    })
+}

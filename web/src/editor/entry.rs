@@ -1,0 +1,59 @@
+//! The buttons that lead into the editor.
+
+use yew::prelude::*;
+
+use super::words::Word;
+use super::{Request, Start, storage};
+use crate::desk::{Desk, use_desk};
+use crate::icon::{Icon, icon_button};
+
+/// What a page that has the editor offers.
+#[derive(Clone, PartialEq)]
+pub(crate) struct Entry {
+    pub(crate) ask: Callback<Request>,
+    /// What is shown is a lesson as its author wrote it, and not a run of the reader's own.
+    pub(crate) is_copy: bool,
+}
+
+impl Entry {
+    fn word(&self) -> Word {
+        if self.is_copy {
+            Word::EditCopy
+        } else {
+            Word::MakeLesson
+        }
+    }
+}
+
+/// The button of a top bar, with its words if the bar has room for them.
+pub(crate) fn edit_button(desk: &Desk, has_words: bool) -> Html {
+    let Some(entry) = &desk.editor else {
+        return Html::default();
+    };
+    let name = entry.word().get(desk.lang);
+    let onclick = entry.ask.reform(|_| Request::Open(Start::Shown));
+    match has_words {
+        true => {
+            html! { <button type="button" class="tool" {onclick} data-kind="tool" data-id="edit">{ name }</button> }
+        }
+        false => icon_button("tool i", Icon::Write.html(), name, "tool", "edit", onclick),
+    }
+}
+
+/// The buttons in the list of lessons.
+#[component]
+pub(crate) fn WriteButtons() -> Html {
+    let desk = use_desk();
+    let Some(entry) = &desk.editor else {
+        return Html::default();
+    };
+    let button = |word: Word, id: &'static str, start: Start| {
+        let onclick = entry.ask.reform(move |_| Request::Open(start));
+        html! { <button type="button" class="btn" {onclick} data-kind="gallery" data-id={id}>{ word.get(desk.lang) }</button> }
+    };
+    html! {<div class="gwrite">
+        { button(Word::NewLesson, "write", Start::Example) }
+        { button(entry.word(), "edit", Start::Shown) }
+        if !storage::all().is_empty() { { button(Word::LastDraft, "draft", Start::LastDraft) } }
+    </div>}
+}

@@ -1,0 +1,156 @@
+//! One file in a text area. The letters of the area itself are invisible; a copy of its lines lies below it, with their
+//! numbers, colours and problems. So typing, selecting, input methods and undo are all the browser's own.
+
+use std::ops::Range;
+use std::rc::Rc;
+
+use js_sys::{Function, Reflect};
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{Element, FocusOptions, HtmlTextAreaElement};
+use yew::prelude::*;
+use zablab_lab::editor::{Edit, LineKind, line_kinds};
+use zablab_lab::lesson::Problem;
+use zablab_view::Lang;
+
+/// Properties of [`Field`].
+#[derive(PartialEq, Properties)]
+pub(super) struct Props {
+    pub(super) area: NodeRef,
+    pub(super) is_translation: bool,
+    pub(super) is_shown: bool,
+    pub(super) label: &'static str,
+    /// What the area holds. It is put there once, since setting its value again would end the browser's undo.
+    pub(super) text: AttrValue,
+    pub(super) line: u32,
+    /// Those of both files.
+    pub(super) problems: Rc<[Problem]>,
+    pub(super) lang: Lang,
+    pub(super) on_input: Callback<InputEvent>,
+    pub(super) on_blur: Callback<FocusEvent>,
+}
+
+/// The text area and its copy.
+#[component]
+pub(super) fn Field(props: &Props) -> Html {
+    let (area, text) = (props.area.clone(), props.text.clone());
+    use_effect_with((), move |()| {
+        if let Some(area) = area.cast::<HtmlTextAreaElement>() {
+            area.set_value(&text);
+            select(&area, 0..0);
+        }
+    });
+    let kinds = use_memo(props.text.clone(), |text| line_kinds(text));
+    let problems = props.problems.iter();
+    let problems: Vec<_> = problems
+        .filter(|it| it.in_translation == props.is_translation)
+        .collect();
+    let row = |(line, (text, kind)): (u32, (&str, &LineKind))| {
+        let here = problems.iter().filter(|it| it.line == line);
+        let problem = here.min_by_key(|it| !it.is_error);
+        let weight = problem.map(|it| {
+            if it.is_error {
+                "has-error"
+            } else {
+                "has-warning"
+            }
+        });
+        html! {
+            <div class={classes!(class(*kind), weight, (line == props.line).then_some("at-cursor"))}>
+                <span>{ marked(text, *kind) }</span>
+                if let Some(problem) = problem { <i>{ problem.what.get(props.lang) }</i> }
+            </div>
+        }
+    };
+    let rows = (1..).zip(props.text.split('\n').zip(kinds.iter()));
+    let id = if props.is_translation {
+        "translation"
+    } else {
+        "lesson"
+    };
+    html! {
+        <div class={classes!("editor-field", (!props.is_shown).then_some("behind"))}>
+            <div class="editor-sheet">
+                <div class="editor-lines" aria-hidden="true" translate="no">{ for rows.map(row) }</div>
+                <textarea ref={&props.area} aria-label={props.label} oninput={&props.on_input} onblur={&props.on_blur}
+                    spellcheck="false" autocapitalize="off" autocomplete="off" data-kind="editor-text" data-id={id} />
+            </div>
+        </div>
+    }
+}
+
+const fn class(kind: LineKind) -> Option<&'static str> {
+    Some(match kind {
+        LineKind::Title | LineKind::Chapter | LineKind::Question => "is-heading",
+        LineKind::Fence => "is-fence",
+        LineKind::Script | LineKind::Check | LineKind::Setting | LineKind::Code => "is-code",
+        LineKind::Text | LineKind::Answer | LineKind::Reply => return None,
+    })
+}
+
+/// What students do not see has a colour of its own: the id of a chapter, and the claims of an answer.
+fn marked(text: &str, kind: LineKind) -> Html {
+    let hidden = match kind {
+        LineKind::Chapter => text.rfind("{#"),
+        LineKind::Answer => text.find("`expect "),
+        _ => None,
+    };
+    let (words, hidden) = text.split_at(hidden.unwrap_or(text.len()));
+    html! { <>{ words }if !hidden.is_empty() { <em>{ hidden }</em> }</> }
+}
+
+pub(super) fn select(area: &HtmlTextAreaElement, range: Range<u32>) {
+    // It fails only for fields that hold no text.
+    let _ = area.set_selection_range(range.start, range.end);
+}
+
+/// The offset of the end of the selection that moves.
+pub(super) fn cursor(area: &HtmlTextAreaElement) -> u32 {
+    let offset = match area.selection_direction().ok().flatten().as_deref() {
+        Some("forward") => area.selection_end(),
+        _ => area.selection_start(),
+    };
+    offset.ok().flatten().unwrap_or(0)
+}
+
+pub(super) fn has_focus(area: &HtmlTextAreaElement) -> bool {
+    let active = gloo_utils::document().active_element();
+    active.is_some_and(|it| it.is_same_node(Some(area)))
+}
+
+/// The area is as high as its text, so a browser that brings it into view would go to its top.
+pub(super) fn focus(area: &HtmlTextAreaElement) {
+    let options = FocusOptions::new();
+    options.set_prevent_scroll(true);
+    let _ = area.focus_with_options(&options);
+}
+
+/// Makes an edit as if it were typed. `execCommand` is the only way that the browser's undo knows of.
+pub(super) fn apply(area: &HtmlTextAreaElement, edit: &Edit) {
+    focus(area);
+    select(area, edit.replaced.clone());
+    let document = gloo_utils::document();
+    let typed = Reflect::get(&document, &"execCommand".into()).and_then(|command| {
+        let (name, text) = (JsValue::from("insertText"), JsValue::from(&edit.text));
+        (command.dyn_into::<Function>()?).call3(&document, &name, &JsValue::FALSE, &text)
+    });
+    if !typed.is_ok_and(|it| it.is_truthy()) {
+        let _ = area.set_range_text(&edit.text);
+    }
+    select(area, edit.selected.clone());
+}
+
+/// Scrolls to the line of the cursor, unless it and a few lines below it are in view.
+pub(super) fn reveal_cursor(area: &HtmlTextAreaElement) -> Option<()> {
+    const BELOW: f64 = 96.0;
+    let field: Element = area.closest(".editor-field").ok()??;
+    let row = field.query_selector(".at-cursor").ok()??;
+    let (view, row) = (
+        field.get_bounding_client_rect(),
+        row.get_bounding_client_rect(),
+    );
+    if row.top() < view.top() || row.bottom() + BELOW > view.bottom() {
+        let down = row.top() - view.top() - view.height() / 3.0;
+        field.set_scroll_top(field.scroll_top() + crate::projector::own(down) as i32);
+    }
+    Some(())
+}

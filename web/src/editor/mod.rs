@@ -1,0 +1,505 @@
+//! The editor: a lesson's Markdown beside the story view, which is its preview.
+//!
+//! ```text
+//!   typing ──► saved ── a pause ──► read, played in slices ──► Request::Preview ── a longer pause ──► checked
+//!   the cursor moves ──► Request::Preview          the preview moves ──► the cursor follows
+//! ```
+//! What a text means, and what a button writes into it, is the business of [`zablab_lab::editor`].
+
+mod drafts;
+mod entry;
+mod field;
+pub(crate) mod storage;
+mod view;
+mod words;
+
+use std::cell::Cell;
+use std::rc::Rc;
+use std::sync::Arc;
+
+use gloo_events::EventListener;
+use gloo_timers::callback::Timeout;
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+use zablab_lab::Lab;
+use zablab_lab::editor::{Draft, EXAMPLE, Edit, Facts, Moment, end_of_line, line_at_offset};
+use zablab_lab::lesson::{Lesson, LessonFiles, Problem};
+use zablab_view::{Lang, Text};
+
+pub(crate) use self::entry::{Entry, WriteButtons, edit_button};
+use self::storage::Stored;
+use self::words::Word;
+use crate::download;
+use crate::lab_handle::LabHandle;
+use crate::progress::now_ms;
+use crate::projector;
+use crate::upload::Picked;
+
+/// The text is read after a pause in typing of this length.
+const READ_AFTER_MS: u32 = 250;
+/// The check cannot be interrupted, so it waits for a longer pause.
+const CHECK_AFTER_MS: u32 = 700;
+const SLICE_MS: f64 = 8.0;
+
+thread_local! {
+    static HAS_STYLE: Cell<bool> = const { Cell::new(false) };
+}
+
+/// What the editor begins with.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Start {
+    /// A copy of the lesson that is shown, or the reader's own run.
+    Shown,
+    /// The example of the manual.
+    Example,
+    /// The draft that was saved last.
+    LastDraft,
+}
+
+/// What is asked of the page.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Request {
+    /// The editor is to open.
+    Open(Start),
+    /// The story view is to show this.
+    Preview {
+        lesson: Arc<Lesson>,
+        moment: Moment,
+        /// The language of the file that is being edited, where there are two.
+        lang: Option<Lang>,
+        /// Somebody may share it in the next moment, so its script runs without a break.
+        at_once: bool,
+    },
+    /// The editor is to close.
+    Close,
+}
+
+pub(crate) fn example() -> LessonFiles {
+    LessonFiles {
+        lesson: EXAMPLE.to_owned(),
+        translation: None,
+    }
+}
+
+fn confirms(question: &str) -> bool {
+    let answer = gloo_utils::window().confirm_with_message(question);
+    answer.unwrap_or(false)
+}
+
+/// Properties of [`Editor`].
+#[derive(PartialEq, Properties)]
+pub(crate) struct Props {
+    /// The draft with which it opens.
+    pub(crate) first: Rc<Stored>,
+    pub(crate) lab: LabHandle<u64>,
+    /// The same for Share, which is not to be drawn again at every step.
+    pub(crate) shared: LabHandle<()>,
+    pub(crate) story: Html,
+    pub(crate) lang: Lang,
+    pub(crate) ask: Callback<Request>,
+    pub(crate) on_lang: Callback<MouseEvent>,
+    pub(crate) on_theme: Callback<MouseEvent>,
+}
+
+/// What a button inserts.
+#[derive(Clone, Copy)]
+pub(crate) enum Insert {
+    Chapter,
+    Question,
+    /// By its index in the list.
+    Fact(usize),
+}
+
+pub(crate) enum Msg {
+    Typed,
+    CursorMoved,
+    /// The text area has lost the focus.
+    Left,
+    Work,
+    Check,
+    Insert(Insert),
+    /// Puts the cursor on a line of the lesson, or of the translation.
+    GoTo(u32, bool),
+    ShowTranslation(bool),
+    ShowPreview(bool),
+    RemoveTranslation,
+    Download,
+    Close,
+    ShowDrafts,
+    Files(Picked),
+    Open(Result<Stored, Text>),
+}
+
+/// What is done to the text area once it is drawn.
+enum Pending {
+    Edit(Edit),
+    Reveal,
+    /// The cursor goes to the end of its line.
+    Place {
+        takes_focus: bool,
+    },
+}
+
+/// The editor.
+pub(crate) struct Editor {
+    stored: Stored,
+    is_saved: bool,
+    /// What the text areas hold. The draft lags behind it while the author types.
+    files: LessonFiles,
+    draft: Draft,
+    is_read: bool,
+    problems: Rc<[Problem]>,
+    facts: Facts,
+    /// What the preview shows; nothing during the author's own play in it.
+    moment: Option<Moment>,
+    /// The language that the preview was last asked for.
+    preview_lang: Option<Lang>,
+    /// The lab's edition at that time.
+    asked_at: u64,
+    line: u32,
+    in_translation: bool,
+    /// Where there is room for only one of the two.
+    shows_preview: bool,
+    /// Those of the lesson and of the translation.
+    areas: [NodeRef; 2],
+    /// How many drafts were opened. Each gets new text areas, so that an undo cannot bring back another's text.
+    opened: u32,
+    drafts_calls: u32,
+    refusal: Option<Text>,
+    pending: Option<Pending>,
+    timer: Option<Timeout>,
+    on_input: Callback<InputEvent>,
+    on_blur: Callback<FocusEvent>,
+    _selection: EventListener,
+}
+
+impl Component for Editor {
+    type Message = Msg;
+    type Properties = Props;
+
+    fn create(ctx: &Context<Self>) -> Self {
+        if !HAS_STYLE.get() {
+            HAS_STYLE.set(projector::adopt(include_str!("../../../static/editor.css")).is_ok());
+        }
+        let (link, stored) = (ctx.link().clone(), Stored::clone(&ctx.props().first));
+        let moved = move |_: &Event| link.send_message(Msg::CursorMoved);
+        let mut editor = Self {
+            stored: stored.clone(),
+            is_saved: true,
+            files: LessonFiles::default(),
+            draft: Draft::default(),
+            is_read: false,
+            problems: Rc::default(),
+            facts: Facts::default(),
+            moment: None,
+            preview_lang: None,
+            asked_at: 0,
+            line: 1,
+            in_translation: false,
+            shows_preview: false,
+            areas: Default::default(),
+            opened: 0,
+            drafts_calls: 0,
+            refusal: None,
+            pending: None,
+            timer: None,
+            on_input: ctx.link().callback(|_| Msg::Typed),
+            on_blur: ctx.link().callback(|_| Msg::Left),
+            _selection: EventListener::new(&gloo_utils::document(), "selectionchange", moved),
+        };
+        editor.open(ctx, stored);
+        editor
+    }
+
+    fn update(&mut self, ctx: &Context<Self>, msg: Msg) -> bool {
+        match msg {
+            Msg::Typed => self.take_text(ctx),
+            Msg::CursorMoved => return self.cursor_moved(ctx),
+            Msg::Left if self.is_up_to_date(ctx) => return false,
+            Msg::Left => self.work(ctx, true),
+            Msg::Work => self.work(ctx, false),
+            Msg::Check => {
+                self.draft.check();
+                self.take_problems();
+            }
+            Msg::Insert(what) => self.insert(ctx, what),
+            Msg::GoTo(line, in_translation) => self.go_to(ctx, line, in_translation),
+            Msg::ShowTranslation(wanted) => {
+                let line = self
+                    .moment
+                    .as_ref()
+                    .and_then(|it| self.draft.line_of(it, wanted));
+                self.go_to(ctx, line.unwrap_or(1), wanted);
+            }
+            Msg::ShowPreview(wanted) => self.shows_preview = wanted,
+            Msg::RemoveTranslation if confirms(Word::ReallyRemove.get(ctx.props().lang)) => {
+                self.files.translation = None;
+                self.take_text(ctx);
+                ctx.link().send_message(Msg::ShowTranslation(false));
+            }
+            Msg::Download => self.download(ctx.props().lang),
+            Msg::Close if self.may_leave(ctx) => ctx.props().ask.emit(Request::Close),
+            Msg::ShowDrafts => (self.drafts_calls, self.refusal) = (self.drafts_calls + 1, None),
+            Msg::Files(picked) => ctx.link().send_future(async move {
+                Msg::Open(drafts::read(picked).await.map(|it| Stored::of(&it)))
+            }),
+            Msg::Open(Ok(stored)) if self.may_leave(ctx) => self.open(ctx, stored),
+            Msg::RemoveTranslation | Msg::Close | Msg::Open(Ok(_)) => return false,
+            Msg::Open(Err(why)) => {
+                (self.drafts_calls, self.refusal) = (self.drafts_calls + 1, Some(why))
+            }
+        }
+        true
+    }
+
+    fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
+        self.preview_moved(ctx);
+        true
+    }
+
+    fn view(&self, ctx: &Context<Self>) -> Html {
+        self.page(ctx)
+    }
+
+    fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
+        let Some(area) = self.area() else {
+            return;
+        };
+        match self.pending.take() {
+            Some(Pending::Edit(edit)) => {
+                field::apply(&area, &edit);
+                self.pending = Some(Pending::Reveal);
+                ctx.link().send_message_batch(vec![Msg::Typed, Msg::Work]);
+            }
+            Some(Pending::Place { takes_focus }) => {
+                let end = end_of_line(self.text(), self.line);
+                field::select(&area, end..end);
+                if takes_focus {
+                    field::focus(&area);
+                }
+                field::reveal_cursor(&area);
+            }
+            Some(Pending::Reveal) => drop(field::reveal_cursor(&area)),
+            None => {}
+        }
+    }
+}
+
+impl Editor {
+    fn area(&self) -> Option<HtmlTextAreaElement> {
+        self.areas[usize::from(self.in_translation)].cast()
+    }
+
+    fn text(&self) -> &str {
+        let translation = self.files.translation.as_ref();
+        translation
+            .filter(|_| self.in_translation)
+            .unwrap_or(&self.files.lesson)
+    }
+
+    /// Has the text been read and played?
+    fn is_settled(&self) -> bool {
+        self.is_read && !self.draft.is_working()
+    }
+
+    /// Is all that was typed in the preview?
+    fn is_up_to_date(&self, ctx: &Context<Self>) -> bool {
+        self.is_settled() && ctx.props().lab.ask(|lab| self.is_shown(lab))
+    }
+
+    /// Text that the browser has not saved would be lost.
+    fn may_leave(&self, ctx: &Context<Self>) -> bool {
+        let is_safe = self.is_saved || self.files == self.stored.files;
+        is_safe || confirms(Word::ReallyLeave.get(ctx.props().lang))
+    }
+
+    fn after(&mut self, ctx: &Context<Self>, wait_ms: u32, msg: Msg) {
+        let link = ctx.link().clone();
+        self.timer = Some(Timeout::new(wait_ms, move || link.send_message(msg)));
+    }
+
+    fn open(&mut self, ctx: &Context<Self>, stored: Stored) {
+        (self.files, self.stored) = (stored.files.clone(), stored);
+        self.is_saved = self.stored.save(&self.files);
+        self.opened += 1;
+        self.areas = Default::default();
+        self.draft = Draft::default();
+        self.draft.read(self.files.clone());
+        // The author begins with the words that he has been reading.
+        self.in_translation =
+            self.files.translation.is_some() && self.draft.lang() != ctx.props().lang;
+        (self.is_read, self.line, self.shows_preview) = (true, 1, false);
+        self.pending = Some(Pending::Place { takes_focus: true });
+        self.work(ctx, true);
+    }
+
+    fn take_text(&mut self, ctx: &Context<Self>) {
+        let [lesson, translation] = self
+            .areas
+            .each_ref()
+            .map(|it| it.cast::<HtmlTextAreaElement>());
+        if let Some(area) = lesson {
+            self.files.lesson = area.value();
+        }
+        if let Some((area, text)) = translation.zip(self.files.translation.as_mut()) {
+            *text = area.value();
+        }
+        self.is_saved = self.stored.save(&self.files);
+        self.is_read = false;
+        self.line = self.cursor_line().unwrap_or(self.line);
+        self.after(ctx, READ_AFTER_MS, Msg::Work);
+    }
+
+    /// Reads the text and plays its script, for one slice or to the end.
+    fn work(&mut self, ctx: &Context<Self>, at_once: bool) {
+        if !std::mem::replace(&mut self.is_read, true) {
+            self.draft.read(self.files.clone());
+        }
+        let until_ms = now_ms() + SLICE_MS;
+        while self.draft.work() {
+            if !at_once && now_ms() > until_ms {
+                return self.after(ctx, 0, Msg::Work);
+            }
+        }
+        self.take_problems();
+        self.timer = None;
+        if self.draft.needs_check() {
+            self.after(ctx, CHECK_AFTER_MS, Msg::Check);
+        }
+        self.follow_cursor(ctx, at_once);
+    }
+
+    fn take_problems(&mut self) {
+        let before = std::mem::replace(&mut self.problems, self.draft.problems().into());
+        // The list takes its room from the text, and may now cover the line that is being written.
+        if self.problems.len() > before.len() && self.cursor_line().is_some() {
+            self.pending.get_or_insert(Pending::Reveal);
+        }
+    }
+
+    fn cursor_line(&self) -> Option<u32> {
+        let area = self.area().filter(field::has_focus)?;
+        Some(line_at_offset(self.text(), field::cursor(&area)))
+    }
+
+    fn cursor_moved(&mut self, ctx: &Context<Self>) -> bool {
+        let is_new = |line: &u32| *line != self.line || self.moment.is_none();
+        let Some(line) = self.cursor_line().filter(is_new) else {
+            return false;
+        };
+        self.line = line;
+        self.follow_cursor(ctx, false);
+        true
+    }
+
+    fn go_to(&mut self, ctx: &Context<Self>, line: u32, in_translation: bool) {
+        (self.line, self.in_translation, self.shows_preview) = (line, in_translation, false);
+        self.pending = Some(Pending::Place { takes_focus: true });
+        self.follow_cursor(ctx, false);
+    }
+
+    /// Does the lab show the draft?
+    fn is_shown(&self, lab: &Lab) -> bool {
+        lab.lesson() == self.draft.playable() && lab.working().is_none()
+    }
+
+    fn follow_cursor(&mut self, ctx: &Context<Self>, at_once: bool) {
+        if !self.is_settled() {
+            return;
+        }
+        let own = self.draft.lang();
+        let lang = self.files.translation.as_ref().map(|_| {
+            if self.in_translation {
+                own.other()
+            } else {
+                own
+            }
+        });
+        let moment = self.draft.moment_at(self.line, self.in_translation);
+        let (is_shown, edition) = ctx
+            .props()
+            .lab
+            .ask(|lab| (self.is_shown(lab), lab.edition()));
+        let is_there = is_shown && (&moment, lang) == (&self.moment, self.preview_lang);
+        (self.moment, self.preview_lang, self.asked_at) = (moment, lang, edition);
+        self.find_facts();
+        let wanted = self.draft.playable().cloned().zip(self.moment.clone());
+        if let Some((lesson, moment)) = wanted.filter(|_| !is_there) {
+            ctx.props().ask.emit(Request::Preview {
+                lesson,
+                moment,
+                lang,
+                at_once: at_once && !self.draft.is_cut_short(),
+            });
+        }
+    }
+
+    fn preview_moved(&mut self, ctx: &Context<Self>) {
+        let lab = &ctx.props().lab;
+        if !self.is_settled() || lab.ask(|lab| lab.working().is_some()) {
+            return;
+        }
+        if !lab.ask(|lab| self.is_shown(lab)) {
+            // An undo in the preview, or the button at its end, has put another run in its place.
+            if lab.ask(Lab::edition) != self.asked_at {
+                self.follow_cursor(ctx, true);
+            }
+            return;
+        }
+        let moment = lab.ask(Lab::previewed);
+        if moment != self.moment {
+            self.moment = moment;
+            self.facts = Facts::default();
+            let line = self
+                .moment
+                .as_ref()
+                .and_then(|it| self.draft.line_of(it, self.in_translation));
+            // The cursor is never taken from under the author's hands.
+            if let Some(line) = line.filter(|_| self.cursor_line().is_none()) {
+                self.line = line;
+                self.pending = Some(Pending::Place { takes_focus: false });
+            }
+        }
+        if self.facts.all.is_empty() && !lab.ask(Lab::is_playing) {
+            self.find_facts();
+        }
+    }
+
+    /// The line of the cursor as far as claims care: a translation has none.
+    const fn line_in_lesson(&self) -> u32 {
+        if self.in_translation { 1 } else { self.line }
+    }
+
+    fn find_facts(&mut self) {
+        let facts = self
+            .moment
+            .as_ref()
+            .map(|it| self.draft.facts(it, self.line_in_lesson()));
+        self.facts = facts.unwrap_or_default();
+    }
+
+    fn insert(&mut self, ctx: &Context<Self>, what: Insert) {
+        if !self.is_settled() {
+            self.work(ctx, true);
+        }
+        let edit = self.moment.as_ref().and_then(|moment| match what {
+            Insert::Chapter => self.draft.insert_chapter(moment),
+            Insert::Question => self.draft.insert_question(moment),
+            Insert::Fact(at) => {
+                (self.draft).insert_fact(moment, self.line_in_lesson(), self.facts.all.get(at)?)
+            }
+        });
+        if let Some(edit) = edit {
+            (self.in_translation, self.shows_preview) = (false, false);
+            self.pending = Some(Pending::Edit(edit));
+        }
+    }
+
+    fn download(&self, lang: Lang) {
+        let [lesson, translation] = self.draft.file_names();
+        download::offer_text(&lesson, &self.files.lesson, lang);
+        if let Some(text) = &self.files.translation {
+            download::offer_text(&translation, text, lang);
+        }
+    }
+}

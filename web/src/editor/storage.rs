@@ -1,0 +1,132 @@
+//! Drafts in the browser's storage. Each has a key of its own, so no draft takes the place of another.
+
+use js_sys::Date;
+use web_sys::Storage;
+use zablab_lab::Order;
+use zablab_lab::lesson::LessonFiles;
+
+const PREFIX: &str = "zablab.draft.";
+/// In the tab's storage: the key of the draft that is open.
+const OPEN: &str = "zablab.editing";
+
+/// A draft as it was last saved.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct Stored {
+    pub(super) key: String,
+    /// By the calendar, in milliseconds.
+    pub(super) saved_ms: f64,
+    pub(crate) files: LessonFiles,
+}
+
+impl Stored {
+    /// The draft that has exactly this text, or else a new one, which is not saved yet.
+    pub(crate) fn of(files: &LessonFiles) -> Self {
+        let files = files.normalized();
+        let same = all().into_iter().find(|it| it.files == files);
+        same.unwrap_or_else(|| Self {
+            key: free_key(),
+            saved_ms: 0.0,
+            files,
+        })
+    }
+
+    /// False if the browser keeps nothing, or has no room.
+    pub(super) fn save(&mut self, files: &LessonFiles) -> bool {
+        // Another tab has changed this draft, so from here on they are two.
+        if read(&self.key).is_some_and(|it| it.files != self.files) {
+            self.key = free_key();
+        }
+        let (now, text) = (Date::now(), encoded(files));
+        let written = local().map(|it| it.set_item(&self.key, &format!("{now}\n{text}")));
+        let is_saved = matches!(written, Some(Ok(())));
+        if is_saved {
+            (self.saved_ms, self.files) = (now, files.clone());
+            note_open(Some(&self.key));
+        }
+        is_saved
+    }
+}
+
+fn local() -> Option<Storage> {
+    gloo_utils::window().local_storage().ok()?
+}
+
+fn session() -> Option<Storage> {
+    gloo_utils::window().session_storage().ok()?
+}
+
+fn free_key() -> String {
+    let mut keys = (Date::now() as u64..).map(|it| format!("{PREFIX}{it}"));
+    keys.find(|it| read(it).is_none()).unwrap_or_default()
+}
+
+fn read(key: &str) -> Option<Stored> {
+    let text = local()?.get_item(key).ok()??;
+    let (saved_ms, files) = text.split_once('\n')?;
+    Some(Stored {
+        key: key.to_owned(),
+        saved_ms: saved_ms.parse::<u64>().ok()? as f64,
+        files: decoded(files)?,
+    })
+}
+
+/// The draft that was saved last comes first.
+pub(crate) fn all() -> Vec<Stored> {
+    let Some(storage) = local() else {
+        return Vec::new();
+    };
+    let keys = (0..storage.length().unwrap_or(0)).filter_map(|at| storage.key(at).ok()?);
+    let ours = keys.filter(|it| it.starts_with(PREFIX));
+    let mut all: Vec<Stored> = ours.filter_map(|it| read(&it)).collect();
+    all.order_by(|a, b| b.saved_ms.total_cmp(&a.saved_ms));
+    all
+}
+
+pub(super) fn delete(key: &str) {
+    // Where nothing can be removed, nothing was saved.
+    let _ = local().map(|it| it.remove_item(key));
+}
+
+/// Notes for a reload which draft is open in this tab, if any.
+pub(crate) fn note_open(key: Option<&str>) {
+    // Without the note the draft is still in the list.
+    let _ = session().map(|it| match key {
+        Some(key) => it.set_item(OPEN, key),
+        None => it.remove_item(OPEN),
+    });
+}
+
+/// The draft that was open before a reload. Somebody who follows a link sees what the link says.
+pub(crate) fn open_before_reload() -> Option<Stored> {
+    /// `PerformanceNavigation`: a link was followed.
+    const FOLLOWED: u16 = 0;
+    let key = session()?.get_item(OPEN).ok()??;
+    if gloo_utils::window().performance()?.navigation().type_() == FOLLOWED {
+        note_open(None);
+        return None;
+    }
+    read(&key)
+}
+
+/// The length of the lesson in bytes comes first, and only where a translation follows it.
+fn encoded(files: &LessonFiles) -> String {
+    match &files.translation {
+        Some(translation) => format!("{}\n{}{translation}", files.lesson.len(), files.lesson),
+        None => format!("\n{}", files.lesson),
+    }
+}
+
+fn decoded(text: &str) -> Option<LessonFiles> {
+    let (len, both) = text.split_once('\n')?;
+    let (lesson, translation) = match len {
+        "" => (both, None),
+        len => {
+            let (lesson, translation) = both.split_at_checked(len.parse().ok()?)?;
+            (lesson, Some(translation.to_owned()))
+        }
+    };
+    Some(LessonFiles {
+        lesson: lesson.to_owned(),
+        translation,
+    })
+}
