@@ -66,6 +66,11 @@ impl Lab {
             "# 我的课程\n\n在这里写下这节课要讲什么。",
         );
         let mut lesson = format!("{top}\n\n```zab\n{set_up}```\n");
+        // Some claims are judged only at the very end of a run, where no chapter's stop may follow them.
+        let last = story
+            .iter()
+            .rposition(|(it, _)| !matches!(it, Action::Expect(_)));
+        let (story, checks) = story.split_at(last.map_or(0, |it| it + 1));
         let chapters = chapters(story);
         for (at, chapter) in chapters.iter().enumerate() {
             let is_first_of_id = !chapters[..at].iter().any(|it| it.id == chapter.id);
@@ -90,6 +95,10 @@ impl Lab {
             );
             let prose = Some(chapter.notes.join(" ")).filter(|it| !it.trim().is_empty());
             lesson += &format!("\n{}\n", escaped(prose.as_deref().unwrap_or(blank).trim()));
+        }
+        if !checks.is_empty() {
+            let checks: String = checks.iter().map(|(_, text)| &**text).collect();
+            lesson += &format!("\n```zab check\n{checks}```\n");
         }
         LessonFiles {
             lesson,

@@ -29,6 +29,8 @@ const USUAL_WAIT: Duration = Duration::from_s(60);
 enum Spot<T> {
     /// Behind all commands of the section on these lines.
     EndOf(Range<u32>),
+    /// At the `beat` on this line, with which the author lets a chapter stop before its last commands.
+    Beat(u32),
     /// At a line of the script, or within it.
     Inside(T),
 }
@@ -58,8 +60,11 @@ impl Draft {
         );
         let (question, stem) = (format!("### {stem}\n\n{answers}\n"), Selected::Words(stem));
         match self.spot(moment)? {
-            Spot::EndOf(section) => Some(self.append(&section, &question, stem)),
-            inside => Some(self.chapter(&inside, &format!("{question}\n"), stem)),
+            Spot::EndOf(section) if self.written_stop(&section).is_none() => {
+                Some(self.append(&section, &question, stem))
+            }
+            Spot::Beat(line) => Some(self.append(&self.lines.section(line), &question, stem)),
+            inside => Some(self.chapter(&inside, &format!("\n{question}"), stem)),
         }
     }
 
@@ -81,6 +86,7 @@ impl Draft {
                 it.line..it.line + 1,
                 format!("{}{claim}\n{}\n", it.before, it.after),
             ),
+            Spot::Beat(line) => (line..line, format!("{claim}\n")),
             Spot::EndOf(section) => {
                 let mut script = self.lines.of_kind(LineKind::Script, section.clone());
                 let Some(last) = script.next_back() else {
@@ -119,12 +125,21 @@ impl Draft {
             .section(stop.or_else(|| self.stops().next_back())?.line);
         // The line with the error, and what follows it, would come between the moment and the new text.
         let is_whole = self.ends_before.is_none_or(|it| it >= section.end);
-        is_whole.then_some(Spot::EndOf(section))
+        let written = self
+            .written_stop(&section)
+            .filter(|it| stop.is_some_and(|stop| stop.line == *it));
+        is_whole.then_some(written.map_or(Spot::EndOf(section), Spot::Beat))
+    }
+
+    fn written_stop(&self, section: &Range<u32>) -> Option<u32> {
+        let mut lines = self.stops_of(section.clone()).map(|it| it.line);
+        lines.find(|it| self.lines.kind(*it) == LineKind::Script)
     }
 
     fn spot(&self, moment: &Moment) -> Option<Spot<Split>> {
         let (index, line) = match self.rough_spot(moment)? {
             Spot::EndOf(section) => return Some(Spot::EndOf(section)),
+            Spot::Beat(line) => return Some(Spot::Beat(line)),
             Spot::Inside(open) => open,
         };
         let step = self.step_of(moment)?;
@@ -159,34 +174,75 @@ impl Draft {
         }))
     }
 
-    /// `question` is empty, or ends in an empty line.
+    /// `question` is empty, or begins with an empty line.
     fn chapter(&self, spot: &Spot<Split>, question: &str, selected: Selected) -> Edit {
         let heading = self.lang.pick("## New chapter", "## 新的一章");
         let prose = (self.lang).pick(
             "Say what the picture shows.",
             "在这里说明画面上发生了什么。",
         );
+        let lines = &self.lines;
+        let with_break = |line: u32| format!("{}\n", lines.text(line));
+        let script_of = |among: Range<u32>| -> String {
+            lines
+                .of_kind(LineKind::Script, among)
+                .map(with_break)
+                .collect()
+        };
+        let words = format!("{prose}\n{question}");
+        // The commands behind a written stop go into the new chapter, which gets such a stop as well. An `expect` among
+        // them may be one that holds only at the very end of the run.
+        let behind_stop = |stop: u32, before: String, after: String| {
+            let is_free = |id: &String| self.stops().all(|it| it.id != id);
+            let id = (1..)
+                .map(|n| format!("new-{n}"))
+                .find(is_free)
+                .unwrap_or_default();
+            let rest = stop + 1..lines.section(stop).end;
+            let left = rest
+                .clone()
+                .filter(|it| lines.kind(*it) != LineKind::Script);
+            let left: String = left.map(with_break).collect();
+            let gap = if rest.end < lines.all().end { "\n" } else { "" };
+            let script = format!("```zab\n{before}beat {id}\n{after}```");
+            let text = format!(
+                "{}\n\n{heading} {{#{id}}}\n\n{script}\n\n{words}{gap}",
+                left.trim_end()
+            );
+            lines.replace(rest, &text, selected)
+        };
         let split = match spot {
             Spot::EndOf(section) => {
-                let text = format!("{heading}\n\n```zab\n```\n\n{prose}\n");
+                let text = format!("{heading}\n\n```zab\n```\n\n{words}");
                 return self.append(section, &text, selected);
+            }
+            Spot::Beat(stop) => {
+                let after = script_of(stop + 1..lines.section(*stop).end);
+                return behind_stop(*stop, String::new(), after);
             }
             Spot::Inside(split) => split,
         };
-        let (lines, section) = (&self.lines, self.lines.section(split.line));
+        let section = lines.section(split.line);
+        if let Some(stop) = self.written_stop(&section).filter(|it| *it < split.line) {
+            let before = script_of(stop + 1..split.line) + &split.before;
+            let after = format!(
+                "{}\n{}",
+                split.after,
+                script_of(split.line + 1..section.end)
+            );
+            return behind_stop(stop, before, after);
+        }
         let passed = section.start..split.line;
-        let with_break = |line: u32| format!("{}\n", lines.text(line));
         let sets = |line: u32, key: &str| lines.setting(line, key).is_some();
         // The button leads to the first half now, and the pace and the picture are those of both.
         let is_shared = |it: &u32| ["button", "pace", "show"].iter().any(|key| sets(*it, key));
         let settings: String = passed.clone().filter(is_shared).map(with_break).collect();
-        let script = lines.of_kind(LineKind::Script, passed.clone());
-        let script = script.map(with_break).collect::<String>() + &split.before;
+        let script = script_of(passed.clone()) + &split.before;
         let mut text = format!("{heading}\n\n");
         if !settings.is_empty() {
             text += &format!("```lesson\n{settings}```\n\n");
         }
-        text += &format!("```zab\n{script}```\n\n{prose}\n\n{question}");
+        text += &format!("```zab\n{script}```\n\n{words}\n");
         let stays = |it: &u32| lines.kind(*it) != LineKind::Script && !sets(*it, "button");
         let mut left: Vec<u32> = Vec::new();
         let mut is_in_block = false;

@@ -26,7 +26,7 @@ pub enum LineKind {
     Script,
     /// A line of a `zab check` block.
     Check,
-    /// A line of a `lesson` or `task` block.
+    /// A line of a `lesson`, `task` or `write` block.
     Setting,
     /// A line of any other code block.
     Code,
@@ -207,7 +207,7 @@ fn kind_in_block(info: &str) -> LineKind {
     match info.split_whitespace().collect::<Vec<_>>()[..] {
         ["zab"] => LineKind::Script,
         ["zab", "check"] => LineKind::Check,
-        ["lesson" | "task"] => LineKind::Setting,
+        ["lesson" | "task" | "write"] => LineKind::Setting,
         _ => LineKind::Code,
     }
 }

@@ -38,7 +38,8 @@ impl Moment {
     }
 }
 
-/// A `beat` of the script. The reader writes one on the line of a chapter's heading for each of its questions.
+/// A `beat` of the script. The reader writes one on the line of a chapter's heading for each of its questions,
+/// unless the author has written it into the chapter's script.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Stop<'a> {
     pub(super) id: &'a str,
@@ -82,9 +83,11 @@ impl Draft {
         }
     }
 
-    /// The stops at the end of a section.
+    /// The stops of a section, without other `beat` lines in its script.
     pub(super) fn stops_of(&self, section: Range<u32>) -> impl Iterator<Item = Stop<'_>> {
-        let is_of_heading = |it: &Stop| self.lines.kind(it.line) != LineKind::Script;
+        let lesson = self.playable().map(Arc::as_ref);
+        let is_of_heading =
+            move |it: &Stop| lesson.is_some_and(|all| all.chapters.contains_key(it.id));
         (self.stops().filter(is_of_heading)).filter(move |it| section.contains(&it.line))
     }
 
@@ -115,7 +118,13 @@ impl Draft {
                 let on_the_way = steps.filter(|it| Some(it.end) != stop.step);
                 on_the_way.map_or(Moment::Chapter(id), |it| Moment::Step(it.end))
             }
-            LineKind::Reply if let Some(question) = lines.question(line) => {
+            // A reply that waits for a later chapter is not shown at this one.
+            LineKind::Reply
+                if let Some(question) = lines.question(line)
+                    && question
+                        .clone()
+                        .all(|it| lines.setting(it, "explained-at").is_none()) =>
+            {
                 let answers = lines.of_kind(LineKind::Answer, question.start..line);
                 Moment::Reply(id, answers.count().saturating_sub(1))
             }
@@ -208,7 +217,9 @@ impl Lab {
     pub fn previewed(&self) -> Option<Moment> {
         let told = Some(self.telling()).filter(|it| !it.own)?;
         let chapter = told.chapters.get(told.number.wrapping_sub(1));
-        Some(match (chapter.filter(|_| told.here), told.answer) {
+        let is_asked_here = told.question.is_some_and(|it| it.then.is_empty());
+        let answer = told.answer.filter(|_| is_asked_here);
+        Some(match (chapter.filter(|_| told.here), answer) {
             (Some(it), Some((answer, _))) => Moment::Reply(it.id.clone(), answer),
             (Some(it), None) => Moment::Chapter(it.id.clone()),
             (None, _) => Moment::Step(self.run.at()),

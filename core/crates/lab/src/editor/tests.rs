@@ -12,7 +12,7 @@ use crate::{Action, Lab};
 /// It has every kind of wait, a block below a question, and signs that take two units of UTF-16.
 const MIXED: &str = "---\nlang: en\n---\n# 🦓 Waits\n\n~~~zab\nuntil quiet\nclient a server=1\nuntil quiet\n~~~\n\n## One 🦓\n\n\
     ```lesson\nbutton: Write\n```\n\n```zab\na create /x \"1\"\nrun 9ms\n```\n\nText.\n\n### Which?\n\n* [X] This\n* [ ] That\n\n\
-    ```zab\nstep 7\ncrash 3 power\nuntil leader 3 within=300ms\n```\n## Words\n## Two\n```zab\nat 2s\nbeat inner\na set /x \"2\"\nuntil quiet\n```";
+    ```zab\nstep 7\ncrash 3 power\nuntil leader 3 within=300ms\n```\n## Words\n## Two\n```zab\nat 2s\nbeat inner\na set /x \"2\"\nuntil quiet\nbeat two\na set /x \"3\"\nrun 30ms\nexpect committed /x\n```";
 
 fn files(lesson: &str) -> LessonFiles {
     LessonFiles {
@@ -80,8 +80,9 @@ fn random_lesson(seed: u64) -> String {
 /// All stops, and `count` steps that are spread over the part that a reader watches.
 fn moments(draft: &Draft, count: u64) -> Vec<Moment> {
     let steps: Vec<u64> = draft.stops().filter_map(|it| it.step).collect();
-    let (first, len) = (steps[0], steps[steps.len() - 1] - steps[0]);
-    let spread = (0..count.min(len)).map(|n| Moment::Step(first + 1 + n * len / count.min(len)));
+    let end = lab_of(draft).run.branch().whole().timeline.len();
+    let len = end - steps[0];
+    let spread = (0..count.min(len)).map(|n| Moment::Step(end - n * len / count.min(len)));
     let stops = draft.stops().map(|it| Moment::Chapter(it.id.to_owned()));
     stops.take(count as usize).chain(spread).collect()
 }
@@ -199,6 +200,35 @@ fn a_fact_in_an_answer_agrees_with_its_tick_at_the_chapter_that_judges_it() {
             let after = read(&apply(&bare, &edit).0);
             assert!(after.lines.text(at).contains(" `expect "));
             assert_eq!(failures(&after), [], "{}", after.lines.text(at));
+        }
+    }
+}
+
+#[test]
+fn a_copy_of_a_bundled_lesson_takes_a_last_chapter_and_a_fact_and_still_holds() {
+    for (id, _) in Lab::scenarios().into_iter().step_by(7) {
+        let lab = Lab::open_story(Some(&id));
+        let mut draft = Draft::default();
+        draft.read(lab.files_to_copy().expect("it has files").normalized());
+        while draft.work() {}
+        assert_eq!(draft.problems(), [], "{id}");
+        let (text, last) = (
+            source(&draft),
+            draft.stops().next_back().expect("it has a chapter"),
+        );
+        let moment = Moment::Chapter(last.id.to_owned());
+        let fact = &draft.facts(&moment, 1).all[0];
+        for edit in [
+            draft.insert_chapter(&moment),
+            draft.insert_fact(&moment, 1, fact),
+        ] {
+            let after = read(&apply(&text, &edit.expect("it has a place")).0);
+            assert_eq!(failures(&after), [], "{id}");
+            assert_eq!(
+                after.stops().next_back().map(|it| it.step),
+                Some(last.step),
+                "{id}"
+            );
         }
     }
 }
