@@ -21,9 +21,11 @@ pub(crate) fn Marked(props: &Props) -> Html {
     while let Some(mark) = glossary::first_mark(rest) {
         let (at, word) = (mark.start, &rest[mark.start + 1..mark.end - 1]);
         let is_server = rest[at..].starts_with('[');
-        // Signs stay with their word: a bracket must not end a line, nor a comma begin one.
-        let plain = rest[..at].trim_end_matches(|c| !is_server && "(（".contains(c));
-        let before = rest[plain.len()..at].to_owned();
+        let (plain, before) = match is_server {
+            true => (&rest[..at], ""),
+            false => opening_signs(&rest[..at]),
+        };
+        let before = before.to_owned();
         parts.push(with_issues(plain));
         rest = &rest[mark.end..];
         if is_server {
@@ -33,13 +35,24 @@ pub(crate) fn Marked(props: &Props) -> Html {
         // A lesson may be in another language than the page.
         let line =
             glossary::explained(word, lang).or_else(|| glossary::explained(word, lang.other()));
-        let after = rest.trim_start_matches(|c| "，。：；、）,.:;)".contains(c));
-        let behind = rest[..rest.len() - after.len()].to_owned();
+        let (behind, after) = closing_signs(rest);
+        let behind = behind.to_owned();
         rest = after;
         parts.push(html! { <Explained word={word.to_owned()} line={line.unwrap_or_default()} {before} {behind} /> });
     }
     parts.push(with_issues(rest));
     parts.into_iter().collect()
+}
+
+/// Cuts off the brackets at the end of a text. They go with the word that follows, so that they never end a line.
+pub(super) fn opening_signs(text: &str) -> (&str, &str) {
+    text.split_at(text.trim_end_matches(['(', '（']).len())
+}
+
+/// Cuts off the punctuation at its start, which goes with the word before, so that it never begins a line.
+pub(super) fn closing_signs(text: &str) -> (&str, &str) {
+    let rest = text.trim_start_matches(|it| "，。：；、）,.:;)".contains(it));
+    text.split_at(text.len() - rest.len())
 }
 
 /// `ZOOKEEPER-4646` is a link.

@@ -4,7 +4,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 use zablab_lab::lesson::{Element, Node};
 
-use super::marked::{Explained, with_issues};
+use super::marked::{Explained, closing_signs, opening_signs, with_issues};
 use super::story_words::Word;
 use crate::desk::{set_to, use_desk};
 use crate::lesson_source::resolved;
@@ -16,7 +16,40 @@ const LONG: usize = 240;
 const PARAGRAPH_MAX: usize = 280;
 
 pub(super) fn formatted(nodes: &[Node]) -> Html {
-    nodes.iter().map(node).collect()
+    let text_at = |at: Option<usize>| match at.and_then(|at| nodes.get(at)) {
+        Some(Node::Text(text)) => text.as_str(),
+        _ => "",
+    };
+    let is_term =
+        |at: Option<usize>| matches!(at.and_then(|at| nodes.get(at)), Some(Node::Term { .. }));
+    let one = |(at, it): (usize, &Node)| {
+        let (previous, next) = (at.checked_sub(1), Some(at + 1));
+        match it {
+            Node::Text(text) => {
+                let text = if is_term(previous) {
+                    closing_signs(text).1
+                } else {
+                    text
+                };
+                with_issues(if is_term(next) {
+                    opening_signs(text).0
+                } else {
+                    text
+                })
+            }
+            Node::Term { word, line } => {
+                let before = opening_signs(text_at(previous)).1.to_owned();
+                let behind = closing_signs(text_at(next)).0.to_owned();
+                html! { <Explained word={word.clone()} line={*line} {before} {behind} /> }
+            }
+            Node::Code(code) => html! { <code>{ code }</code> },
+            Node::CodeBlock(code) => html! { <CodeBlock code={code.trim_end().to_owned()} /> },
+            Node::Server(name) => html! { <span class="sref">{ name }</span> },
+            Node::Break => html! { <br /> },
+            Node::Element(kind, inside) => element(kind, inside),
+        }
+    };
+    nodes.iter().enumerate().map(one).collect()
 }
 
 /// Can the text be too long for its place, or does it need styles of its own? One short, plain paragraph does not.
@@ -55,18 +88,6 @@ fn length(nodes: &[Node]) -> usize {
     nodes.iter().map(of).sum()
 }
 
-fn node(node: &Node) -> Html {
-    match node {
-        Node::Text(text) => with_issues(text),
-        Node::Code(code) => html! { <code>{ code }</code> },
-        Node::CodeBlock(code) => html! { <CodeBlock code={code.trim_end().to_owned()} /> },
-        Node::Server(name) => html! { <span class="sref">{ name }</span> },
-        Node::Term { word, line } => html! { <Explained word={word.clone()} line={*line} /> },
-        Node::Break => html! { <br /> },
-        Node::Element(kind, inside) => element(kind, inside),
-    }
-}
-
 fn element(kind: &Element, nodes: &[Node]) -> Html {
     let inside = || formatted(nodes);
     let tag = match kind {
@@ -97,7 +118,7 @@ fn head_cell(cell: &Node) -> Html {
         Node::Element(Element::Cell, inside) if !inside.is_empty() => {
             html! { <th scope="col">{ formatted(inside) }</th> }
         }
-        other => node(other),
+        other => formatted(std::slice::from_ref(other)),
     }
 }
 
