@@ -1,10 +1,13 @@
 //! Acting on the stage: an operation takes effect at once, and the run plays until things are quiet.
 
+use std::ops::Range;
+
 use super::Lab;
 use super::gallery::Group;
 use super::run::BranchState;
 use super::transport::NoticeKind;
 use super::unit::Unit;
+use zablab_sim::protocol::zab::state::Status;
 use zablab_store::base::Duration;
 use zablab_view::inspect::{Change, Operation};
 use zablab_view::moves::Position;
@@ -12,7 +15,7 @@ use zablab_view::moves::Position;
 /// Things are quiet when no server and no write has changed its state for so long. It is longer than the session timeout
 /// of the reader's clients, so that an expiry counts as a consequence.
 const QUIET: Duration = Duration::from_s(12);
-/// A run that is not quiet by then never will be: a recipe or a backup policy keeps it busy.
+/// A run that is not quiet by then never will be: a recipe, a backup policy or a refused client keeps it busy.
 const HORIZON: Duration = Duration::from_s(45);
 const STEPS_MAX: u64 = 4_000;
 /// Messages that follow each other this closely still belong to the last change. A slow link takes 500 ms.
@@ -45,7 +48,23 @@ impl BranchState {
             }
         }
         let notable = ahead.index.traces.next(Unit::Notable, at);
-        ahead.next_news(at).or(notable)
+        let news = ahead.next_news(at).or(notable);
+        news.max(ahead.last_new_role(at..end))
+    }
+
+    /// The step after which no server gets into a role and a phase that it has not had in this range. What comes later is
+    /// the work of clients, or the same attempt again and again.
+    fn last_new_role(&self, range: Range<u64>) -> Option<u64> {
+        let place = |it: &Option<Status>| it.map(|it| (it.role, it.phase, it.leader));
+        let (mut seen, mut last) = (Vec::new(), None);
+        for step in self.timeline.steps(range) {
+            let reached = (step.actor, place(&step.after));
+            if place(&step.before) != reached.1 && !seen.contains(&reached) {
+                seen.push(reached);
+                last = Some(step.id.0 + 1);
+            }
+        }
+        last
     }
 }
 

@@ -146,6 +146,28 @@ fn a_fault_plays_until_the_others_have_dealt_with_it() {
 }
 
 #[test]
+fn a_start_plays_until_the_server_has_joined_although_a_client_is_refused_for_ever() {
+    let mut lab = sandbox();
+    write(&mut lab);
+    for (verb, ids) in [
+        ("crash-power", &["S1", "S2", "S3"][..]),
+        ("wipe", &["S1", "S2"]),
+        ("restart", &["S1", "S2"]),
+    ] {
+        ids.iter().for_each(|id| press(&mut lab, id, &[verb]));
+    }
+    assert_eq!(serving(&lab), 2);
+    press(&mut lab, "S3", &["restart"]);
+    assert_eq!(serving(&lab), 3);
+    assert!(lab.znode(ServerId(3), "/key1").is_none());
+    assert!(
+        consequence(&lab).contains("is lost"),
+        "{}",
+        consequence(&lab)
+    );
+}
+
+#[test]
 fn without_a_majority_it_comes_to_rest_and_says_why_nothing_can_be_written() {
     let mut lab = sandbox();
     write(&mut lab);
