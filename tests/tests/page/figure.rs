@@ -136,6 +136,26 @@ fn an_animation_plays_by_itself_and_is_recorded_as_a_video() {
 }
 
 #[test]
+fn the_printed_full_view_has_its_picture_and_its_time_diagram_whole() {
+    in_browser(async |site, browser| {
+        for (picture, css) in [("table", ".bench"), ("stage", "svg.stage")] {
+            let query = format!("s=recipe-lock&ui=full&picture={picture}");
+            let view = View::sized(1_440, 900);
+            let page = browser.open(&site.page(), &query, "", &view).await;
+            page.devtools("Emulation.setEmulatedMedia", &json!({ "media": "print" }))
+                .await;
+            // A sideways page of A4 has 1,016 by 688 pixels within its margins.
+            let fits = format!(
+                "document.body.style.width = '1016px', getComputedStyle(document.querySelector('.app')).page == 'across'
+                && ['{css}', '.time'].map(it => document.querySelector(it).getBoundingClientRect())
+                    .every(it => it.height > 250 && it.height < 688 && it.right <= 1016)"
+            );
+            assert_eq!(page.value(&fits).await, true, "{picture}");
+        }
+    });
+}
+
+#[test]
 fn a_printed_lesson_has_every_chapter_whole_on_a_page_of_a4() {
     in_browser(async |site, browser| {
         // What is left of A4 within the margins, in pixels.

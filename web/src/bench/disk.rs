@@ -114,7 +114,7 @@ fn bar(disk: &DiskRow, scale: &ByteScale) -> Html {
         .filter(|end| **end > scale.from && **end < disk.durable);
     html! {
         <svg class="dbar" width="100%" height="16" aria-hidden="true">
-            // The longest log always fills the width, so a frame around the bar would read as a full disk.
+            // The scale is not the size of the disk, so only a full disk is drawn to its end.
             if disk.full {
                 <rect class="lossb" x="0" y="2.5" width="100%" height="11" />
             }

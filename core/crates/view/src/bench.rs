@@ -335,13 +335,15 @@ fn scale(rows: &[ServerRow]) -> ByteScale {
         .map(|d| d.durable + d.pending + d.lost)
         .max()
         .unwrap_or(0);
+    let from = to.saturating_sub(BAR) / 1_024 * 1_024;
     ByteScale {
         file: match files.as_slice() {
             [one] => Some((*one).clone()),
             _ => None,
         },
-        from: to.saturating_sub(BAR) / 1_024 * 1_024,
-        to: to.max(64),
+        from,
+        // A bar that reached the end of its scale would read as a full disk.
+        to: from + ((to - from) * 4 / 3).max(64).next_power_of_two(),
     }
 }
 
