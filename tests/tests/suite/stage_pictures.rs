@@ -2,6 +2,9 @@
 
 use zablab_core::base::Lang;
 use zablab_core::lab::Lab;
+use zablab_core::lab::lesson::{Lesson, LessonFiles};
+use zablab_core::view::Target;
+use zablab_core::view::figure::{Figure, Style};
 use zablab_core::view::stage::Group;
 
 /// The picture at rest after a move.
@@ -43,15 +46,19 @@ fn attribute<'a>(group: &'a Group, name: &str) -> &'a str {
     found.map_or("", |(_, value)| value)
 }
 
+fn seen(lab: &Lab) -> Seen {
+    let shot = lab.shot().expect("it tells a story");
+    Seen {
+        line: shot.line.en.clone(),
+        groups: shot.animation(1220, 600, Lang::En).at(u32::MAX).groups,
+        is_asking: lab.is_asking(),
+    }
+}
+
 fn moves_of(mut lab: Lab) -> Vec<Seen> {
     let mut all = Vec::new();
     loop {
-        let shot = lab.shot().expect("it tells a story");
-        all.push(Seen {
-            line: shot.line.en.clone(),
-            groups: shot.animation(1220, 600, Lang::En).at(u32::MAX).groups,
-            is_asking: lab.is_asking(),
-        });
+        all.push(seen(&lab));
         if !super::stage::forward(&mut lab) {
             return all;
         }
@@ -228,4 +235,99 @@ fn a_wipe_is_blamed_only_until_the_disk_gets_a_backup() {
         elsewhere[elsewhere.len() - 1].states("cause"),
         ["cause broken"]
     );
+}
+
+/// The picture at a chapter, with all questions before it answered.
+fn chapter(id: &str, name: &str) -> Seen {
+    let mut lab = Lab::open_story(Some(id));
+    while lab.story().is_none_or(|it| it.name.en != name) || !lab.telling().here {
+        assert!(super::stage::forward(&mut lab), "{id} has no {name:?}");
+    }
+    seen(&lab)
+}
+
+#[test]
+fn a_story_about_files_lists_them_with_those_that_are_deleted_or_damaged() {
+    let count = |seen: &Seen, state: &str| {
+        let files = seen.states("file");
+        files.iter().filter(|it| it.ends_with(state)).count()
+    };
+    assert_eq!(count(&chapter("purge", "twelve files"), "whole"), 12);
+    let purged = chapter("purge", "five are deleted");
+    assert_eq!((count(&purged, "whole"), count(&purged, "deleted")), (7, 5));
+    let damaged = chapter("purge", "two are damaged");
+    assert_eq!(
+        (count(&damaged, "damaged"), count(&damaged, "deleted")),
+        (2, 0)
+    );
+
+    let both = chapter("missing-file", "two files");
+    assert!(both.says("files/log.100000001", "e1·1–3"));
+    assert!(both.says("files/log.100000004", "e1·4"));
+    let one = chapter("missing-file", "one file").states("file");
+    assert!(one.contains(&"S1/log.100000001 deleted".to_owned()));
+
+    let moves = scenario("forgotten-epoch");
+    assert!(moves[0].says("files/currentEpoch", "e2, name not on disk"));
+    assert!(at(&moves, "S1 loses power").says("files/currentEpoch", "currentEpoch: e1"));
+    assert!(scenario("leader-dies").iter().all(|it| count(it, "") == 0));
+}
+
+#[test]
+fn a_client_that_follows_a_setting_shows_the_values_that_it_has_read() {
+    let last = chapter("recipe-config", "the last value");
+    assert!(last.says("client1/does", "has read “one”, “four”"));
+    assert!(last.says("client2/does", "has read “one”, “two”, “four”"));
+}
+
+#[test]
+fn a_write_that_waits_in_a_queue_is_said_to() {
+    assert!(
+        chapter("queued-history", "in a queue").says("S1/record/e1·2", "in a queue for the disk")
+    );
+}
+
+#[test]
+fn a_chapter_points_at_servers_clients_and_files_but_not_at_all_servers() {
+    let pointed = |id, name| chapter(id, name).states("pointed");
+    assert_eq!(pointed("recipe-config", "one is cut off"), ["b", "S3"]);
+    assert_eq!(
+        pointed("purge", "five are deleted"),
+        ["S1/log.100000009", "S1/snapshot.10000000b"]
+    );
+    assert!(pointed("disk-full", "all equal again").is_empty());
+}
+
+/// A lesson whose last chapter points at the older of two backups.
+fn lesson_of_backups() -> Lab {
+    let lesson = "# Backups\n```zab\nuntil quiet\n```\n## Before\nNone yet.\n## After\n```lesson\nshow: last-night\n```\n\
+        ```zab\nbackup full from=1 as=last-night\nrun 1s\nbackup cold from=2 as=today\ncrash 3 power\nrestart 3\nrun 1s\n```\nTwo.\n";
+    let lesson = Lesson::read(LessonFiles {
+        lesson: lesson.to_owned(),
+        translation: None,
+    });
+    let mut lab = Lab::open_lesson(lesson.expect("it is valid").into()).expect("it runs");
+    lab.ask_questions(true);
+    while super::stage::forward(&mut lab) {}
+    lab
+}
+
+#[test]
+fn a_chapter_points_at_a_backup_on_the_stage_and_in_the_full_view() {
+    let lab = lesson_of_backups();
+    assert_eq!(seen(&lab).states("pointed"), ["last-night"]);
+    let pointed = lab.story().expect("it is at a chapter").spotlight;
+    assert_eq!(pointed[0].1, Target::Backup("last-night".to_owned()));
+}
+
+#[test]
+fn a_chart_has_arrows_for_files_and_notes_for_a_recovery() {
+    let lab = lesson_of_backups();
+    let mut figure = Figure::new(lab.title(), Lang::En, Style::of(""));
+    figure.has_caption = false;
+    let chart = figure.chart(&lab.recent_moves().moves);
+    let svg = chart.expect("there are moves").text;
+    for word in ["snapshot.0", "all files", "↑ load"] {
+        assert!(svg.contains(&format!(">{word}<")), "{word}");
+    }
 }

@@ -423,12 +423,15 @@ pub(super) fn data(outcome: &RequestOutcome) -> Option<(Option<&[u8]>, ServerId)
 /// The data of an answer, as far as a line has room for it.
 fn read(outcome: &RequestOutcome) -> Option<(String, ServerId)> {
     let (data, server) = data(outcome)?;
-    let data = String::from_utf8_lossy(data.unwrap_or_default());
-    let short = match data.char_indices().nth(READ_MAX) {
+    Some((shortened(data.unwrap_or_default()), server))
+}
+
+pub(super) fn shortened(data: &[u8]) -> String {
+    let data = String::from_utf8_lossy(data);
+    match data.char_indices().nth(READ_MAX) {
         Some((end, _)) => format!("{}…", &data[..end]),
         None => data.into_owned(),
-    };
-    Some((short, server))
+    }
 }
 
 /// `waits behind a`: short enough for a chip.
@@ -451,6 +454,9 @@ fn standing(running: &Running, session_over: bool) -> Text {
             text!("{path}: {n} put so far", "{path} 已放入 {n} 个"; n, path)
         }
         (RecipeState::Taking, _) => text!("{path}: {n} taken", "{path} 取出 {n} 个"; n, path),
+        (RecipeState::Watching, _) if let Some(data) = &running.standing.data => {
+            text!("last read “{it}”", "最近读到“{it}”"; it = shortened(data))
+        }
         (RecipeState::Watching, _) => text!("follows {path}", "跟踪 {path}"; path),
         (RecipeState::Inside, _) => text!("inside {path}", "在 {path} 内"; path),
         (RecipeState::Member, _) => {

@@ -41,10 +41,13 @@ impl Target {
     /// What an author's word names on the bench that is shown; nothing when the bench has no such thing.
     ///
     /// ```text
-    ///   S2      e1·3      S2/e1·3      S2/log.100000001      S1-S3      a      I1
-    ///   server  its column  its cell   a file on its disk    a link     client lamp
+    ///   S2      e1·3      S2/e1·3      S2/log.100000001      S1-S3      a      I1    b1
+    ///   server  its column  its cell   a file on its disk    a link     client lamp  backup
     /// ```
     pub fn named(word: &str, frame: &Frame) -> Option<Self> {
+        if frame.backups.iter().any(|it| it.name == word) {
+            return Some(Self::Backup(word.to_owned()));
+        }
         if let Some((server, of)) = word.split_once('/') {
             let server = server_named(server, frame)?;
             if let Some(zx) = Zx::named(of) {

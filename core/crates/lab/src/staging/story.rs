@@ -7,7 +7,9 @@ use crate::gallery::Group;
 use crate::lesson::guide::Guide;
 use crate::story::writes as pointed_writes;
 use zablab_sim::history::{Beat as Chapter, Timeline};
-use zablab_store::base::Text;
+use zablab_sim::protocol::Switch;
+use zablab_sim::world::{Command, DiskFault, Outcome, Step};
+use zablab_store::base::{ServerId, Text};
 use zablab_view::stage::{NamedWrite, Story, Which};
 
 impl Lab {
@@ -44,6 +46,14 @@ impl Lab {
         };
         story.mentions = timeline.recording().beats.iter().map(mentioned).collect();
         let texts = &source.wording;
+        if self.run.shown() == 0 {
+            let chapters = timeline.recording().beats.iter();
+            let pointed = chapters.map(|it| (it.at_step, self.things_shown_at(it)));
+            story.pointed = pointed.filter(|(_, words)| !words.is_empty()).collect();
+        }
+        if texts.contains(" file") || !story.pointed.is_empty() {
+            story.lists_files_of = self.server_with_files(texts.contains(" file"));
+        }
         (story.shows_epochs, story.shows_snapshots) =
             (texts.contains("epoch"), texts.contains("snapshot"));
         // Of two runs one may have a second epoch, and both must write their zxids alike.
@@ -81,6 +91,47 @@ impl Lab {
             || texts.contains("checksum");
         focus.preparations = group == Some(Group::Reads);
         story
+    }
+
+    /// The words of a chapter's `show`, without those for znodes.
+    fn things_shown_at(&self, chapter: &Chapter) -> Vec<String> {
+        let told = self.beats.get(&chapter.name).into_iter();
+        let words = told.flat_map(|it| it.spotlight.split_whitespace());
+        let things = words.filter(|it| !it.starts_with('/'));
+        things.map(str::to_owned).collect()
+    }
+
+    /// The server of a log or an epoch file that a chapter shows; a snapshot is drawn anyway. Where the texts speak of
+    /// files, it is else the first server that loses a whole one.
+    #[inline(never)]
+    fn server_with_files(&self, speaks_of_files: bool) -> Option<ServerId> {
+        let timeline = &self.run.branches().first()?.whole().timeline;
+        let recording = timeline.recording();
+        let mut shown = recording
+            .beats
+            .iter()
+            .flat_map(|it| self.things_shown_at(it));
+        let named = shown.find_map(|word| {
+            let (server, file) = word.strip_prefix('S')?.split_once('/')?;
+            let id = server.parse().ok().map(ServerId);
+            id.filter(|_| file.starts_with("log.") || file.ends_with("Epoch"))
+        });
+        let loses_name = |step: &Step| {
+            let is_it = |it: &Outcome| matches!(it, Outcome::Died { lost: Some(lost), .. } if !lost.names.is_empty());
+            step.outcomes.iter().any(is_it)
+        };
+        let forces_names = timeline.world().config().switches.on(Switch::SyncDirectory);
+        let commands = recording.commands.iter();
+        let mut losses = commands.filter(|it| match &*it.command {
+            Command::Purge { .. } => true,
+            Command::Disk { fault, .. } => matches!(fault, DiskFault::Delete { .. }),
+            Command::Crash { .. } | Command::PowerLoss { .. } if !forces_names => {
+                let steps = timeline.steps(it.at_step..it.at_step + 1);
+                steps.iter().any(loses_name)
+            }
+            _ => false,
+        });
+        named.or_else(|| speaks_of_files.then(|| losses.next()?.command.server())?)
     }
 
     /// The writes that chapters point at. Each is highlighted on the way to its chapter, and until another takes over.

@@ -4,7 +4,7 @@
 use super::layout::{MARGIN, Part, STAGE, Type, markup};
 use super::{Figure, Moment, Svg};
 use crate::stage::geometry::{Area, Coarse, area, point, within};
-use crate::stage::marks::role_words;
+use crate::stage::marks::{role_words, transfer_words};
 use crate::stage::svg::Canvas;
 use crate::stage::tag::Tag;
 use crate::stage::width::{bold, regular};
@@ -24,6 +24,8 @@ struct Chart<'a> {
     stage: &'a Animation,
     /// From left to right, each with its name.
     lifelines: Vec<(End, f32, String)>,
+    /// The lifeline of the vault, if files travel.
+    vault: Option<f32>,
     /// Its left and right edge.
     edges: (f32, f32),
     /// Where the next row begins.
@@ -125,6 +127,8 @@ impl<'a> Chart<'a> {
         Self {
             stage,
             lifelines,
+            vault: (shots.iter().any(|it| !it.scene().transfers.is_empty()))
+                .then(|| stage.plan.side_middle()),
             edges: (left.min(0.0) - GUTTER, stage.area().width),
             y: stage.plan.metrics.tag,
             bands: Canvas::default(),
@@ -159,6 +163,9 @@ impl<'a> Chart<'a> {
             if it.forces {
                 deeds.push((x, "fsync", "hue-durable"));
             }
+            if let Some(word) = it.disk_work_word(figure.lang) {
+                deeds.push((x, word, "hue-copy"));
+            }
             let [role, _] = role_words(&scene.state, server, figure.lang);
             if role != role_words(&shot.before.state, before, figure.lang)[0] {
                 let is_down = server.role.is_down();
@@ -167,6 +174,7 @@ impl<'a> Chart<'a> {
         }
         self.add_messages(shot, |it| it.course == Course::Arrives && it.phase == 0);
         self.add_notes(&deeds);
+        self.add_transfers(shot, figure);
         self.add_messages(shot, |it| it.course == Course::Arrives && it.phase > 0);
         self.add_notes(&roles);
         self.add_messages(shot, |it| it.course == Course::Lost);
@@ -186,6 +194,37 @@ impl<'a> Chart<'a> {
         }
         let y = top + self.row_height() / 2.0;
         number(&mut self.rows, nth, (left, y));
+    }
+
+    /// Files on their way between a server and the vault. Those of one move share a row.
+    fn add_transfers(&mut self, shot: &Shot, figure: &Figure) {
+        let (Some(vault), Some(first)) = (self.vault, shot.scene().transfers.first()) else {
+            return;
+        };
+        let (y, m) = (self.next_row(), self.stage.plan.metrics);
+        let mut nearest = f32::MIN;
+        for transfer in &shot.scene().transfers {
+            let x = self.x(End::Server(transfer.server));
+            let ends = if transfer.is_back() {
+                (vault, x)
+            } else {
+                (x, vault)
+            };
+            self.arrow(ends, Course::Arrives, y, "hue-copy");
+            nearest = nearest.max(x);
+        }
+        let names = transfer_words(first, shot.scene(), &shot.outline.story, figure.lang);
+        let name = bold(m.small).fitting(vault - nearest - m.tag - 3.0 * HEAD, &names);
+        let (center, width) = (
+            point((nearest + vault) / 2.0, y),
+            bold(m.small).width(&name),
+        );
+        let place = Area::around(center, width + m.tag, m.tag);
+        if !name.is_empty() {
+            self.rows.rect(place, m.tag / 2.0, "pill hue-copy");
+            self.rows
+                .centered(center, &name, bold(m.small), "text-hue hue-copy");
+        }
     }
 
     /// Words on lifelines, each with its hue. One that would cover its neighbour gets the next row.
@@ -229,7 +268,8 @@ impl<'a> Chart<'a> {
         for (tag, sends) in rows {
             let y = self.next_row();
             for send in &sends {
-                self.arrow(send, y, tag.hue);
+                let ends = (self.x(send.from), self.x(send.to));
+                self.arrow(ends, send.course, y, tag.hue);
             }
             for x in self.tag_places(&sends, tag.width(m)) {
                 let place = Area::around(point(x, y), tag.width(m), m.tag);
@@ -239,18 +279,17 @@ impl<'a> Chart<'a> {
         }
     }
 
-    fn arrow(&mut self, send: &Send, y: f32, hue: &str) {
-        let (from, to) = (self.x(send.from), self.x(send.to));
+    fn arrow(&mut self, (from, to): (f32, f32), course: Course, y: f32, hue: &str) {
         let before = |distance: f32| to - within(to - from, -1.0, 1.0) * distance;
         let (c, tip) = (&mut self.rows, point(to, y));
-        let ahead = match send.course {
+        let ahead = match course {
             Course::UnderWay => "flow-ahead",
             _ => "",
         };
         c.circle(point(from, y), 4.5, &format!("fill-hue {hue}"));
         let line = [point(from, y), point(before(HEAD), y)];
         c.line(&line, &format!("flow {ahead} {hue}"));
-        if send.course == Course::Lost {
+        if course == Course::Lost {
             for rise in [-7.0, 7.0] {
                 let ends = [point(before(19.0), y + rise), point(before(5.0), y - rise)];
                 c.line(&ends, "pen pen-thick hue-loss");
@@ -291,7 +330,12 @@ impl<'a> Chart<'a> {
         let (plan, whole) = (&self.stage.plan, self.stage.area());
         let (m, mut lines) = (&plan.metrics, Canvas::default());
         let cut = plan.memory_top - m.token;
-        for (_, x, name) in &self.lifelines {
+        let vault = self
+            .vault
+            .as_ref()
+            .zip(Some(plan.lang.pick("vault", "备份库")));
+        let lifelines = self.lifelines.iter().map(|(_, x, name)| (x, &**name));
+        for (x, name) in lifelines.chain(vault) {
             let name = bold(m.small).shortened(CLIENT - 10.0, name);
             lines.centered(point(*x, m.tag * 0.4), &name, bold(m.small), "");
             let ends = [point(*x, m.tag * 0.85), point(*x, self.y + m.token * 0.7)];

@@ -2,6 +2,7 @@
 
 use std::sync::Arc;
 
+use super::listing;
 use super::people::Person;
 use super::replay::Findings;
 use super::scene::{Activity, Scene, Told};
@@ -97,6 +98,10 @@ pub(super) fn scenes(
             },
             transfers: vault::transfers(&found.told),
             restore: Restore::done_in(&found.told).or(state.vault.restore.clone()),
+            listing: match story.lists_files_of {
+                Some(_) => listing::in_scene(&state, &before, story),
+                None => Vec::new(),
+            },
             named,
             named_zxids: Vec::new(),
             paths,
@@ -215,6 +220,7 @@ fn begin_step(server: &mut Server, step: &Step, writes: &Writes<'_>) {
                 record: Some(Arc::clone(record)),
                 look: Look::Volatile,
                 is_durable: false,
+                is_queued: false,
             });
         }
     }

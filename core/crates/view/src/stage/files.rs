@@ -8,11 +8,11 @@ use zablab_sim::world::Host;
 use zablab_store::base::{Order, ServerId};
 use zablab_store::model::Zxid;
 use zablab_store::storage::{
-    Content, FileName, Packing, ReadFiles, SnapshotReader, scan, snapshot,
+    Content, Disk, FileName, LastLog, Packing, ReadFiles, SnapshotReader, scan, snapshot,
 };
 use zablab_store::tree::DataTree;
 
-/// Larger snapshots are drawn without their content.
+/// Larger files are drawn without their content.
 const BYTES_MAX: u64 = 1 << 18;
 
 /// What the picture needs of a disk's files.
@@ -50,14 +50,16 @@ pub(super) enum SnapshotState {
     Damaged,
 }
 
-/// Snapshots that have been read, so that each is decoded only once.
+/// Files that have been read, so that each is decoded only once.
 #[derive(Debug, Default)]
-pub(super) struct SnapshotCache(BTreeMap<(ServerId, FileName), (Content, Decoded)>);
+pub(super) struct FileCache(BTreeMap<(ServerId, FileName), (Content, Decoded)>);
 
 #[derive(Clone, Debug, Default)]
-struct Decoded {
+pub(super) struct Decoded {
     tree: Option<DataTree>,
-    is_corrupt: bool,
+    /// The first and the last record of a log.
+    pub(super) records: Option<(Zxid, Zxid)>,
+    pub(super) is_corrupt: bool,
     digest_at: Option<Zxid>,
 }
 
@@ -67,7 +69,7 @@ impl Files {
         host: &Host,
         config: &Config,
         usable: Option<Zxid>,
-        cache: &mut SnapshotCache,
+        cache: &mut FileCache,
     ) -> Self {
         let names = host.disk.names().into_iter();
         let mut all: Vec<(Zxid, FileName)> = names.map(|it| (snapshot::zxid_of(&it), it)).collect();
@@ -75,27 +77,8 @@ impl Files {
         all.order();
         let place = all.iter().position(|(zxid, _)| Some(*zxid) == usable);
         let newer = all.last().filter(|(zxid, _)| Some(*zxid) > usable);
-        let mut file = |(zxid, name): &(Zxid, FileName)| {
-            let content = host.disk.content(name)?;
-            let decoded = cache.decoded((host.id, name), content, config);
-            let peer = host.process.as_ref();
-            let writer = peer.filter(|it| it.walk().is_some_and(|walk| walk.zxid == *zxid));
-            let is_pending = host.disk.file(name)?.pending_bytes() > 0;
-            let fuzzy_to = writer.map(|it| it.status().applied).or(decoded.digest_at);
-            Some(SnapshotFile {
-                name: name.clone(),
-                zxid: *zxid,
-                fuzzy_to: fuzzy_to.filter(|to| to > zxid && !to.is_epoch_start()),
-                state: match () {
-                    () if writer.is_some() => SnapshotState::Writing,
-                    () if !Packing::of_name(name).looks_whole(content) => SnapshotState::Unfinished,
-                    () if decoded.is_corrupt => SnapshotState::Damaged,
-                    () if is_pending || name.ends_with(".tmp") => SnapshotState::Unforced,
-                    () => SnapshotState::Whole,
-                },
-                tree: decoded.tree,
-            })
-        };
+        let mut file =
+            |(zxid, name): &(Zxid, FileName)| cache.snapshot(host, config, (*zxid, name));
         Self {
             usable: place.and_then(|at| file(&all[at])),
             newer: newer.and_then(file),
@@ -114,8 +97,35 @@ impl Files {
     }
 }
 
-impl SnapshotCache {
-    fn decoded(
+impl FileCache {
+    pub(super) fn snapshot(
+        &mut self,
+        host: &Host,
+        config: &Config,
+        (zxid, name): (Zxid, &FileName),
+    ) -> Option<SnapshotFile> {
+        let content = host.disk.content(name)?;
+        let decoded = self.decoded((host.id, name), content, config);
+        let peer = host.process.as_ref();
+        let writer = peer.filter(|it| it.walk().is_some_and(|walk| walk.zxid == zxid));
+        let is_pending = host.disk.file(name)?.pending_bytes() > 0;
+        let fuzzy_to = writer.map(|it| it.status().applied).or(decoded.digest_at);
+        Some(SnapshotFile {
+            name: name.clone(),
+            zxid,
+            fuzzy_to: fuzzy_to.filter(|to| *to > zxid && !to.is_epoch_start()),
+            state: match () {
+                () if writer.is_some() => SnapshotState::Writing,
+                () if !Packing::of_name(name).looks_whole(content) => SnapshotState::Unfinished,
+                () if decoded.is_corrupt => SnapshotState::Damaged,
+                () if is_pending || name.ends_with(".tmp") => SnapshotState::Unforced,
+                () => SnapshotState::Whole,
+            },
+            tree: decoded.tree,
+        })
+    }
+
+    pub(super) fn decoded(
         &mut self,
         (server, name): (ServerId, &FileName),
         content: &Content,
@@ -134,6 +144,9 @@ fn decode(name: &FileName, content: &Content, config: &Config) -> Decoded {
     if content.stored_bytes() > BYTES_MAX {
         return Decoded::default();
     }
+    if name.starts_with("log.") {
+        return decode_log(name, content);
+    }
     let rules = config.recover_options().read_rules();
     let Ok(mut reader) = SnapshotReader::open(name.clone(), content.clone(), rules) else {
         return Decoded {
@@ -145,7 +158,21 @@ fn decode(name: &FileName, content: &Content, config: &Config) -> Decoded {
     let loaded = reader.finish();
     Decoded {
         tree: Some(loaded.database.tree),
+        records: None,
         is_corrupt,
         digest_at: loaded.digest.map(|(zxid, _)| zxid),
     }
+}
+
+fn decode_log(name: &FileName, content: &Content) -> Decoded {
+    let alone = Disk::holding([(name.clone(), content.clone())]);
+    let mut decoded = Decoded::default();
+    for found in scan::records(&alone, Zxid::ZERO, LastLog::MayBeTorn) {
+        let Ok(zxid) = found.map(|it| it.record.zxid()) else {
+            decoded.is_corrupt = true;
+            break;
+        };
+        decoded.records = Some((decoded.records.map_or(zxid, |(first, _)| first), zxid));
+    }
+    decoded
 }

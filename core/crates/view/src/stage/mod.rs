@@ -29,6 +29,7 @@ mod compose;
 mod draw;
 mod files;
 pub(crate) mod geometry;
+mod listing;
 pub(crate) mod marks;
 mod outline;
 mod people;

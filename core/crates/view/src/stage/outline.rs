@@ -22,7 +22,7 @@ use zablab_store::model::{Epoch, Zxid};
 /// The facts about a whole run that its layout depends on.
 #[derive(Clone, Debug)]
 pub(crate) struct Outline {
-    pub(super) story: Story,
+    pub(crate) story: Story,
     /// The servers from left to right: by id, grouped by the first partition.
     pub(super) order: Vec<ServerId>,
     /// The clients that take part, and whether each is nearer to the right end.
@@ -49,6 +49,8 @@ pub(crate) struct Outline {
     /// The most backups that the vault has at a time; none if it is not drawn.
     pub(super) backups: Option<usize>,
     pub(super) has_store: bool,
+    /// The server whose files are listed, and the most that the list has at a time.
+    pub(super) listed: Option<(ServerId, usize)>,
     /// A leader ends a session for its silence.
     pub(super) has_expiry: bool,
     pub(super) causes: Vec<Cause>,
@@ -106,6 +108,9 @@ impl Outline {
         let recovers = activities().any(|it| it.disk_work == Some(DiskWork::EndsRecovery));
         let backups = states().map(|it| it.vault.backups.len()).max();
         let backups = backups.filter(|it| *it > 0 || story.shows_vault);
+        let has_store = states().any(|it| it.store.is_some());
+        let files = scenes.iter().map(|it| it.listing.len()).max();
+        let files = files.filter(|it| *it > 0 && backups.is_none() && !has_store);
         let mut causes = Cause::all(timeline);
         causes.retain(|it| !story.is_bare && it.steps <= span.end);
         let mut outline = Self {
@@ -139,7 +144,8 @@ impl Outline {
             has_disk_faults: servers().any(|it| it.disk_fault.is_some()),
             has_files: false,
             backups,
-            has_store: states().any(|it| it.store.is_some()),
+            has_store,
+            listed: story.lists_files_of.zip(files),
             has_expiry: activities().any(|it| !it.expires.is_empty()),
             has_footer: backups.is_some() || !causes.is_empty(),
             causes,
@@ -185,6 +191,8 @@ impl Outline {
         self.has_footer |= other.has_footer;
         self.has_store |= other.has_store;
         self.backups = self.backups.max(other.backups);
+        let has_room = self.backups.is_none() && !self.has_store;
+        self.listed = self.listed.max(other.listed).filter(|_| has_room);
         self.has_far_clients |= other.has_far_clients;
     }
 

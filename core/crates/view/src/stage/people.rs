@@ -9,6 +9,9 @@ use zablab_sim::world::{Invocation, RecipeState, RequestOutcome, Store};
 use zablab_store::base::{ClientId, ServerId, SessionId};
 use zablab_store::model::{ErrorCode, ReplyBody};
 
+/// Values of a setting that are listed at most.
+const VALUES: usize = 4;
+
 /// A client in a scene. Texts come in several lengths, the longest first.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Person {
@@ -90,6 +93,11 @@ impl Person {
 }
 
 fn busy_with(client: &Client, earlier: usize, story: &Story) -> (Vec<Text>, Vec<Text>, Tone) {
+    if client.view.recipe.is_some()
+        && let Some(texts) = values_read(client)
+    {
+        return (texts, Vec::new(), Tone::Neutral);
+    }
     if let Some(recipe) = &client.view.recipe {
         let without_path = |text: &str, it: &str| {
             let words = text.split(' ').map(|word| {
@@ -160,6 +168,32 @@ fn busy_with(client: &Client, earlier: usize, story: &Story) -> (Vec<Text>, Vec<
         _ => does,
     };
     (does, status, tone)
+}
+
+/// The last values that a client has read of a setting that it follows. They show which ones it has missed.
+#[inline(never)]
+fn values_read(client: &Client) -> Option<Vec<Text>> {
+    let recipe = client.whole.recipe()?;
+    recipe.standing.data.as_ref()?;
+    if recipe.standing.state != RecipeState::Watching {
+        return None;
+    }
+    let history = client.whole.history.iter().rev();
+    let reads = history.filter(|it| it.request.path() == Some(&recipe.path));
+    let values = reads.filter_map(|it| clients::data(&it.outcome)?.0);
+    let values = values.take(VALUES + 1).map(clients::shortened);
+    let mut values: Vec<String> = values.map(|it| format!("“{it}”")).collect();
+    values.reverse();
+    let last = Text::same(values.last()?);
+    let from = |first: usize| {
+        let (more, shown) = (if first > 0 { "…" } else { "" }, &values[first..]);
+        Text::new(
+            format!("has read {more}{}", shown.join(", ")),
+            format!("读到过{more}{}", shown.concat()),
+        )
+    };
+    let firsts = values.len().saturating_sub(VALUES)..values.len();
+    Some(firsts.map(from).chain([last]).collect())
 }
 
 /// What the store has answered to a client's last write, or else the token that it holds or the znode that it watches.

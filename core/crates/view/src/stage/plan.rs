@@ -87,7 +87,7 @@ const WIDTH_MIN: f32 = 320.0;
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Plan {
     pub(crate) metrics: Metrics,
-    pub(super) lang: Lang,
+    pub(crate) lang: Lang,
     pub(super) width: f32,
     pub(super) height: f32,
     pub(super) is_upright: bool,
@@ -96,7 +96,7 @@ pub(crate) struct Plan {
     /// The room beside the servers.
     pub(super) left: f32,
     pub(super) right: f32,
-    /// The width of the vault and the store, which stand at the right edge; zero without them.
+    /// The width of the vault, the store or a list of files, which stand at the right edge; zero without them.
     pub(super) side: f32,
     /// Lanes for messages between servers, and the lane of clients' messages, counted from below.
     pub(super) lanes: usize,
@@ -158,7 +158,9 @@ impl Plan {
         let side = match outline.backups.is_some() || outline.has_store {
             true if width < 500.0 => 88.0,
             true => m.either(204.0, 126.0),
-            false => 0.0,
+            false if outline.listed.is_none() => 0.0,
+            false if width < 500.0 => 108.0,
+            false => m.either(290.0, 140.0),
         };
         let wings = outline.clients.len() as f32;
         let wings_leave_room = width - (m.wing * wings).max(m.wing + side) >= servers * 44.0;
@@ -291,6 +293,11 @@ impl Plan {
     /// Is there no room at the left for words, so that those stand upright?
     pub(super) fn has_no_margin(&self) -> bool {
         self.left < 20.0
+    }
+
+    /// The middle of the vault.
+    pub(crate) fn side_middle(&self) -> f32 {
+        self.width - self.side / 2.0 - 1.0
     }
 
     pub(super) fn lane_y(&self, lane: usize) -> f32 {

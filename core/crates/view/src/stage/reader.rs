@@ -2,13 +2,15 @@
 
 use std::sync::Arc;
 
-use super::files::{Files, SnapshotCache};
+use super::files::{FileCache, Files};
+use super::listing;
 use super::state::{
     Ballot, Client, DiskFault, Held, Look, Quorums, Role, Server, SessionTimer, State,
 };
 use super::vault::Vault;
 use crate::clients;
 use crate::log_index::LogIndex;
+use crate::server_row::InLog;
 use crate::writes::{Fate, Gone, Place, WriteId, Writes};
 use crate::znode::owner_of;
 use crate::{cover, quorum};
@@ -34,9 +36,11 @@ pub(super) struct Reader<'a> {
     pub(super) writes: Writes<'a>,
     pub(super) logs: &'a mut LogIndex,
     /// Without it the files are not read, for a picture that is too bare to show them.
-    pub(super) snapshots: Option<&'a mut SnapshotCache>,
+    pub(super) snapshots: Option<&'a mut FileCache>,
     /// The writes that the story names. They keep their rows when only a snapshot holds them.
     pub(super) named: &'a [Arc<Record>],
+    /// The server whose files are listed.
+    pub(super) listed: Option<ServerId>,
 }
 
 impl Reader<'_> {
@@ -65,6 +69,9 @@ impl Reader<'_> {
         }
         let role = role(host, self.world);
         show_damage(&mut records, role, log.snapshot);
+        for record in &mut records {
+            record.is_queued &= role == Role::Joining;
+        }
         let (accepted, current) = epochs_of(host, role);
         let is_learner = matches!(role, Role::Follower | Role::Observer | Role::Joining);
         Server {
@@ -93,6 +100,10 @@ impl Reader<'_> {
             files: (self.snapshots.as_mut()).map_or_else(Files::default, |it| {
                 Files::of(host, config, log.snapshot, it)
             }),
+            listing: match self.snapshots.as_mut().filter(|_| self.listed == Some(id)) {
+                Some(cache) => listing::of(host, config, cache),
+                None => Vec::new(),
+            },
             refusal: match &host.down {
                 Some(DownReason::Halted(why)) if role == Role::Refuses => Some(why.clone()),
                 _ => None,
@@ -163,6 +174,7 @@ fn held(id: WriteId, zxid: Zxid, record: Option<Arc<Record>>, place: &Place) -> 
         look,
         // A damaged record is drawn in the disk although it is of no use, and so is a snapshot that is not forced yet.
         is_durable: place.durable || matches!(look, Look::Torn | Look::Corrupt | Look::InSnapshot),
+        is_queued: look == Look::Volatile && place.record == InLog::No,
     })
 }
 

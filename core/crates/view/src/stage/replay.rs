@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::ops::Range;
 use std::sync::Arc;
 
-use super::files::SnapshotCache;
+use super::files::FileCache;
 use super::reader::{self, Reader};
 use super::sends::Traffic;
 use super::state::{Client, Held, Look, Server, State};
@@ -43,8 +43,9 @@ pub(super) struct Replay<'a> {
     timeline: &'a Timeline,
     notes: &'a Notes,
     logs: LogIndex,
-    snapshots: Option<SnapshotCache>,
+    snapshots: Option<FileCache>,
     named: Vec<Arc<Record>>,
+    listed: Option<ServerId>,
     /// Each server as it was read last.
     last: BTreeMap<ServerId, Arc<Server>>,
     pub(super) traffic: Traffic,
@@ -56,8 +57,9 @@ impl<'a> Replay<'a> {
             timeline,
             notes,
             logs: LogIndex::default(),
-            snapshots: (!story.is_bare || story.shows_snapshots).then(SnapshotCache::default),
+            snapshots: (!story.is_bare || story.shows_snapshots).then(FileCache::default),
             named: story.records(timeline),
+            listed: story.lists_files_of,
             last: BTreeMap::new(),
             traffic: Traffic::default(),
         }
@@ -138,6 +140,7 @@ impl<'a> Replay<'a> {
             logs: &mut self.logs,
             snapshots: self.snapshots.as_mut(),
             named: &self.named,
+            listed: self.listed,
         }
     }
 

@@ -2,11 +2,14 @@
 
 use std::sync::Arc;
 
+use super::listing::Listed;
 use super::people::Person;
 use super::sends::{Course, Send};
 use super::state::{Held, Look, Role, Server, State};
 use super::vault::{Restore, Transfer};
+use super::words;
 use super::znodes::{self, Znode};
+use crate::Lang;
 use crate::moves::{self, Kind, RecoveryPart, decisions};
 use crate::writes::WriteId;
 use zablab_sim::protocol::zab::Packet;
@@ -44,7 +47,9 @@ pub struct Scene {
     pub(super) is_stop: bool,
     /// The znodes that were used last, newest first.
     pub(super) paths: Vec<Arc<str>>,
-    pub(super) transfers: Vec<Transfer>,
+    /// The files that the story lists, with those that have gone since the last stop.
+    pub(super) listing: Vec<Listed>,
+    pub(crate) transfers: Vec<Transfer>,
     /// A restore that is under way, or done and not yet seen at a stop.
     pub(super) restore: Option<Restore>,
 }
@@ -193,6 +198,11 @@ impl Scene {
 }
 
 impl Activity {
+    /// What it does with its files, as the rim of its disk says it.
+    pub(crate) fn disk_work_word(&self, lang: Lang) -> Option<&'static str> {
+        Some(words::disk_work(self.disk_work?, lang)?[0])
+    }
+
     /// What a server did between two scenes. `gone` are the records that it lost on the way.
     pub(super) fn of(
         (before, earlier): (&Server, &Self),

@@ -7,6 +7,7 @@
 use std::sync::Arc;
 
 use super::files::Files;
+use super::listing::Listed;
 use super::vault::Vault;
 use crate::clients::ClientView;
 use crate::log_index::Damage;
@@ -68,6 +69,8 @@ pub struct Server {
     /// How far its wall clock is ahead of the true time.
     pub(super) clock_offset_ms: i64,
     pub(super) files: Files,
+    /// All its files, if the story lists them.
+    pub(super) listing: Vec<Listed>,
     /// Why it does not start.
     pub(super) refusal: Option<HaltReason>,
     /// The paths that its clients watch.
@@ -144,6 +147,8 @@ pub struct Held {
     pub look: Look,
     /// It is drawn in the disk, and not floating above it.
     pub is_durable: bool,
+    /// Its server is catching up, and has not handed it to the log yet.
+    pub(super) is_queued: bool,
 }
 
 /// How a record is drawn. The first four are the way of a write, in order.

@@ -19,6 +19,10 @@ pub struct Story {
     pub writes: Vec<NamedWrite>,
     /// The znodes that each chapter's text speaks of, with the number of steps at which it stands.
     pub mentions: Vec<(u64, Vec<Arc<str>>)>,
+    /// The servers, clients, backups and files (`S1/log.100000001`) that each chapter points at, in the same way.
+    pub pointed: Vec<(u64, Vec<String>)>,
+    /// The server whose files are listed one by one, unless the vault or the store has that place.
+    pub lists_files_of: Option<ServerId>,
     /// Clients by their names in the script, with their names in the picture.
     pub people: Vec<(String, Text)>,
     /// What data that clients read is called.
@@ -51,6 +55,8 @@ impl Default for Story {
             },
             writes: Vec::new(),
             mentions: Vec::new(),
+            pointed: Vec::new(),
+            lists_files_of: None,
             people: Vec::new(),
             values: Vec::new(),
             backups: Vec::new(),

@@ -11,7 +11,7 @@ use crate::Lang;
 pub struct Table {
     /// The heads of the columns.
     pub head: Vec<String>,
-    /// Servers from left to right, then clients, backups and the store.
+    /// Servers from left to right, then clients, backups, files and the store.
     pub rows: Vec<Vec<String>>,
 }
 
@@ -50,7 +50,7 @@ pub(super) fn of(shot: &Shot, lang: Lang) -> Table {
             .filter(|it| !it.is_gone && !outline.story.is_bare && !shot.overlay.is_quiet);
         memory.extend(znodes.map(|it| format!("{} {}", it.path, it.value)));
         for stack in Pile::of(scene, (server, activity), &rows).stacks {
-            let look = words::look(stack.look, stack.is_durable, outline.story.is_bare, lang)[0];
+            let look = stack.state(outline.story.is_bare, lang)[0];
             let said = format!(
                 "{} {}",
                 stack.number()[0],
@@ -109,6 +109,19 @@ pub(super) fn of(shot: &Shot, lang: Lang) -> Table {
         let said = backup_words(backup, &outline.story, lang);
         let lines = [said.range, said.status].map(|it| it.into_iter().next());
         add(&said.title[0], lines.into_iter().flatten().collect());
+    }
+    if let Some((server, _)) = outline.listed {
+        let said = scene.listing.iter().map(|it| {
+            let detail = it
+                .details(lang)
+                .into_iter()
+                .find(|_| !shot.overlay.is_quiet);
+            format!("{} {}", it.name, detail.unwrap_or_default())
+        });
+        add(
+            &say!(lang, "Files of {server}", "{server} 的文件"; server),
+            said.collect(),
+        );
     }
     if let Some(restore) = &scene.restore {
         let mut said = restore_words(restore, shot.overlay.asks, lang);

@@ -66,8 +66,8 @@ pub(super) struct Restore {
 
 /// Files on their way between a server and the vault.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Transfer {
-    pub(super) server: ServerId,
+pub(crate) struct Transfer {
+    pub(crate) server: ServerId,
     pub(super) backup: Arc<str>,
     pub(super) cargo: Cargo,
 }
@@ -80,6 +80,13 @@ pub(super) enum Cargo {
     Tree,
     /// The backup goes to the server.
     Back,
+}
+
+impl Transfer {
+    /// Does it go from the vault to the server?
+    pub(crate) fn is_back(&self) -> bool {
+        self.cargo == Cargo::Back
+    }
 }
 
 impl Vault {

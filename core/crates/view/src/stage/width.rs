@@ -54,7 +54,7 @@ impl Font {
     }
 
     /// The first of the texts that is not empty and fits into `room`; an empty one if none does.
-    pub(super) fn fitting<T: AsRef<str>>(self, room: f32, texts: &[T]) -> String {
+    pub(crate) fn fitting<T: AsRef<str>>(self, room: f32, texts: &[T]) -> String {
         let mut texts = texts.iter().map(AsRef::as_ref);
         let found = texts.find(|it| !it.is_empty() && self.width(it) <= room);
         found.unwrap_or_default().to_owned()

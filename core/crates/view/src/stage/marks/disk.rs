@@ -188,7 +188,7 @@ impl Sheet<'_> {
         let is_bystander = !server.role.is_starting() && self.scene.activities.iter().any(replays);
         let is_settled = is_final && !is_highlighted && (!is_touched || is_bystander);
 
-        let state = words::look(stack.look, stack.is_durable, story.is_bare, lang);
+        let state = stack.state(story.is_bare, lang);
         let tells_state =
             !self.overlay.is_quiet && (is_highlighted || !is_final && stack.look != Look::Durable);
         let mut texts: Vec<String> = Vec::new();

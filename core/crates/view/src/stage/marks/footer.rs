@@ -6,6 +6,8 @@ use crate::Lang;
 use crate::stage::cause::Cause;
 use crate::stage::draw::{Shape, Transfer};
 use crate::stage::geometry::{Area, area, point, within};
+use crate::stage::scene::Scene;
+use crate::stage::story::Story;
 use crate::stage::vault::{self, Cargo};
 use crate::stage::width::bold;
 
@@ -125,7 +127,7 @@ impl Sheet<'_> {
     /// Like transfers share their lane and one name, which the one with the longest way carries.
     fn transfers(&mut self) {
         let (plan, m) = (self.plan, self.plan.metrics);
-        let vault = self.side().center().x;
+        let vault = plan.side_middle();
         let mut legs: Vec<(f32, &vault::Transfer)> = Vec::new();
         for column in &self.columns.servers {
             let own = self
@@ -138,7 +140,7 @@ impl Sheet<'_> {
         let nearest = legs.last().map_or(0.0, |(x, _)| *x);
         for (nth, (x, transfer)) in legs.into_iter().enumerate() {
             let texts = if nth == 0 {
-                self.cargo(transfer, plan.lang)
+                transfer_words(transfer, self.scene, &self.outline.story, plan.lang)
             } else {
                 Vec::new()
             };
@@ -152,9 +154,9 @@ impl Sheet<'_> {
                 }
                 text => (text, (nearest + vault) / 2.0),
             };
-            let (from, to) = match transfer.cargo {
-                Cargo::Back => (vault, x),
-                _ => (x, vault),
+            let (from, to) = match transfer.is_back() {
+                true => (vault, x),
+                false => (x, vault),
             };
             let place = area(from, plan.disk_bottom + m.rim + 2.0, to - from, 0.0);
             let shape = Shape::Transfer(Transfer {
@@ -177,40 +179,46 @@ impl Sheet<'_> {
             ));
         }
     }
+}
 
-    fn cargo(&self, transfer: &vault::Transfer, lang: Lang) -> Vec<String> {
-        let snapshot = lang.pick("snapshot", "快照");
-        let texts = match &transfer.cargo {
-            Cargo::File(name) if name.starts_with("log.") => {
-                vec![&**name, lang.pick("log", "日志")]
-            }
-            Cargo::File(name) => vec![&**name, snapshot],
-            Cargo::AllFiles => vec![
-                lang.pick("all files", "全部文件"),
-                lang.pick("files", "文件"),
-            ],
-            Cargo::Tree => vec![lang.pick("tree from memory", "内存中的数据树"), snapshot],
-            Cargo::Back => return self.chain(&transfer.backup, lang),
-        };
-        texts.into_iter().map(str::to_owned).collect()
-    }
+/// What travels, the longest form first.
+pub(crate) fn transfer_words(
+    transfer: &vault::Transfer,
+    scene: &Scene,
+    story: &Story,
+    lang: Lang,
+) -> Vec<String> {
+    let snapshot = lang.pick("snapshot", "快照");
+    let texts = match &transfer.cargo {
+        Cargo::File(name) if name.starts_with("log.") => {
+            vec![&**name, lang.pick("log", "日志")]
+        }
+        Cargo::File(name) => vec![&**name, snapshot],
+        Cargo::AllFiles => vec![
+            lang.pick("all files", "全部文件"),
+            lang.pick("files", "文件"),
+        ],
+        Cargo::Tree => vec![lang.pick("tree from memory", "内存中的数据树"), snapshot],
+        Cargo::Back => return chain(&transfer.backup, scene, story, lang),
+    };
+    texts.into_iter().map(str::to_owned).collect()
+}
 
-    /// A backup is restored together with those that it goes on from.
-    fn chain(&self, name: &str, lang: Lang) -> Vec<String> {
-        let backups = &self.scene.state.vault.backups;
-        let parent = |name: &&str| {
-            backups
-                .iter()
-                .find(|it| *it.name == **name)?
-                .parent
-                .as_deref()
-        };
-        let mut chain: Vec<&str> = std::iter::successors(Some(name), parent)
-            .take(backups.len().max(1))
-            .collect();
-        chain.reverse();
-        let called = self.outline.story.backups.iter().find(|(id, _)| id == name);
-        let all = called.map_or_else(|| chain.join(" + "), |(_, it)| it.get(lang).to_owned());
-        vec![all, name.to_owned(), lang.pick("backup", "备份").to_owned()]
-    }
+/// A backup is restored together with those that it goes on from.
+fn chain(name: &str, scene: &Scene, story: &Story, lang: Lang) -> Vec<String> {
+    let backups = &scene.state.vault.backups;
+    let parent = |name: &&str| {
+        backups
+            .iter()
+            .find(|it| *it.name == **name)?
+            .parent
+            .as_deref()
+    };
+    let mut chain: Vec<&str> = std::iter::successors(Some(name), parent)
+        .take(backups.len().max(1))
+        .collect();
+    chain.reverse();
+    let called = story.backups.iter().find(|(id, _)| id == name);
+    let all = called.map_or_else(|| chain.join(" + "), |(_, it)| it.get(lang).to_owned());
+    vec![all, name.to_owned(), lang.pick("backup", "备份").to_owned()]
 }

@@ -5,9 +5,11 @@ mod client;
 mod disk;
 mod files;
 mod footer;
+mod listing;
 mod margin;
 mod memory;
 mod pile;
+mod pointing;
 mod server;
 mod sessions;
 mod store;
@@ -15,6 +17,7 @@ mod tree;
 mod vault;
 
 pub(super) use client::client_status;
+pub(crate) use footer::transfer_words;
 pub(super) use pile::Pile;
 pub(crate) use server::role_words;
 pub(super) use store::store_words;
@@ -128,7 +131,15 @@ pub(super) fn of(
     if let Some(most) = outline.backups {
         sheet.vault(most);
     }
+    if let Some((server, most)) = outline.listed {
+        sheet.listing(server, most);
+    }
     sheet.margins();
+    for (steps, words) in &outline.story.pointed {
+        if *steps == scene.steps && (scene.is_stop || scene.is_first) {
+            sheet.point_at(words);
+        }
+    }
     sheet.marks
 }
 

@@ -1,5 +1,6 @@
 //! The log of one server as it is drawn: records of the same row become one box.
 
+use crate::Lang;
 use crate::stage::rows::Rows;
 use crate::stage::scene::{Activity, Scene};
 use crate::stage::state::{Held, Look, Server};
@@ -141,6 +142,17 @@ impl<'a> Stack<'a> {
 
     pub(in crate::stage) const fn last(&self) -> Option<Zxid> {
         self.last
+    }
+
+    /// How far it has come, the longer form first.
+    pub(in crate::stage) fn state(&self, is_bare: bool, lang: Lang) -> [&'static str; 2] {
+        match self.look {
+            Look::Volatile if self.records.iter().all(|it| it.is_queued) => [
+                lang.pick("in a queue for the disk", "排队等待写盘"),
+                lang.pick("in a queue", "排队中"),
+            ],
+            look => words::look(look, self.is_durable, is_bare, lang),
+        }
     }
 
     /// Its zxids, the longest form first.

@@ -1,0 +1,95 @@
+//! The list of one server's files at the right edge, the newest on top.
+
+use super::{Layer, Sheet, fitting};
+use crate::stage::draw::{Card, Shape};
+use crate::stage::geometry::{Area, area, within};
+use crate::stage::listing::{FileState, Holds, Listed};
+use crate::stage::width::{bold, regular};
+use zablab_store::base::ServerId;
+
+impl Sheet<'_> {
+    /// `most` is the number of files that it makes room for.
+    #[inline(never)]
+    pub(super) fn listing(&mut self, server: ServerId, most: usize) {
+        let (m, lang, files) = (self.plan.metrics, self.plan.lang, &self.scene.listing);
+        let (side, between) = (self.side(), m.either(4.0, 2.0));
+        let lid = Card::height(1, &m) + 2.0 + 2.0 * between;
+        let (low, high) = (m.small + 2.5 + between, Card::height(2, &m) + between);
+        let room = side.height - lid - between;
+        let pitch = within(room / most as f32, low, high);
+        let fit = most.min((room / pitch + 0.01) as usize);
+        let height = lid + between + pitch * fit as f32;
+        let place = area(side.x, side.bottom() - height, side.width, height);
+
+        let hidden = files.len().saturating_sub(fit);
+        let name = say!(lang, "files of {server}", "{server} 的文件"; server);
+        let names = match hidden {
+            0 => [String::new(), name],
+            _ => [
+                say!(lang, "{name}, {hidden} older", "{name}，另 {hidden} 个"; name, hidden),
+                format!("{name} +{hidden}"),
+            ],
+        };
+        let lid = fitting(bold(m.small), place.width - 4.0, &names, "hue-slate");
+        self.add(None, "files", (Layer::Machine, place), Shape::Cabinet(lid))
+            .data = Some(("files", server.to_string(), ""));
+        let inset = m.either(11.0, 5.0);
+        for (nth, file) in files[hidden..].iter().enumerate() {
+            let y = place.bottom() - between - pitch * (nth + 1) as f32;
+            let own = area(place.x, y, place.width, pitch - between).inset(inset, 0.0);
+            let (card, state) = self.file(file, own);
+            let key = format!("files/{}", file.name);
+            self.add(None, &key, (Layer::Card, own), Shape::Card(card))
+                .data = Some(("file", format!("{server}/{}", file.name), state));
+        }
+    }
+
+    /// Its card, and its `data-state`.
+    fn file(&self, file: &Listed, place: Area) -> (Card, &'static str) {
+        let (m, lang, room) = (self.plan.metrics, self.plan.lang, place.width - 3.0);
+        let (class, tone, state) = match (file.state, file.holds) {
+            (FileState::Whole, Holds::Tree(_)) => ("card-copy", "", "whole"),
+            (FileState::Whole, _) => ("card-file", "", "whole"),
+            (FileState::Unfinished, _) => ("card-open", "", "unfinished"),
+            (FileState::NameUnforced, _) => ("card-unforced", "hue-volatile text-hue", "unforced"),
+            (FileState::Damaged, _) => ("card-bad", "hue-loss text-hue", "damaged"),
+            (FileState::Deleted, _) => ("card-deleted", "text-struck text-quiet", "deleted"),
+        };
+        let names = file.names(lang).map(|it| self.outline.numbered(&it));
+        let details = file.details(lang).into_iter();
+        let details = details.filter(|_| !self.overlay.is_quiet);
+        let details: Vec<String> = details.map(|it| self.outline.numbered(&it)).collect();
+        let font = regular(m.small);
+        let mut lines = if place.height + 0.5 >= Card::height(2, &m) {
+            let below = match file.state {
+                FileState::Whole | FileState::Deleted => "text-quiet",
+                _ => tone,
+            };
+            vec![
+                fitting(font, room, &names, tone),
+                fitting(font, room, &details, below),
+            ]
+        } else {
+            let colon = lang.pick(": ", "：");
+            let long = details.iter().map(|it| format!("{}{colon}{it}", names[0]));
+            let sign = if file.state == FileState::Damaged {
+                "✕ "
+            } else {
+                ""
+            };
+            let short = names.iter().map(|it| format!("{sign}{it}"));
+            let texts: Vec<String> = long.chain(short).collect();
+            vec![fitting(font, room, &texts, tone)]
+        };
+        lines.retain(|it| !it.text.is_empty());
+        let filled = None;
+        (
+            Card {
+                class,
+                lines,
+                filled,
+            },
+            state,
+        )
+    }
+}

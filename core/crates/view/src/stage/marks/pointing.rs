@@ -1,0 +1,40 @@
+//! The highlight behind the servers, clients, files and backups that a chapter points at.
+
+use super::{Layer, Mark, Sheet};
+use crate::stage::draw::Shape;
+use crate::stage::geometry::area;
+use zablab_store::storage::snapshot;
+
+impl Sheet<'_> {
+    #[inline(never)]
+    pub(super) fn point_at(&mut self, words: &[String]) {
+        // To point at all servers is to point at none.
+        let mut servers = self.outline.order.iter();
+        let has_all = servers.all(|it| words.contains(&it.to_string()));
+        let reach = self.plan.metrics.either(5.0, 4.0);
+        for word in words {
+            let file = word.split_once('/');
+            let key = file.map(|(id, name)| format!("{id}/snapshot{}", snapshot::zxid_of(name)));
+            let is_meant = |it: &&Mark| match &it.data {
+                Some(("server", id, _)) => id == word && !has_all,
+                Some(("client" | "backup" | "file", id, _)) => id == word,
+                _ => Some(&*it.key) == key.as_deref(),
+            };
+            let name = format!("pointed/{word}");
+            let meant = self.marks.iter().rfind(is_meant);
+            let Some(mark) = meant.filter(|_| self.area_of(&name).is_none()) else {
+                continue;
+            };
+            // Listed files lie too close together for a highlight between them.
+            let (layer, reach, shape) = match mark.key.starts_with("files/") {
+                true => (Layer::Record, 0.0, Shape::Frame("bracket")),
+                false => (Layer::Highlight, reach, Shape::Highlight),
+            };
+            // A client may stand at the edge of the picture.
+            let whole = mark.area.inset(-reach, -reach);
+            let (left, right) = (whole.x.max(0.5), whole.right().min(self.plan.width - 0.5));
+            let around = (layer, area(left, whole.y, right - left, whole.height));
+            self.add(None, &name, around, shape).data = Some(("pointed", word.clone(), ""));
+        }
+    }
+}
