@@ -118,6 +118,7 @@ pub(crate) enum Msg {
     Work,
     Check,
     Insert(Insert),
+    Edited,
     /// Puts the cursor on a line of the lesson, or of the translation.
     GoTo(u32, bool),
     ShowTranslation(bool),
@@ -132,7 +133,6 @@ pub(crate) enum Msg {
 
 /// What is done to the text area once it is drawn.
 enum Pending {
-    Edit(Edit),
     Reveal,
     /// The cursor goes to the end of its line.
     Place {
@@ -167,6 +167,9 @@ pub(crate) struct Editor {
     drafts_calls: u32,
     refusal: Option<Text>,
     pending: Option<Pending>,
+    /// The edits that are still to be made, the last one first, each with whether it is for the translation. Only the
+    /// text area that is shown can take one.
+    edits: Vec<(bool, Edit)>,
     timer: Option<Timeout>,
     on_input: Callback<InputEvent>,
     on_blur: Callback<FocusEvent>,
@@ -202,6 +205,7 @@ impl Component for Editor {
             drafts_calls: 0,
             refusal: None,
             pending: None,
+            edits: Vec::new(),
             timer: None,
             on_input: ctx.link().callback(|_| Msg::Typed),
             on_blur: ctx.link().callback(|_| Msg::Left),
@@ -215,7 +219,7 @@ impl Component for Editor {
         match msg {
             Msg::Typed => self.take_text(ctx),
             Msg::CursorMoved => return self.cursor_moved(ctx),
-            Msg::Left if self.is_up_to_date(ctx) => return false,
+            Msg::Left if !self.edits.is_empty() || self.is_up_to_date(ctx) => return false,
             Msg::Left => self.work(ctx, true),
             Msg::Work => self.work(ctx, false),
             Msg::Check => {
@@ -223,6 +227,14 @@ impl Component for Editor {
                 self.take_problems();
             }
             Msg::Insert(what) => self.insert(ctx, what),
+            Msg::Edited if let Some((in_translation, _)) = self.edits.last() => {
+                self.in_translation = *in_translation
+            }
+            Msg::Edited => {
+                self.take_text(ctx);
+                self.work(ctx, false);
+                self.pending = Some(Pending::Reveal);
+            }
             Msg::GoTo(line, in_translation) => self.go_to(ctx, line, in_translation),
             Msg::ShowTranslation(wanted) => {
                 let line = self
@@ -265,12 +277,11 @@ impl Component for Editor {
         let Some(area) = self.area() else {
             return;
         };
+        if let Some((_, edit)) = self.edits.pop_if(|(it, _)| *it == self.in_translation) {
+            field::apply(&area, &edit);
+            return ctx.link().send_message(Msg::Edited);
+        }
         match self.pending.take() {
-            Some(Pending::Edit(edit)) => {
-                field::apply(&area, &edit);
-                self.pending = Some(Pending::Reveal);
-                ctx.link().send_message_batch(vec![Msg::Typed, Msg::Work]);
-            }
             Some(Pending::Place { takes_focus }) => {
                 let end = end_of_line(self.text(), self.line);
                 field::select(&area, end..end);
@@ -482,16 +493,37 @@ impl Editor {
         if !self.is_settled() {
             self.work(ctx, true);
         }
-        let edit = self.moment.as_ref().and_then(|moment| match what {
-            Insert::Chapter => self.draft.insert_chapter(moment),
-            Insert::Question => self.draft.insert_question(moment),
-            Insert::Fact(at) => {
-                (self.draft).insert_fact(moment, self.line_in_lesson(), self.facts.all.get(at)?)
-            }
-        });
-        if let Some(edit) = edit {
-            (self.in_translation, self.shows_preview) = (false, false);
-            self.pending = Some(Pending::Edit(edit));
+        let Some(moment) = &self.moment else {
+            return;
+        };
+        let (draft, line) = (&self.draft, self.line_in_lesson());
+        let (own, translated) = match what {
+            Insert::Chapter => (
+                draft.insert_chapter(moment),
+                draft.insert_in_translation(moment, false),
+            ),
+            Insert::Question => (
+                draft.insert_question(moment),
+                draft.insert_in_translation(moment, true),
+            ),
+            Insert::Fact(at) => (
+                self.facts
+                    .all
+                    .get(at)
+                    .and_then(|it| draft.insert_fact(moment, line, it)),
+                None,
+            ),
+        };
+        self.edits = [own.map(|it| (false, it)), translated.map(|it| (true, it))]
+            .into_iter()
+            .flatten()
+            .collect();
+        // The author is left in the file that he was writing.
+        if self.in_translation {
+            self.edits.reverse();
+        }
+        if let Some((in_translation, _)) = self.edits.last() {
+            (self.in_translation, self.shows_preview) = (*in_translation, false);
         }
     }
 

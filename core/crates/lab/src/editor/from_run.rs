@@ -89,10 +89,7 @@ impl Lab {
             if !chapter.script.is_empty() {
                 lesson += &format!("\n```zab\n{}```\n", chapter.script);
             }
-            let blank = lang.pick(
-                "Say what the picture shows.",
-                "在这里说明画面上发生了什么。",
-            );
+            let blank = super::insert::prose(lang);
             let prose = Some(chapter.notes.join(" ")).filter(|it| !it.trim().is_empty());
             lesson += &format!("\n{}\n", escaped(prose.as_deref().unwrap_or(blank).trim()));
         }

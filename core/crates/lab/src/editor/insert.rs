@@ -18,7 +18,7 @@ use super::problems::is_ticked;
 use super::{Draft, Moment};
 use zablab_script::scenario::ast::{Claim, Line};
 use zablab_script::scenario::{Action, print};
-use zablab_store::base::Duration;
+use zablab_store::base::{Duration, Lang};
 
 /// Over a longer wait, no fact is looked for: each would be judged at every step of it.
 const SEARCHED_STEPS_MAX: u64 = 2_000;
@@ -26,7 +26,7 @@ const SEARCHED_STEPS_MAX: u64 = 2_000;
 const USUAL_WAIT: Duration = Duration::from_s(60);
 
 /// Where a moment is in the text.
-enum Spot<T> {
+pub(super) enum Spot<T> {
     /// Behind all commands of the section on these lines.
     EndOf(Range<u32>),
     /// At the `beat` on this line, with which the author lets a chapter stop before its last commands.
@@ -47,24 +47,26 @@ struct Split {
 impl Draft {
     /// A new chapter that ends at this moment. At a chapter, it follows that one and has an empty `zab` block.
     pub fn insert_chapter(&self, moment: &Moment) -> Option<Edit> {
-        let heading = self.lang.pick("New chapter", "新的一章");
+        let heading = heading(self.lang);
         Some(self.chapter(&self.spot(moment)?, "", Selected::Words(heading)))
     }
 
     /// A question that is asked at this moment. On the way to a chapter, it comes with a chapter of its own.
     pub fn insert_question(&self, moment: &Moment) -> Option<Edit> {
-        let stem = self.lang.pick("What happens next?", "接下来会发生什么？");
-        let answers = self.lang.pick(
-            "- [x] The right answer\n  > Why it is right.\n- [ ] A wrong answer\n  > Why it is wrong.",
-            "- [x] 正确的选项\n  > 说明为什么正确。\n- [ ] 错误的选项\n  > 说明错在哪里。",
-        );
-        let (question, stem) = (format!("### {stem}\n\n{answers}\n"), Selected::Words(stem));
-        match self.spot(moment)? {
-            Spot::EndOf(section) if self.written_stop(&section).is_none() => {
-                Some(self.append(&section, &question, stem))
-            }
-            Spot::Beat(line) => Some(self.append(&self.lines.section(line), &question, stem)),
-            inside => Some(self.chapter(&inside, &format!("\n{question}"), stem)),
+        let (question, stem) = (question(self.lang), Selected::Words(stem(self.lang)));
+        let spot = self.spot(moment)?;
+        Some(match self.section_that_ends_at(&spot) {
+            Some(section) => self.lines.append(&section, &question, stem),
+            None => self.chapter(&spot, &format!("\n{question}"), stem),
+        })
+    }
+
+    /// The section whose reader stops at a spot.
+    pub(super) fn section_that_ends_at<T>(&self, spot: &Spot<T>) -> Option<Range<u32>> {
+        match spot {
+            Spot::EndOf(section) if self.written_stop(section).is_none() => Some(section.clone()),
+            Spot::Beat(line) => Some(self.lines.section(*line)),
+            _ => None,
         }
     }
 
@@ -91,7 +93,10 @@ impl Draft {
                 let mut script = self.lines.of_kind(LineKind::Script, section.clone());
                 let Some(last) = script.next_back() else {
                     let block = format!("```zab\n{claim}\n```\n");
-                    return Some(self.append(&section, &block, Selected::Behind(&claim)));
+                    return Some(
+                        self.lines
+                            .append(&section, &block, Selected::Behind(&claim)),
+                    );
                 };
                 (last + 1..last + 1, format!("{claim}\n"))
             }
@@ -107,7 +112,7 @@ impl Draft {
         self.rough_spot(moment).is_some()
     }
 
-    fn rough_spot(&self, moment: &Moment) -> Option<Spot<(usize, &Line)>> {
+    pub(super) fn rough_spot(&self, moment: &Moment) -> Option<Spot<(usize, &Line)>> {
         let step = self.step_of(moment)?;
         let mut here = (self.stops_of(self.lines.all())).filter(|it| it.step == Some(step));
         let stop = here.find(|it| moment.chapter().is_none_or(|shown| shown == it.id));
@@ -131,7 +136,7 @@ impl Draft {
         is_whole.then_some(written.map_or(Spot::EndOf(section), Spot::Beat))
     }
 
-    fn written_stop(&self, section: &Range<u32>) -> Option<u32> {
+    pub(super) fn written_stop(&self, section: &Range<u32>) -> Option<u32> {
         let mut lines = self.stops_of(section.clone()).map(|it| it.line);
         lines.find(|it| self.lines.kind(*it) == LineKind::Script)
     }
@@ -176,11 +181,7 @@ impl Draft {
 
     /// `question` is empty, or begins with an empty line.
     fn chapter(&self, spot: &Spot<Split>, question: &str, selected: Selected) -> Edit {
-        let heading = self.lang.pick("## New chapter", "## 新的一章");
-        let prose = (self.lang).pick(
-            "Say what the picture shows.",
-            "在这里说明画面上发生了什么。",
-        );
+        let (heading, prose) = (format!("## {}", heading(self.lang)), prose(self.lang));
         let lines = &self.lines;
         let with_break = |line: u32| format!("{}\n", lines.text(line));
         let script_of = |among: Range<u32>| -> String {
@@ -214,7 +215,7 @@ impl Draft {
         let split = match spot {
             Spot::EndOf(section) => {
                 let text = format!("{heading}\n\n```zab\n```\n\n{words}");
-                return self.append(section, &text, selected);
+                return self.lines.append(section, &text, selected);
             }
             Spot::Beat(stop) => {
                 let after = script_of(stop + 1..lines.section(*stop).end);
@@ -261,22 +262,29 @@ impl Draft {
         text += &format!("{}\n", split.after);
         lines.replace(section.start..split.line + 1, &text, selected)
     }
+}
 
-    /// Adds a block at the end of a section, with an empty line on both sides.
-    fn append(&self, section: &Range<u32>, block: &str, selected: Selected) -> Edit {
-        let is_filled = |line: &u32| !self.lines.text(*line).trim().is_empty();
-        let behind = section
-            .clone()
-            .rfind(is_filled)
-            .map_or(section.start, |it| it + 1);
-        let gap = if section.end < self.lines.all().end {
-            "\n"
-        } else {
-            ""
-        };
-        let text = format!("\n{block}{gap}");
-        self.lines.replace(behind..section.end, &text, selected)
-    }
+pub(super) const fn heading(lang: Lang) -> &'static str {
+    lang.pick("New chapter", "新的一章")
+}
+
+pub(super) const fn prose(lang: Lang) -> &'static str {
+    lang.pick(
+        "Say what the picture shows.",
+        "在这里说明画面上发生了什么。",
+    )
+}
+
+pub(super) const fn stem(lang: Lang) -> &'static str {
+    lang.pick("What happens next?", "接下来会发生什么？")
+}
+
+pub(super) fn question(lang: Lang) -> String {
+    let answers = lang.pick(
+        "- [x] The right answer\n  > Why it is right.\n- [ ] A wrong answer\n  > Why it is wrong.",
+        "- [x] 正确的选项\n  > 说明为什么正确。\n- [ ] 错误的选项\n  > 说明错在哪里。",
+    );
+    format!("### {}\n\n{answers}\n", stem(lang))
 }
 
 /// A fact that holds after the last of these steps and at no moment since the first.

@@ -169,6 +169,22 @@ impl Lines {
         is_it.then(|| value.trim())
     }
 
+    /// Adds a block at the end of a section, with an empty line on both sides.
+    pub(super) fn append(&self, section: &Range<u32>, block: &str, selected: Selected) -> Edit {
+        let is_filled = |line: &u32| !self.text(*line).trim().is_empty();
+        let behind = section
+            .clone()
+            .rfind(is_filled)
+            .map_or(section.start, |it| it + 1);
+        let gap = if section.end < self.all().end {
+            "\n"
+        } else {
+            ""
+        };
+        let text = format!("\n{block}{gap}");
+        self.replace(behind..section.end, &text, selected)
+    }
+
     /// Puts `text` in place of whole lines, or before a line if the range is empty. It ends in a line break.
     pub(super) fn replace(&self, lines: Range<u32>, text: &str, wanted: Selected) -> Edit {
         let offset = |line: u32| -> u32 { (1..line).map(|it| units(self.text(it)) + 1).sum() };

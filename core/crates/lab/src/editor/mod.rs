@@ -18,6 +18,7 @@ mod played;
 mod problems;
 #[cfg(test)]
 mod tests;
+mod translation;
 
 use std::sync::Arc;
 
@@ -166,10 +167,10 @@ impl Draft {
         self.runs.drain(..self.runs.len().saturating_sub(RUNS_KEPT));
     }
 
-    /// The names under which the lesson and its translation are saved. They are made of the title, up to its colon.
+    /// The names under which the lesson and its translation are saved. They are made of the title, up to a colon or a full stop.
     pub fn file_names(&self) -> [String; 2] {
-        let title = self
-            .title
+        let sentence = self.title.split(". ").next().unwrap_or_default();
+        let title = sentence
             .split([':', '：'])
             .next()
             .unwrap_or_default()

@@ -169,7 +169,7 @@ impl Draft {
 }
 
 /// The line of the other file that has the same place among headings, answers and replies.
-fn counterpart(line: u32, from: &Lines, to: &Lines) -> u32 {
+pub(super) fn counterpart(line: u32, from: &Lines, to: &Lines) -> u32 {
     fn landmarks(lines: &Lines) -> impl Iterator<Item = u32> {
         let kinds = [LineKind::Chapter, LineKind::Question, LineKind::Answer];
         lines

@@ -234,6 +234,47 @@ fn a_copy_of_a_bundled_lesson_takes_a_last_chapter_and_a_fact_and_still_holds() 
 }
 
 #[test]
+fn a_translation_gets_the_same_chapters_and_questions_and_keeps_its_words_at_theirs() {
+    let lab = Lab::open_story(Some("leader-dies"));
+    let files = lab.files_to_copy().expect("it has files");
+    let translation = files.translation.as_deref().expect("it is translated");
+    let mut draft = Draft::default();
+    draft.read(files.clone());
+    while draft.work() {}
+    let before = &draft.playable().expect("it plays").chapters;
+    for moment in moments(&draft, 12) {
+        for (is_question, wanted) in [(false, "新的一章"), (true, "接下来会发生什么？")]
+        {
+            let edit = match is_question {
+                true => draft.insert_question(&moment),
+                false => draft.insert_chapter(&moment),
+            };
+            let other = draft.insert_in_translation(&moment, is_question);
+            let (text, selected) = apply(translation, &other.expect("it has a place"));
+            let after = Lesson::read(LessonFiles {
+                lesson: apply(&files.lesson, &edit.expect("it has a place")).0,
+                translation: Some(text),
+            });
+            let after = after.expect("it is a lesson");
+            assert_eq!(
+                (&*selected, after.warnings()),
+                (wanted, &[][..]),
+                "{moment:?}"
+            );
+            let is_kept = |(id, it): (&String, &crate::lesson::Beat)| {
+                after.chapters[id].caption == it.caption
+            };
+            assert!(before.iter().all(is_kept), "{moment:?}");
+            let mut buttons = after.chapters.values().map(|it| &it.next);
+            assert!(
+                buttons.all(|it| it.is_empty() || before.values().any(|old| old.next == *it)),
+                "{moment:?}"
+            );
+        }
+    }
+}
+
+#[test]
 fn a_split_waits_for_a_fact_where_it_can_and_takes_the_button_along() {
     let draft = read(EXAMPLE);
     let start = draft
