@@ -27,7 +27,7 @@ use wasm_bindgen_futures::spawn_local;
 use web_sys::{Element, KeyboardEvent};
 use yew::html::Scope;
 use yew::prelude::*;
-use zablab_lab::{Action, Lab, ServerId, glossary};
+use zablab_lab::{Action, Lab, ServerId};
 use zablab_view::inspect::Operation;
 use zablab_view::{Frame, Lang, Target};
 
@@ -602,9 +602,7 @@ fn spoken(lab: &Lab, frame: &Frame, lang: Lang) -> String {
     if lesson.lesson || lab.lesson_files().is_some() {
         return lesson.plain().get(lang).to_owned();
     }
-    let told = lab
-        .story()
-        .map(|story| glossary::plain(&story.caption).get(lang).to_owned());
+    let told = lab.story().map(|story| story.caption.get(lang).to_owned());
     let said = sentences(&frame.caption, lang, 3);
     told.into_iter().chain([said]).collect::<Vec<_>>().join(" ")
 }

@@ -2,7 +2,7 @@
 //!
 //! A browser lays the pages out as soon as it has announced them, before Yew could render. So this writes HTML itself.
 
-use zablab_lab::{HandoutPart, Lab, glossary};
+use zablab_lab::{HandoutPart, Lab};
 use zablab_view::stage::Shot;
 use zablab_view::{Lang, Text};
 
@@ -41,7 +41,7 @@ pub(super) fn remove() {
 }
 
 fn part(number: usize, part: &HandoutPart, lang: Lang) -> String {
-    let plain = |text: &Text| escaped(glossary::plain(text).get(lang));
+    let plain = |text: &Text| escaped(text.get(lang));
     let stage = |shot: &Shot| {
         let picture = shot.animation(STAGE.0, STAGE.1, lang).at(u32::MAX);
         picture.to_svg(shot.line.get(lang))

@@ -6,7 +6,7 @@ use zablab_view::frame::{CaptionView, Frame};
 use zablab_view::{Lang, Target};
 
 use crate::desk::Desk;
-use crate::story::{Marked, Word as Tale};
+use crate::story::{Word as Tale, paragraph};
 use crate::words;
 
 /// The caption. It is read out by [`crate::live_region`].
@@ -26,7 +26,7 @@ pub(crate) fn caption(desk: &Desk, lab: &Lab, frame: &Frame, told: &Telling) -> 
             if let Some(story) = &story {
                 <div class="story">
                     <span class="chap">{ format!("{}/{} ", story.number, story.of) }<b>{ story.name.get(lang) }</b></span>
-                    <Marked text={story.caption.get(lang).to_owned()} />
+                    { paragraph(told.prose.get(lang), story.caption.get(lang)) }
                 </div>
             }
             <p>{ sentences(&frame.caption, lang, 3) }</p>

@@ -219,7 +219,7 @@ fn Hint(props: &HintProps) -> Html {
     let open = use_state(|| false);
     html! {<>
         <button type="button" class="link" aria-expanded={open.to_string()} onclick={toggle(&open)} onblur={set_to(&open, false)}
-            onkeydown={super::marked::close_on_escape(&open)} data-kind="story" data-id="hint">{ Word::Hint.get(lang) }</button>
+            onkeydown={super::terms::close_on_escape(&open)} data-kind="story" data-id="hint">{ Word::Hint.get(lang) }</button>
         <span class="tip" role="status">if *open { <span lang={lesson.lang_tag()}>{ &props.text }</span> }</span>
     </>}
 }

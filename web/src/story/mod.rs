@@ -12,7 +12,6 @@
 //! better words.
 
 mod act;
-mod marked;
 mod pictures;
 mod present;
 mod prose;
@@ -20,6 +19,7 @@ mod read;
 mod size;
 mod stops;
 mod story_words;
+mod terms;
 mod top;
 mod unit;
 
@@ -31,9 +31,9 @@ use crate::app::Tell;
 use crate::desk::{Desk, use_desk};
 use crate::icon::Icon;
 use act::Controls;
-pub(crate) use marked::Marked;
 pub(crate) use pictures::pictures;
 pub(crate) use present::Present;
+pub(crate) use prose::paragraph;
 pub(crate) use size::Size;
 pub(crate) use stops::Stops;
 pub(crate) use story_words::Word;

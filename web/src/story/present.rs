@@ -7,9 +7,9 @@ use yew::prelude::*;
 use zablab_lab::{Direction, Question, Telling};
 use zablab_view::Lang;
 
-use super::prose::{box_classes, formatted};
+use super::prose::{box_classes, formatted, needs_box, paragraph};
 use super::story_words::Word;
-use super::{Marked, asks, can_go_forward, end, is_on_the_way, many, read};
+use super::{asks, can_go_forward, end, is_on_the_way, many, read};
 use crate::app::Tell;
 use crate::desk::{Desk, use_desk};
 use crate::icon::Icon;
@@ -34,7 +34,7 @@ pub(crate) fn Present(props: &Props) -> Html {
     let (head, text) = match (&told.question, &told.answer) {
         (Some(question), Some((_, given))) => (question.head.get(lang), &given.why),
         (Some(question), None) => (question.stem.get(lang), &told.text),
-        (None, _) if told.challenge.is_some() && !super::prose::needs_box(told.prose.get(lang)) => {
+        (None, _) if told.challenge.is_some() && !needs_box(told.prose.get(lang)) => {
             (Word::Remember.get(lang), &told.text)
         }
         (None, _) => (told.title.get(lang), &told.text),
@@ -57,9 +57,9 @@ pub(crate) fn Present(props: &Props) -> Html {
     html! {<>
         <main class="page hall" data-kind={end(told)}>
             <div data-kind="caption" data-id="story">
-                <h1 lang={lesson.lang_tag()}><Marked text={head.to_owned()} /></h1>
-                if nodes.is_empty() {
-                    <p class="hallsub"><Marked text={text.get(lang).to_owned()} /></p>
+                <h1 lang={lesson.lang_tag()}>{ head }</h1>
+                if !needs_box(nodes) {
+                    <p lang={lesson.lang_tag().filter(|_| !nodes.is_empty())} class="hallsub">{ paragraph(nodes, text.get(lang)) }</p>
                 } else {
                     <div lang={lesson.lang_tag()} key={read::key(told, nodes)} class={classes!("hallsub", box_classes(nodes))} tabindex="0">{ formatted(nodes) }</div>
                 }

@@ -4,8 +4,8 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 use zablab_lab::lesson::{Element, Node};
 
-use super::marked::{Explained, closing_signs, opening_signs, with_issues};
 use super::story_words::Word;
+use super::terms::{Explained, closing_signs, opening_signs, with_issues};
 use crate::desk::{set_to, use_desk};
 use crate::lesson_source::resolved;
 use crate::share;
@@ -50,6 +50,14 @@ pub(super) fn formatted(nodes: &[Node]) -> Html {
         }
     };
     nodes.iter().enumerate().map(one).collect()
+}
+
+/// A text for a place that takes one paragraph. A longer one loses its formatting there.
+pub(crate) fn paragraph(nodes: &[Node], plain: &str) -> Html {
+    match nodes {
+        [Node::Element(Element::Paragraph, inside)] => formatted(inside),
+        _ => with_issues(plain),
+    }
 }
 
 /// Can the text be too long for its place, or does it need styles of its own? One short, plain paragraph does not.

@@ -7,7 +7,8 @@ use zablab_view::{Lang, Text};
 
 use super::prose::{box_classes, formatted, needs_box};
 use super::story_words::Word;
-use super::{LessonContext, Marked, asks};
+use super::terms::with_issues;
+use super::{LessonContext, asks};
 use crate::icon::Icon;
 
 /// The words. If they have no room and `scrolls` is set, the keyboard can scroll them; a question stays in sight.
@@ -18,7 +19,7 @@ pub(super) fn read(lang: Lang, lesson: &LessonContext, told: &Telling, scrolls: 
     let text_lang = lesson.lang_tag().filter(|_| !nodes.is_empty());
     html! {<>
         <div lang={text_lang} key={key(told, nodes)} class={classes!("prose", box_classes(nodes))} tabindex={(scrolls || needs_box(nodes)).then_some("0")}>{ prose(lang, lesson, told) }</div>
-        if let Some(question) = question { <h2 id="stem" lang={lesson.lang_tag()}><Marked text={question.stem.get(lang).to_owned()} /></h2> }
+        if let Some(question) = question { <h2 id="stem" lang={lesson.lang_tag()}>{ with_issues(question.stem.get(lang)) }</h2> }
     </>}
 }
 
@@ -41,7 +42,7 @@ pub(super) fn key(told: &Telling, nodes: &[Node]) -> usize {
 
 fn prose(lang: Lang, lesson: &LessonContext, told: &Telling) -> Html {
     let text = |text: &Text| match nodes(lang, told) {
-        [] => html! { <p><Marked text={text.get(lang).to_owned()} /></p> },
+        [] => html! { <p>{ with_issues(text.get(lang)) }</p> },
         nodes => formatted(nodes),
     };
     if let Some(it) = told.consequence.as_ref().filter(|it| it.is_success) {

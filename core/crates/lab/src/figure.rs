@@ -4,7 +4,7 @@
 //! an open question, and holds nothing that gives the answer away.
 
 use super::staging::player::{AFTER_MOTION_MS, reading_ms};
-use super::{Action, Direction, Lab, Question, glossary};
+use super::{Action, Direction, Lab, Question};
 use zablab_sim::history::Beat;
 use zablab_store::base::Text;
 use zablab_view::figure::Moment;
@@ -126,7 +126,7 @@ impl Lab {
             let name = lab.name_of(chapter);
             lab.dispatch(Action::Go(format!("beat:{}", chapter.name)));
             let told = lab.telling();
-            let text = glossary::plain(&told.text);
+            let text = told.text.clone();
             HandoutPart {
                 name,
                 moment: Moment {

@@ -1,6 +1,6 @@
-//! Words of the field, each with one line that explains it. A text marks them: `{on disk}`.
+//! Words of the field, each with one line that explains it. A lesson folder marks them: `{on disk}`.
 //!
-//! A word has one entry, in both languages beside each other; a test looks up every word that a scenario marks.
+//! A word has one entry, in both languages beside each other.
 
 use zablab_view::{Lang, Text};
 
@@ -126,7 +126,7 @@ pub fn marked(text: &str) -> impl Iterator<Item = &str> {
         .map(|(word, _)| word)
 }
 
-/// A text without its marks, for who hears it.
+/// A text of a lesson folder without its marks.
 pub fn plain(text: &Text) -> Text {
     text.map(|mut text| {
         let mut out = String::new();
@@ -139,7 +139,7 @@ pub fn plain(text: &Text) -> Text {
 }
 
 /// Where the first `{word}` of the glossary or `[S1]` stands, with its brackets. Other brackets are ordinary text.
-pub fn first_mark(text: &str) -> Option<std::ops::Range<usize>> {
+fn first_mark(text: &str) -> Option<std::ops::Range<usize>> {
     /// No word of the glossary is longer.
     const MARK_MAX: usize = 40;
     text.match_indices(['{', '[']).find_map(|(at, open)| {

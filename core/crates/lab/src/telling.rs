@@ -6,7 +6,6 @@
 use super::Lab;
 use super::consequence::Consequence;
 use super::gallery::{Card, Group};
-use super::glossary;
 use super::lesson::Prose;
 use super::lesson::guide::{Choice, Question, Write};
 use super::open_question::Given;
@@ -86,7 +85,7 @@ pub struct Telling {
 }
 
 impl Telling {
-    /// The text without its marks, and the question behind it: what a screen reader says.
+    /// The text, and the question behind it: what a screen reader says.
     pub fn plain(&self) -> Text {
         let parts: Vec<&Text> = match (&self.consequence, &self.answer, &self.question) {
             (Some(it), ..) => vec![&it.head, &it.text],
@@ -94,7 +93,7 @@ impl Telling {
             (None, None, Some(asked)) => vec![&self.text, &asked.stem],
             (None, ..) => vec![&self.text],
         };
-        glossary::plain(&Text::joined(parts.into_iter().cloned(), " ", ""))
+        Text::joined(parts.into_iter().cloned(), " ", "")
     }
 }
 

@@ -16,7 +16,6 @@ mod turns;
 use std::sync::Arc;
 
 use super::Lab;
-use super::glossary;
 use super::open_question::Given;
 use player::Player;
 use turns::Turns;
@@ -224,7 +223,7 @@ impl Lab {
             let id = |name: &String| Some(ServerId(name.strip_prefix('S')?.parse().ok()?));
             (
                 question.joins.iter().filter_map(id).collect(),
-                glossary::plain(&question.joined),
+                question.joined.clone(),
             )
         });
         Overlay {

@@ -1,48 +1,9 @@
-//! A text with marks: `{word}` is explained where it stands, `[S1]` is a server on the page, and the number of an issue
-//! of ZooKeeper leads to it.
+//! Words of a text that do something: a term of the glossary explains itself, and the number of an issue of ZooKeeper leads
+//! to it.
 
 use yew::prelude::*;
-use zablab_lab::glossary;
 
-use crate::desk::{set_to, toggle, use_desk};
-
-/// Properties of [`Marked`].
-#[derive(PartialEq, Properties)]
-pub(crate) struct Props {
-    pub(crate) text: AttrValue,
-}
-
-/// The text.
-#[component]
-pub(crate) fn Marked(props: &Props) -> Html {
-    let lang = use_desk().lang;
-    let mut parts: Vec<Html> = Vec::new();
-    let mut rest: &str = &props.text;
-    while let Some(mark) = glossary::first_mark(rest) {
-        let (at, word) = (mark.start, &rest[mark.start + 1..mark.end - 1]);
-        let is_server = rest[at..].starts_with('[');
-        let (plain, before) = match is_server {
-            true => (&rest[..at], ""),
-            false => opening_signs(&rest[..at]),
-        };
-        let before = before.to_owned();
-        parts.push(with_issues(plain));
-        rest = &rest[mark.end..];
-        if is_server {
-            parts.push(html! { <span class="sref">{ word }</span> });
-            continue;
-        }
-        // A lesson may be in another language than the page.
-        let line =
-            glossary::explained(word, lang).or_else(|| glossary::explained(word, lang.other()));
-        let (behind, after) = closing_signs(rest);
-        let behind = behind.to_owned();
-        rest = after;
-        parts.push(html! { <Explained word={word.to_owned()} line={line.unwrap_or_default()} {before} {behind} /> });
-    }
-    parts.push(with_issues(rest));
-    parts.into_iter().collect()
-}
+use crate::desk::{set_to, toggle};
 
 /// Cuts off the brackets at the end of a text. They go with the word that follows, so that they never end a line.
 pub(super) fn opening_signs(text: &str) -> (&str, &str) {
@@ -80,9 +41,7 @@ pub(super) struct ExplainedProps {
     pub(super) word: AttrValue,
     /// What it means.
     pub(super) line: &'static str,
-    #[prop_or_default]
     pub(super) before: AttrValue,
-    #[prop_or_default]
     pub(super) behind: AttrValue,
 }
 
