@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::played::STEPS_MAX;
 use crate::Lab;
-use crate::lesson::LessonFiles;
+use crate::lesson::{LessonFiles, escaped};
 use zablab_script::scenario::ast::{Claim, Fact};
 use zablab_script::scenario::runner::CALM;
 use zablab_script::scenario::{Action, Options, Program, Runner, parse, print, recorded};
@@ -223,17 +223,4 @@ fn with_relative_waits(program: &Program) -> Vec<Written> {
         );
     }
     all
-}
-
-/// Words that Markdown shows as they are.
-fn escaped(words: &str) -> String {
-    let mut out = String::new();
-    for (at, sign) in words.chars().enumerate() {
-        let begins_block = at == 0 && "-+=".contains(sign);
-        if begins_block || "\\`*_[]<>#&|~".contains(sign) {
-            out.push('\\');
-        }
-        out.push(if sign.is_control() { ' ' } else { sign });
-    }
-    out
 }

@@ -7,7 +7,7 @@ use super::guide::{Choice, Guide, Question};
 use super::markdown::is_chinese;
 use super::outline::{self, Outline, Section};
 use super::problem::{Problem, Problems};
-use super::prose::{Element, Node, Prose, plain};
+use super::prose::{Element, Explained, Node, Prose, plain};
 use super::script::{Script, beat_of};
 use super::settings::{Setting, Settings};
 use super::translation::{language, read_translation};
@@ -34,6 +34,7 @@ pub(super) struct Assembly {
     pub(super) guide: Guide,
     script: Script,
     claims: Vec<AnswerClaims>,
+    explained: Explained,
     /// The ids that the author wrote. One that we make up must not take any of them.
     reserved: BTreeSet<String>,
     /// The chapters that questions name, with the lines that do. They can be looked for only when all have been added.
@@ -57,6 +58,7 @@ pub(super) fn lesson(files: LessonFiles) -> Result<Lesson, Vec<Problem>> {
         guide: Guide::default(),
         script: outline.top.script.clone(),
         claims: Vec::new(),
+        explained: Explained::default(),
         reserved: ids.collect(),
         named_chapters: Vec::new(),
         previous: None,
@@ -234,7 +236,10 @@ impl Assembly {
         {
             previous.next = button;
         }
-        let prose = Prose::new(self.both(pair, |it| with_takeaway(&it.prose, is_last)));
+        let prose = Prose::new(
+            self.both(pair, |it| with_takeaway(&it.prose, is_last)),
+            &mut self.explained,
+        );
         let mut chapter = Beat {
             name,
             caption: prose.plain(),
@@ -293,7 +298,8 @@ impl Assembly {
         for (at, answer) in question.answers.iter().enumerate() {
             let reply =
                 |it: &outline::Question| [&it.answers[at].reply[..], &it.explanation].concat();
-            let reply = Prose::new(self.both(pair, reply));
+            // The reader sees only one reply, so none can count on another.
+            let reply = Prose::new(self.both(pair, reply), &mut self.explained.clone());
             answers.push(Choice {
                 text: self.text(pair, |it| it.answers[at].text.clone()),
                 why: reply.plain(),

@@ -2,7 +2,7 @@
 
 use super::outline::Outline;
 use super::problem::Problems;
-use super::prose::{Node, Prose};
+use super::prose::{Explained, Node, Prose};
 use super::translation::language;
 use zablab_view::Lang;
 
@@ -31,6 +31,9 @@ impl Introduction {
 
     /// A part of the text, from the file for English readers and from that for Chinese readers.
     pub(crate) fn prose(both: [&Self; 2], part: impl Fn(&[Node]) -> Vec<Node>) -> Prose {
-        Prose::new(both.map(|it| (it.lang, part(&it.text))))
+        Prose::new(
+            both.map(|it| (it.lang, part(&it.text))),
+            &mut Explained::default(),
+        )
     }
 }

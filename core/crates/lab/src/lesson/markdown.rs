@@ -230,3 +230,26 @@ fn is_safe(address: &str) -> bool {
     let is_web = ["http:", "https:"].map(|it| start.eq_ignore_ascii_case(it));
     !start.contains(':') || is_web.contains(&true)
 }
+
+/// Text that Markdown leaves as it is. Only signs that would mean something get a backslash, so that the file reads well.
+pub(crate) fn escaped(text: &str) -> String {
+    let digits = text.bytes().take_while(u8::is_ascii_digit).count();
+    let mut out = String::new();
+    for (at, sign) in text.char_indices() {
+        let (before, after) = (&text[..at], &text[at + sign.len_utf8()..]);
+        let is_in_word =
+            before.ends_with(char::is_alphanumeric) && after.starts_with(char::is_alphanumeric);
+        let is_special = match sign {
+            '\\' | '`' | '*' | '[' | ']' => true,
+            '_' => !is_in_word,
+            '<' | '&' => !after.starts_with(' '),
+            '#' => at == 0 || after.is_empty(),
+            '>' | '-' | '+' | '~' | '=' => at == 0,
+            '.' | ')' => at == digits && at > 0 && (after.is_empty() || after.starts_with(' ')),
+            _ => false,
+        };
+        out.extend(is_special.then_some('\\'));
+        out.push(if sign.is_control() { ' ' } else { sign });
+    }
+    out
+}

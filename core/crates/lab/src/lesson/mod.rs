@@ -38,6 +38,7 @@ pub use folder::{check_lesson, convert_lesson};
 use guide::Guide;
 pub(crate) use head::Head;
 pub(crate) use introduction::Introduction;
+pub(crate) use markdown::escaped;
 pub use problem::{Flaw, Problem};
 pub use prose::{Element, Node, Prose};
 use zablab_store::base::Text;

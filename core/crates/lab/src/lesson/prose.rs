@@ -11,6 +11,9 @@ use zablab_view::Lang;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Prose(Option<[Arc<[Node]>; 2]>);
 
+/// The explanations that each language's reader has been offered so far.
+pub(super) type Explained = [BTreeSet<&'static str>; 2];
+
 /// A piece of formatted text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Node {
@@ -22,7 +25,7 @@ pub enum Node {
     CodeBlock(String),
     /// The name of a server, such as `S2`.
     Server(String),
-    /// A word of the glossary, where it first occurs.
+    /// A word of the glossary, where it first occurs in the lesson.
     Term {
         /// The word as the author wrote it.
         word: String,
@@ -58,9 +61,14 @@ pub enum Element {
 
 impl Prose {
     /// Each text comes with the language that it is written in, which for a lesson of one language is the same twice.
-    pub(super) fn new(texts: [(Lang, Vec<Node>); 2]) -> Self {
+    /// Terms that are in `explained` stay plain words, and the others are added to it.
+    pub(super) fn new(texts: [(Lang, Vec<Node>); 2], explained: &mut Explained) -> Self {
         let has_text = texts.iter().any(|(_, nodes)| !nodes.is_empty());
-        let marked = |(lang, nodes)| recognise(nodes, lang, &mut BTreeSet::new()).into();
+        let mut sets = explained.iter_mut();
+        let marked = |(lang, nodes)| {
+            let explained = sets.next().expect("there is one for each text");
+            recognise(nodes, lang, explained).into()
+        };
         Self(has_text.then(|| texts.map(marked)))
     }
 

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use super::entries::Entries;
 use crate::glossary;
 use crate::lesson::script::beat_of;
-use crate::lesson::{Flaw, LessonFiles};
+use crate::lesson::{Flaw, LessonFiles, escaped};
 use crate::tools::Tool;
 use zablab_store::base::Text;
 use zablab_view::Lang;
@@ -299,27 +299,4 @@ fn code_span(code: &str) -> String {
         true => format!(" `` {code} ``"),
         false => format!(" `{code}`"),
     }
-}
-
-/// Text that Markdown leaves as it is. Only signs that would mean something get a backslash, so that the file reads well.
-fn escaped(text: &str) -> String {
-    let digits = text.bytes().take_while(u8::is_ascii_digit).count();
-    let mut out = String::new();
-    for (at, sign) in text.char_indices() {
-        let (before, after) = (&text[..at], &text[at + sign.len_utf8()..]);
-        let is_in_word =
-            before.ends_with(char::is_alphanumeric) && after.starts_with(char::is_alphanumeric);
-        let is_special = match sign {
-            '\\' | '`' | '*' | '[' | ']' => true,
-            '_' => !is_in_word,
-            '<' | '&' => !after.starts_with(' '),
-            '#' => at == 0 || after.is_empty(),
-            '>' | '-' | '+' | '~' | '=' => at == 0,
-            '.' | ')' => at == digits && at > 0 && (after.is_empty() || after.starts_with(' ')),
-            _ => false,
-        };
-        out.extend(is_special.then_some('\\'));
-        out.push(sign);
-    }
-    out
 }
