@@ -16,15 +16,17 @@ use crate::download;
 /// Runs whose disks are kept.
 const RUNS_MAX: u32 = 4;
 
-/// What was kept, if this is a reload.
-pub(crate) fn read() -> Option<String> {
+/// Was the page reloaded or come back to, and not reached by a link?
+pub(crate) fn is_reload() -> bool {
     /// `PerformanceNavigation`: a link was followed.
     const FOLLOWED: u16 = 0;
-    let performance = gloo_utils::window().performance()?;
-    if performance.navigation().type_() == FOLLOWED {
-        return None;
-    }
-    storage()?.get_item(&key()).ok()?
+    let performance = gloo_utils::window().performance();
+    performance.is_some_and(|it| it.navigation().type_() != FOLLOWED)
+}
+
+/// What was kept, if this is a reload.
+pub(crate) fn read() -> Option<String> {
+    storage().filter(|_| is_reload())?.get_item(&key()).ok()?
 }
 
 /// Keeps a run, or nothing. A full or forbidden storage is no reason to stop.

@@ -20,13 +20,16 @@ impl App {
                 });
                 return true;
             }
-            Action::Open(_) | Action::Load(_) => {
-                self.notes.awaited = None;
-                self.lab.borrow_mut().set_library(bundled::library());
-            }
+            Action::Open(_) | Action::Load(_) => self.choose_lesson(),
             _ => {}
         }
         false
+    }
+
+    /// Something else is about to be opened. It may be a lesson that has just come, and none that comes later replaces it.
+    pub(super) fn choose_lesson(&mut self) {
+        self.notes.awaited = None;
+        self.lab.borrow_mut().set_library(bundled::library());
     }
 
     pub(super) fn open_fetched(&mut self, id: String, has_come: bool) {

@@ -151,7 +151,7 @@ impl App {
 
     pub(super) fn begin_lesson(&mut self, lesson: Arc<Lesson>, fragment: &str) {
         self.notes.forget();
-        self.lab.borrow_mut().set_library(crate::bundled::library());
+        self.choose_lesson();
         self.story.forget_choice();
         self.time.clock.catch_up();
         let opened = (self.lab.borrow_mut()).open_lesson_at(lesson, fragment);
@@ -204,7 +204,9 @@ impl App {
         let has_run = fragment.contains("run=");
         let is_moment = place::read_at().is_some() && !has_run;
         match lesson_source::from_fragment() {
-            Some(Ok(it)) if is_moment && it.lesson.files() == self.lab.borrow().lesson_files() => {
+            Some(Ok(it))
+                if is_moment && Some(it.lesson.files()) == self.lab.borrow().lesson_files() =>
+            {
                 None
             }
             None if has_run => {

@@ -98,10 +98,8 @@ pub(crate) fn note_open(key: Option<&str>) {
 
 /// The draft that was open before a reload. Somebody who follows a link sees what the link says.
 pub(crate) fn open_before_reload() -> Option<Stored> {
-    /// `PerformanceNavigation`: a link was followed.
-    const FOLLOWED: u16 = 0;
     let key = session()?.get_item(OPEN).ok()??;
-    if gloo_utils::window().performance()?.navigation().type_() == FOLLOWED {
+    if !crate::saved_run::is_reload() {
         note_open(None);
         return None;
     }

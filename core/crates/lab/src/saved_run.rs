@@ -148,7 +148,7 @@ impl Lesson {
     pub fn has_saved_run(&self, saved: &str) -> bool {
         match self.id.as_ref() {
             Some(id) => saved.starts_with(&format!("{HEAD}\nscenario {id}\n")),
-            None => self.files().is_some_and(|it| saved.contains(&it.saved())),
+            None => saved.contains(&self.files().saved()),
         }
     }
 }

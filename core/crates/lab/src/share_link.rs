@@ -181,7 +181,7 @@ impl Lab {
 
     /// The files of the teacher's lesson that is shown.
     pub fn lesson_files(&self) -> Option<&LessonFiles> {
-        self.run.lesson().filter(|it| !it.is_bundled())?.files()
+        Some(self.run.lesson().filter(|it| !it.is_bundled())?.files())
     }
 
     /// Like [`Action::OpenLesson`], at the moment and with the run that a fragment may name.

@@ -340,15 +340,14 @@ impl Lab {
         self.notice = Some(about_script(error.problem.text(), error.at));
     }
 
-    /// The author of a Markdown lesson knows the lines of his file, not those of the script that is made of it.
+    /// A teacher knows the lines of his file, not those of the script that is made of it.
     fn name_line_in(&mut self, lesson: Option<&Lesson>) {
         let Some(notice) = &mut self.notice else {
             return;
         };
-        if let Some(line) = notice
-            .place
-            .and_then(|(line, _)| lesson?.line_in_file(line))
-        {
+        let teachers = lesson.filter(|it| !it.is_bundled());
+        if let Some(((line, _), lesson)) = notice.place.zip(teachers) {
+            let line = lesson.line_in_file(line);
             *notice = Notice {
                 kind: NoticeKind::Refused,
                 text: text!("Line {line} of the lesson: {what}", "课程第 {line} 行：{what}"; line, what = notice.text),

@@ -82,7 +82,7 @@ pub fn run(options: &FigureOptions) -> Result<bool, Failure> {
 fn open_lesson(paths: &LessonPaths) -> Result<(Lab, Text, bool), Failure> {
     let lesson = std::sync::Arc::new(paths.read()?);
     let place = |line: u32| {
-        let line = lesson.line_in_file(line).unwrap_or(line);
+        let line = lesson.line_in_file(line);
         format!("{}:{line}", paths.lesson().display())
     };
     let lab = Lab::open_lesson(lesson.clone());

@@ -34,7 +34,7 @@ impl Lab {
         let is_authors = self.run.branch().source.is_some();
         let lesson = self.lesson().filter(|_| is_authors)?;
         let script = self.run.branch().whole().source.as_deref();
-        lesson.files().filter(|_| script == Some(lesson.script()))
+        Some(lesson.files()).filter(|_| script == Some(lesson.script()))
     }
 
     /// The run that is shown as a lesson, with words in `lang` for its author to replace.

@@ -99,7 +99,7 @@ impl Draft {
             .map_or_else(Vec::clone, |it| it.warnings().to_vec());
         files.title().clone_into(&mut self.title);
         self.salvage(files, read);
-        let original = self.playable.as_ref().and_then(|it| it.lesson.files());
+        let original = self.playable.as_ref().map(|it| it.lesson.files());
         let alone = original.map(|it| LessonFiles {
             lesson: it.lesson.clone(),
             translation: None,
@@ -127,7 +127,7 @@ impl Draft {
             what,
         };
         self.problems.push(failed.clone());
-        let files = playable.lesson.files().cloned().unwrap_or_default();
+        let files = playable.lesson.files().clone();
         self.salvage(files, Err(vec![failed]));
         true
     }

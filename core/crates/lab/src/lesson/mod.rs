@@ -158,8 +158,8 @@ impl Lesson {
     }
 
     /// The files that it was read from.
-    pub fn files(&self) -> Option<&LessonFiles> {
-        Some(&self.source.files)
+    pub const fn files(&self) -> &LessonFiles {
+        &self.source.files
     }
 
     /// Its language, if it has only one.
@@ -173,8 +173,8 @@ impl Lesson {
     }
 
     /// The line of the Markdown file on which a line of [`Self::script`] stands.
-    pub fn line_in_file(&self, line: u32) -> Option<u32> {
-        Some(self.source.script.line_in_file(line))
+    pub fn line_in_file(&self, line: u32) -> u32 {
+        self.source.script.line_in_file(line)
     }
 
     /// Is it about one write of the reader's, which the picture follows?

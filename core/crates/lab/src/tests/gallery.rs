@@ -155,7 +155,7 @@ fn every_scenario_has_a_place_in_the_gallery() {
     for card in &cards {
         let id = &card.id;
         let lesson = Scenario::find(id).map(Scenario::lesson).expect("it is one");
-        let head = Head::read(&lesson.files().expect("it has files").lesson);
+        let head = Head::read(&lesson.files().lesson);
         for key in ["group", "order", "minutes"] {
             if head.setting(key).is_empty() {
                 wrong.push(format!("{id} has no {key}"));
