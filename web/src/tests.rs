@@ -10,12 +10,12 @@ wasm_bindgen_test_configure!(run_in_browser);
 #[wasm_bindgen_test]
 async fn the_page_mounts_and_says_that_it_is_ready() {
     let (lesson, translation) = (
-        include_str!("../../static/scenarios/leader-dies.md"),
-        include_str!("../../static/scenarios/leader-dies.zh.md"),
+        include_str!("../../static/scenarios/happy-path.md"),
+        include_str!("../../static/scenarios/happy-path.zh.md"),
     );
-    let file = format!("\u{c}leader-dies\u{c}{lesson}\u{c}{translation}");
+    let file = format!("\u{c}happy-path\u{c}{lesson}\u{c}{translation}");
     let mut library = Library::from_index(&file).expect("it lists one lesson");
-    assert!(library.add_lesson("leader-dies", &file));
+    assert!(library.add_lesson("happy-path", &file));
     crate::bundled::LIBRARY.set(library);
     let document = gloo_utils::document();
     let root = document.create_element("div").expect("a div");
