@@ -312,11 +312,6 @@ pub(crate) fn lesson_files() -> Option<(String, Option<String>)> {
     Some((value("lesson")?, value("translation")))
 }
 
-/// Does a web server deliver the page, with the files that lie beside it?
-pub(crate) fn is_served() -> bool {
-    saved().is_none()
-}
-
 /// A value behind `?`.
 fn value(key: &str) -> Option<String> {
     params(&search())?.get(key)

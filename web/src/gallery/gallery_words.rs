@@ -25,7 +25,6 @@ crate::words::words! {
     ChallengeLine: "Lose a write for which a client got OK. It is hard, but possible.", "让一个已返回成功的写入丢失。很难，但做得到。";
     OwnLesson: "Your own lesson", "自己的课程";
     OwnLessonLine: "A lesson is one Markdown file. For a unit, choose its lessons too.", "一个 Markdown 文件就是一课。打开单元时，请同时选中它的课程。";
-    ExampleFile: "Download an example", "下载示例";
     OpenFile: "Open a lesson file…", "打开课程文件……";
     Try: "Try it", "试一试";
 }

@@ -31,8 +31,7 @@ pub(super) fn LessonFile(props: &Props) -> Html {
     html! {
         <section>
             <h3>{ Word::OwnLesson.get(lang) }</h3>
-            <p>{ Word::OwnLessonLine.get(lang) }{ " " }
-                if crate::place::is_served() { <a href="examples/two-disks.md" download="two-disks.md">{ Word::ExampleFile.get(lang) }</a> }</p>
+            <p>{ Word::OwnLessonLine.get(lang) }</p>
             <input ref={&field} class="hide" type="file" multiple=true accept=".md,.markdown,.txt" {onchange}
                 aria-label={Word::OpenFile.get(lang)} tabindex="-1" data-kind="field" data-id="lesson" />
             <button type="button" class="btn" onclick={pressing(&field)} data-kind="gallery" data-id="lesson">{ Word::OpenFile.get(lang) }</button>

@@ -319,8 +319,7 @@ impl Assembly {
         }
         let right = answers.iter().find(|it| it.right).map(|it| it.text.clone());
         let summary = Some(self.text(pair, |it| it.settings.value("summary")));
-        let usual =
-            || text!("The answer: {right}", "答案：{right}"; right = right.unwrap_or_default());
+        let usual = || text!("The answer: {right}", "答案：{right}"; right = as_sentence(right.unwrap_or_default()));
         let explained_at = question.settings.get("explained-at");
         self.named_chapters
             .extend(explained_at.map(|it| (it.line, chapter_named(it).to_owned())));
@@ -410,6 +409,15 @@ impl Assembly {
         }
         Some(id.to_owned())
     }
+}
+
+/// In a small frame the reply follows on the same line, so the answer must end visibly.
+fn as_sentence(answer: Text) -> Text {
+    answer.map(|it| match it.chars().last() {
+        Some(last) if is_chinese(last) && last.is_alphabetic() => format!("{it}。"),
+        Some(last) if last.is_alphanumeric() => format!("{it}."),
+        _ => it.to_owned(),
+    })
 }
 
 /// People copy an id with the `#` that it has behind its heading.
