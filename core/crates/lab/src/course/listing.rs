@@ -5,7 +5,9 @@ use std::collections::BTreeSet;
 use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 
 use super::{LESSONS_MAX, Target};
-use crate::lesson::{Element, Introduction, Node, Problem, is_markdown, too_large};
+use crate::lesson::{
+    Element, Introduction, Node, Problem, is_markdown, too_large, with_plain_line_ends,
+};
 use crate::share_link::{decoded, value};
 use zablab_store::base::{Order, Text};
 
@@ -177,8 +179,7 @@ impl Item {
 
 /// The items of all lists, in the order of their lines.
 fn items(text: &str) -> Vec<Item> {
-    let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
-    let text = text.replace('\r', "\n");
+    let text = with_plain_line_ends(text);
     let ends: Vec<usize> = text.match_indices('\n').map(|(at, _)| at).collect();
     let (mut all, mut open) = (Vec::new(), Vec::<Item>::new());
     let (mut lists, mut list_count) = (Vec::new(), 0);

@@ -22,7 +22,7 @@ mod translation;
 
 use std::sync::Arc;
 
-use crate::lesson::{Lesson, LessonFiles, Problem};
+use crate::lesson::{Lesson, LessonFiles, Problem, with_plain_line_ends};
 pub use facts::{Facts, TrueFact};
 use lines::Lines;
 pub use lines::{Edit, LineKind, end_of_line, line_at_offset, line_kinds};
@@ -69,13 +69,9 @@ impl LessonFiles {
     /// The files as a text field holds them: without a byte order mark, and with `\n` between lines.
     #[must_use]
     pub fn normalized(&self) -> Self {
-        let plain = |text: &String| {
-            let text = text.trim_start_matches('\u{feff}');
-            text.replace("\r\n", "\n").replace('\r', "\n")
-        };
         Self {
-            lesson: plain(&self.lesson),
-            translation: self.translation.as_ref().map(plain),
+            lesson: with_plain_line_ends(&self.lesson),
+            translation: self.translation.as_deref().map(with_plain_line_ends),
         }
     }
 

@@ -253,3 +253,9 @@ pub(crate) fn escaped(text: &str) -> String {
     }
     out
 }
+
+/// The text without a byte order mark, and with `\n` between its lines, so that every reader counts the same lines.
+pub(crate) fn with_plain_line_ends(text: &str) -> String {
+    let text = text.trim_start_matches('\u{feff}');
+    text.replace("\r\n", "\n").replace('\r', "\n")
+}

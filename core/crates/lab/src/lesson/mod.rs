@@ -38,7 +38,7 @@ pub use folder::{check_lesson, convert_lesson};
 use guide::Guide;
 pub(crate) use head::Head;
 pub(crate) use introduction::Introduction;
-pub(crate) use markdown::escaped;
+pub(crate) use markdown::{escaped, with_plain_line_ends};
 pub use problem::{Flaw, Problem};
 pub use prose::{Element, Node, Prose};
 use zablab_store::base::Text;
@@ -70,7 +70,7 @@ pub struct Lesson {
     pub(crate) is_bare: bool,
     /// The chapters by their names in the script.
     pub(crate) chapters: BTreeMap<String, Beat>,
-    /// Its English texts in lower case. The picture shows epochs and snapshots if these speak of them.
+    /// Its English texts in lower case. The picture shows epochs, snapshots and files if these speak of them.
     pub(crate) wording: String,
     pub(crate) beside: Option<OtherRules>,
     /// The id of a bundled lesson with the same chapters and without the defect.

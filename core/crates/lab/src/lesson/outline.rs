@@ -49,9 +49,8 @@ impl Outline {
             problems.error(1, super::too_large());
             return None;
         }
-        let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
         let mut outline = Self::default();
-        let text = outline.take_front_matter(text.replace('\r', "\n"));
+        let text = outline.take_front_matter(markdown::with_plain_line_ends(text));
         let blocks = markdown::blocks(&text, problems);
         for (asks, block) in answers_follow(&blocks).into_iter().zip(blocks) {
             outline.add(block, asks, problems);

@@ -1,4 +1,4 @@
-//! Which constant data a set of functions can reach: sentences, tables, the texts of scenarios.
+//! Which constant data a set of functions can reach: sentences and tables.
 //!
 //! ```text
 //!   function ── names an address ──► symbol ── holds an address ──► symbol …
