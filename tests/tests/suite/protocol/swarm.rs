@@ -48,6 +48,14 @@ fn an_abandoned_snap_leaves_no_gap_in_the_log() {
     assert!(judged.is_ok(), "{judged:?}");
 }
 
+/// With this seed S2 restarts, reads an epoch whose rename is not durable yet, and loses power before it votes. Nobody has
+/// heard of that epoch from it, so the file may go back.
+#[test]
+fn an_epoch_that_a_starting_server_only_read_may_be_lost() {
+    let judged = judge(951_005_932, Class::A, false);
+    assert!(judged.is_ok(), "{judged:?}");
+}
+
 #[test]
 fn whatever_happens_is_repeatable_and_explained() {
     let swarm = Swarm::play(Class::B, SEEDS_B);

@@ -60,6 +60,7 @@ impl Monitor {
             (Cause::Boot, Actor::Server(server)) => {
                 deferred.disks.insert(server);
                 deferred.booted = true;
+                self.leadership.starts(server);
                 deferred.loaded.insert(server);
                 self.ghost.model_mut(server).serving = false;
             }
@@ -276,6 +277,7 @@ impl Monitor {
             Decision::Established { epoch, .. } => {
                 self.established(server, *epoch, world, deferred);
             }
+            Decision::StartedRound { .. } => self.leadership.votes(server),
             Decision::Serving => self.serves(server, deferred),
             _ => {}
         }

@@ -23,6 +23,9 @@ struct Known {
     acted: [(Epoch, StepId); 2],
     /// What the files hold.
     files: [Option<Epoch>; 2],
+    /// What it had acted on before its last start, for as long as it has not voted since. Until then it has told nobody the
+    /// epochs that it read, and they need not be durable yet.
+    before_start: Option<[Epoch; 2]>,
 }
 
 impl Known {
@@ -30,6 +33,7 @@ impl Known {
     const NOTHING: Self = Self {
         acted: [(Epoch(-1), StepId(0)); 2],
         files: [None; 2],
+        before_start: None,
     };
 }
 
@@ -73,6 +77,21 @@ impl Leadership {
             without: Arc::new([]),
         };
         ghost.established.insert_mut(epoch, established);
+    }
+
+    /// A process starts. If the previous one never voted, the epochs that it read from its files bind nobody.
+    pub(in crate::check) fn starts(&mut self, server: ServerId) {
+        let known = &mut self.known[usize::from(server.0) - 1];
+        let now = known.acted.map(|(epoch, _)| epoch);
+        let before = *known.before_start.get_or_insert(now);
+        for ((acted, _), before) in known.acted.iter_mut().zip(before) {
+            *acted = before.min(*acted);
+        }
+    }
+
+    /// A server votes, and so acts on the epochs that it read at its start.
+    pub(in crate::check) fn votes(&mut self, server: ServerId) {
+        self.known[usize::from(server.0) - 1].before_start = None;
     }
 
     /// Checks that a running server's in-memory epochs have not decreased.
