@@ -1,5 +1,5 @@
-//! Lists the lessons of `static/scenarios` for the feature `embedded`. Without it nothing depends on them, so that
-//! editing a lesson does not rebuild the page.
+//! Generates the list of the lessons in `static/scenarios` for the feature `embedded`. Without that feature the build does not
+//! depend on the lesson files, so editing a lesson does not rebuild the page.
 
 use std::path::{Path, PathBuf};
 use std::{env, fs};
@@ -28,7 +28,7 @@ fn main() {
 fn scenario(home: &Path, id: &str) -> String {
     let lesson = fs::read_to_string(home.join(format!("{id}.md"))).expect("a lesson is UTF-8");
     let has_write = lesson.contains("\n```write");
-    // The build folder may outlive this copy of the source tree.
+    // The paths are resolved at compile time, because a build folder may be reused with another copy of the source tree.
     let [lesson, translation] = ["md", "zh.md"].map(|ending| {
         let place = format!("/../../../static/scenarios/{id}.{ending}");
         format!("include_str!(concat!(env!(\"CARGO_MANIFEST_DIR\"), {place:?}))")

@@ -34,18 +34,18 @@ pub enum Action {
     StepHit(Direction),
     /// Goes to the next or previous bookmark, wrapping around at the ends.
     StepBookmark(Direction),
-    /// Goes to the moment of that name, see [`crate::Anchor`].
+    /// Goes to the position with this name; see [`crate::Anchor`].
     Go(String),
     /// Shows the run as it was after this many steps.
     Seek(u64),
-    /// Shows a named moment, if there is one of that name.
+    /// Shows the beat (a named moment of the script) with this name, if there is one.
     SeekBeat(String),
     /// Shows the step in which a client got the reply to a request, or lost the connection while waiting for it. The request is
     /// given by its index in the client's history.
     SeekTold(ClientId, u32),
-    /// Goes to the next chapter of the story, or to the next notable event. With `watch` the run plays up to there, and a
-    /// second `Next` during playback jumps there. The story view plays moves instead, and there a second `Next` only ends the
-    /// animation or the wait of the current move.
+    /// Goes to the next chapter of the story, or to the next notable event. With `watch`, the run plays up to that point, and a
+    /// second `Next` during playback jumps to it. The story view plays moves (animated groups of steps) instead. In that view, a
+    /// second `Next` only ends the animation of the current move, or the pause after it.
     Next {
         /// Plays the steps instead of jumping over them.
         watch: bool,
@@ -67,11 +67,11 @@ pub enum Action {
     Give(Given),
     /// Starts the lesson's task, or free play if it has none. The lesson's own branch is not changed.
     FreePlay,
-    /// Is ignored outside a task.
+    /// Acts on the current attempt at the lesson's task. Outside a task, this action is ignored.
     Task(crate::task::TaskAction),
     /// Enters the lesson's task, and shows the end of this attempt.
     ReplayAttempt(crate::task::Attempt),
-    /// Leaves the reader's own run for the lesson.
+    /// Leaves the branch that the reader has made, and returns to the lesson's own branch.
     BackToLesson,
     /// Sends the write that the lesson is about, and continues to its result.
     SendWrite {
@@ -105,7 +105,7 @@ pub enum Action {
     WhatIf(Change),
     /// Tries a restore on copies of the run, see [`crate::DrillView`].
     Drill(Plan),
-    /// Turns the drill's trial with this index into a branch.
+    /// Turns one trial of the restore drill, given by its index, into a branch of the run.
     KeepTrial(usize),
     /// Has a client of this server send a write. A client is created if the server has none.
     Write(ServerId),
@@ -159,7 +159,7 @@ pub enum Action {
     DeleteBranch(usize),
     /// Compares two branches. `None` ends the comparison.
     Compare(Option<(usize, usize)>),
-    /// Shows or hides the corrected run beside a run with a defect; see [`crate::Lab::compares`].
+    /// Shows or hides the corrected run next to a run that demonstrates a defect; see [`crate::Lab::compares`].
     Beside(bool),
     /// Shows older (negative) or newer columns of the log; `None` follows the newest again.
     Columns(Option<i32>),
@@ -205,7 +205,8 @@ impl Shared {
 }
 
 impl Action {
-    /// Whether a running search for the next stop survives this action. Any action that may move the run cancels it.
+    /// Whether a running search for the next place to stop continues after this action. Any action that may change the position
+    /// in the run cancels the search.
     pub(crate) const fn keeps_search(&self) -> bool {
         matches!(
             self,
@@ -213,7 +214,7 @@ impl Action {
         )
     }
 
-    /// Whether playback that a console started should still pause when the reply arrives.
+    /// Whether playback that a console started should, after this action, still pause when the console's reply arrives.
     pub(crate) const fn keeps_console_waiting(&self) -> bool {
         matches!(
             self,

@@ -28,7 +28,7 @@ pub enum Anchor {
     Crash(ServerId, u32),
     /// The position after this many steps.
     Step(u64),
-    /// A number of steps, and how many moves of the next step a story has shown.
+    /// A position in the story view: a number of steps, and how many moves (animations) of the next step have been shown.
     Part(u64, u32),
     /// The position after all events of this instant.
     Time(Instant),

@@ -34,13 +34,13 @@ pub struct Beside {
     pub there: Text,
     /// The other run's frame at the same time.
     pub frame: Arc<Frame>,
-    /// The move on the other run's stage, in the story view.
+    /// What the other run's stage (its animated picture) shows, in the story view.
     pub shot: Option<Arc<Shot>>,
-    /// Set if the followed write is committed in only one of the runs.
+    /// Set if the write that the lesson follows is committed in only one of the two runs.
     pub parting: Option<Parting>,
 }
 
-/// The first difference that a reader can see.
+/// The first visible difference between the two runs: a write that only one of them has committed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Parting {
     /// The server that committed the write in one run, and not yet in the other.
@@ -49,7 +49,7 @@ pub struct Parting {
     pub after_us: u64,
 }
 
-/// The run beside the one that is shown, if the lesson has one.
+/// The state of the second run, which some lessons show beside the main one.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct SideBySide {
     other: Option<OtherRun>,
@@ -68,7 +68,8 @@ struct OtherRun {
 
 #[derive(Clone, Debug)]
 enum Origin {
-    /// The options of the `ensemble` line that differ, and the commands that have been repeated so far.
+    /// The other run repeats the main run's commands with different settings. This holds the options of the `ensemble` line that
+    /// differ, and the commands that have been repeated so far.
     Rules(String, Vec<Recorded>),
     /// The other run has its own script.
     Script(Arc<Lesson>),
@@ -246,8 +247,8 @@ fn play_by_rules(
     })
 }
 
-/// Returns the corresponding step in a run with the same chapters. It lies the same time after the last common chapter, but not
-/// beyond the next one.
+/// Maps a position in the `first` run to a step of the `other` run, which has the same chapters. That step comes equally long
+/// after the last chapter that both runs share, but never after the next shared chapter.
 fn same_place(first: &Run, other: &Run, (at, now): (u64, u64)) -> u64 {
     let run = first.branch();
     let other = other.branch();
@@ -269,7 +270,7 @@ fn same_place(first: &Run, other: &Run, (at, now): (u64, u64)) -> u64 {
     other.timeline.briefs().first_at(until).clamp(there, end)
 }
 
-/// Says where the followed write was committed, if that has happened in only one of the two runs.
+/// Returns the server that committed the write which the lesson follows, if only one of the two runs has committed it.
 fn parting(runs: [(&Run, &Frame); 2]) -> Option<Parting> {
     let commits = runs.map(|(run, frame)| {
         let write = frame.followed.as_ref()?;

@@ -21,18 +21,18 @@ use crate::run::{BranchState, Run, message_words};
 /// The most breakpoints that can be set at a time.
 const MAX: usize = 32;
 
-/// When to stop.
+/// The kind of event at which a breakpoint stops the run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Condition {
     /// The run reaches a milestone, such as a leader, a new epoch or a snapshot.
     Reached(Milestone),
     /// Any transaction is committed.
     AnyCommit,
-    /// That transaction is committed.
+    /// The transaction with this zxid is committed.
     Commit(Zxid),
     /// An acknowledged write is lost.
     WriteLost,
-    /// An fsync of log records ends on that server.
+    /// An fsync of log records ends on the given server.
     Fsync(ServerId),
     /// A message of this type arrives.
     Message(&'static str),
@@ -180,7 +180,7 @@ impl Breakpoints {
         self.hits.clear();
     }
 
-    /// Finds the hits among the steps that were added since the last call.
+    /// Finds the hits among the steps that were added to the branch since the last call.
     pub(crate) fn update(&mut self, branch: &BranchState) {
         if self.set.is_empty() {
             return self.hits.clear();
@@ -248,7 +248,7 @@ impl Breakpoints {
         Some(&self.set[self.hits[found].1])
     }
 
-    /// All conditions without a parameter, then the others that are set.
+    /// Lists all conditions that take no parameter, set or not, followed by the conditions with a parameter that are set.
     pub(crate) fn list(&self, branch: &BranchState) -> Vec<Breakpoint> {
         let set = &self.set;
         let plain = PLAIN.iter().map(|(condition, _)| condition);

@@ -11,7 +11,7 @@ use zablab_view::inspect::{Operation, next_write};
 /// The session timeout that zkCli.sh asks for.
 pub(crate) const CONSOLE_TIMEOUT: Duration = Duration::from_s(30);
 
-/// A what-if operation has no commands, because it changes the past.
+/// Returns the engine commands for a menu operation. A what-if operation has none, because it changes a past event instead.
 pub(crate) fn of_operation(world: &World, operation: &Operation) -> Vec<Command> {
     match operation {
         Operation::Do(command) => vec![command.clone()],
@@ -37,7 +37,7 @@ fn isolation(world: &World, server: ServerId) -> Command {
     Command::Partition(vec![others, vec![me]])
 }
 
-/// Has a client of `server` send a request, and creates one if there is none.
+/// Returns the commands with which a client of `server` sends a request. They create a client first if none is ready.
 fn request_via(world: &World, server: ServerId, request: Arc<Request>) -> Vec<Command> {
     let ready = |c: &&Client| {
         c.server == Some(server)
@@ -60,7 +60,7 @@ fn request_via(world: &World, server: ServerId, request: Arc<Request>) -> Vec<Co
     commands
 }
 
-/// A client that connects to `server` first.
+/// Returns the command that creates a client which connects to `server` first.
 fn new_client(world: &World, server: ServerId, timeout: Duration) -> Command {
     Command::Client {
         name: free_name(world),
@@ -80,8 +80,8 @@ pub(crate) fn free_name(world: &World) -> String {
         .expect("there are more names than clients")
 }
 
-/// Returns the script lines of the commands, or the first refusal. Most single commands need only a look at the server's state.
-/// The others are tried on a copy of the world.
+/// Checks commands without changing the world. Returns their script lines, or the reason why the first one is refused. Most
+/// single commands can be checked from the server's state alone. All others are tried on a copy of the world.
 pub(crate) fn dry_run(world: &World, commands: &[Command]) -> Result<String, Text> {
     let refusal = match commands {
         [Command::Crash { server, .. } | Command::CrashAt { server, .. }]

@@ -1,4 +1,4 @@
-//! The result of the reader's own fault or write, as the story states it.
+//! The result of a fault or write that the reader has caused, as the story view reports it.
 
 use zablab_store::base::Text;
 

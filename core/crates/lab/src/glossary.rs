@@ -1,4 +1,5 @@
-//! The glossary: technical terms, each with a one-line explanation. A lesson folder marks them as in `{on disk}`.
+//! The glossary: technical terms, each with a one-line explanation. In the older folder format of lessons, authors mark a term
+//! with braces, as in `{on disk}`.
 //!
 //! Each term has one entry that holds both languages.
 
@@ -150,11 +151,12 @@ terms! {
     "frozen|freezes|freeze", "冻结" => "Frozen: the process stands still but keeps its memory.", "冻结：进程停住不动，但内存还在。";
 }
 
-/// These have an everyday meaning too, such as "order" and "application", so only an author's mark makes them a term.
+/// Words that also have an everyday meaning (the first two also mean "order" and "application"). They count as glossary terms
+/// only where an author marks them.
 const AMBIGUOUS: [&str; 5] = ["顺序", "应用", "临时", "模糊", "unknown"];
 
 impl Term {
-    /// The forms by which it is recognised in a text without marks.
+    /// The spellings by which the term is recognised in text where the author has not marked it.
     pub(crate) fn forms(&self, lang: Lang) -> impl Iterator<Item = &'static str> {
         let all = self.words[lang as usize].split('|');
         all.filter(|it| !AMBIGUOUS.contains(it))
@@ -189,7 +191,7 @@ pub fn marked(text: &str) -> impl Iterator<Item = &str> {
         .map(|(word, _)| word)
 }
 
-/// A text of a lesson folder without its marks.
+/// Removes the brackets from the `{term}` and `[S1]` marks in a text from a lesson folder.
 pub fn plain(text: &Text) -> Text {
     text.map(|mut text| {
         let mut out = String::new();
@@ -201,9 +203,9 @@ pub fn plain(text: &Text) -> Text {
     })
 }
 
-/// Where the first `{word}` of the glossary or `[S1]` stands, with its brackets. Other brackets are ordinary text.
+/// Returns the range of the first `{term}` or `[S1]` mark in a text, including its brackets. Other brackets are ordinary text.
 fn first_mark(text: &str) -> Option<std::ops::Range<usize>> {
-    /// No word of the glossary is longer.
+    /// An upper bound on the length of a glossary term, in bytes.
     const MARK_MAX: usize = 40;
     text.match_indices(['{', '[']).find_map(|(at, open)| {
         let rest = &text[at + 1..];

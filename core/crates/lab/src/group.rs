@@ -11,11 +11,11 @@ pub enum Group {
     Zab,
     /// The course on files, backups and recovery.
     Persistence,
-    /// What articles believe of ZooKeeper, running beside it.
+    /// Common misconceptions about ZooKeeper, each simulated beside the real behaviour.
     Myths,
     /// Defects of releases, each beside its correction.
     Museum,
-    /// From proposal to answer.
+    /// How a write is proposed, committed and acknowledged.
     Commit,
     /// Crashes, and what recovery finds.
     Crashes,
@@ -54,7 +54,7 @@ impl Group {
         Self::Sandbox,
     ];
 
-    /// Are its lessons meant to be taken in order?
+    /// Whether the group's lessons are meant to be taken in order.
     pub const fn is_course(self) -> bool {
         matches!(self, Self::Start | Self::Zab | Self::Persistence)
     }

@@ -36,7 +36,8 @@ pub(crate) struct JobContext<'a> {
 
 #[derive(Clone, Debug)]
 enum Job {
-    /// A script that will replace the run, and the moment of it that a link names.
+    /// Runs a script that will replace the current run. `link` is the position to show afterwards, if the script came from a
+    /// link.
     Load {
         script: Box<ScriptRun>,
         lesson: Option<Arc<Lesson>>,
@@ -61,7 +62,7 @@ impl Jobs {
         self.job.take_if(|job| matches!(job, Job::Grow(_)));
     }
 
-    /// Continues a step command's unfinished growth as a job, if there is one.
+    /// If stepping forward has left steps to simulate (`growth`), continues that simulation as a job.
     pub(crate) fn grow(&mut self, growth: Option<Growth>) {
         if let Some(growth) = growth {
             self.job = Some(Job::Grow(growth));
@@ -76,7 +77,7 @@ impl Jobs {
         }
     }
 
-    /// Begins to run a script that will replace the run. `images` are disks that it brings along.
+    /// Starts running a script that will replace the current run. `images` are the disks that were imported with the script.
     pub(crate) fn load(
         &mut self,
         context: JobContext,
@@ -99,7 +100,7 @@ impl Jobs {
         }
     }
 
-    /// Shows a note when the script that was just loaded has run. An error in the script takes precedence.
+    /// Shows a note once the script that is being loaded has finished. An error in the script takes precedence over the note.
     pub(crate) fn note_after_script(&mut self, status: &mut Status, text: Text) {
         let note = Notice {
             kind: NoticeKind::Limit,
@@ -180,7 +181,8 @@ impl Jobs {
         let JobContext {
             player, library, ..
         } = context;
-        // A link may carry a script other than the lesson's own. Its lines are then not in the lesson's file.
+        // A link may carry a script other than the lesson's own. Errors in such a script cannot be mapped to lines of the
+        // lesson's file.
         let file = lesson
             .clone()
             .filter(|it| it.script == *script.script() && !it.is_bundled());
@@ -233,7 +235,7 @@ impl Jobs {
         player.breakpoints.replace(breakpoints);
         let before = player.run.lesson().cloned();
         player.run.restore(state);
-        // The answers must be set first, or the run would be cut at the first question.
+        // The answers must be set first, or the branch would be truncated at its first question, which would count as unanswered.
         player.read_lesson(before.as_ref(), library);
         player.reader.set_answers(reader.given);
         let lesson = player.run.lesson().cloned();
@@ -244,7 +246,7 @@ impl Jobs {
     }
 }
 
-/// Shows a lesson at its opening, and any other script at its end.
+/// Replaces the current run with a loaded branch. A lesson is shown at its opening chapter, and any other script at its end.
 fn replace_run(
     player: &mut Player,
     library: &Library,
@@ -274,7 +276,8 @@ fn error_notice(error: &ScriptError) -> Notice {
     script_notice(error.problem.text(), error.at)
 }
 
-/// A teacher knows the lines of the lesson's file, not those of the script that is made from it.
+/// Translates the line number in a script error to the line of the lesson's Markdown file, because a teacher never sees the
+/// script that is generated from that file.
 fn with_line_in_file(notice: Notice, lesson: Option<&Lesson>) -> Notice {
     let Some(((line, _), lesson)) = notice.place.zip(lesson) else {
         return notice;

@@ -1,9 +1,5 @@
-//! Backups on the timeline: when each was copied, and how much of the run it covers.
-//!
-//! ```text
-//!   ──────┼──────────────●───   steps
-//!      └─b1─┘└b2┘╌╌╌╌╌╌╌╌       copied from here to there; from the point that they reach on: the gap
-//! ```
+//! Backups on the timeline: the steps during which each backup was copied, and the gap of committed writes that no backup
+//! contains.
 
 use zablab_store::model::Zxid;
 use zablab_view::Frame;
@@ -60,7 +56,7 @@ pub(crate) fn cover_gap(run: &Run, frame: &Frame) -> Option<CoverGap> {
     let gap = frame.gap?;
     let after = Zxid::from(gap.after);
     let index = &run.branch().index;
-    // A write that a joint restore has discarded does not count as missing from the backups.
+    // A write that was discarded by a joint restore (a rollback of all servers) does not count as missing from the backups.
     let stands =
         |zxid: Zxid| index.commits().is_committed(zxid, run.at()) && index.commits().is_write(zxid);
     let mut beyond = index.commits().all().iter();

@@ -35,7 +35,7 @@ use crate::notice::{NoticeKind, Status};
 use crate::player::Player;
 use crate::run::{BranchState, Run, Shown};
 
-/// The released name of [`TrialOutcome`].
+/// The earlier name of [`TrialOutcome`], kept for compatibility.
 pub type Outcome = TrialOutcome;
 
 /// How long a trial waits for the servers to serve, in simulated time.
@@ -85,7 +85,7 @@ pub struct TrialOutcome {
     pub serves_after_us: Option<u64>,
     /// The number of acknowledged writes that the trial lost and that were not lost before it.
     pub lost: u64,
-    /// The number of acknowledged writes that were lost before the trial and are back.
+    /// The number of acknowledged writes that were lost before the trial and that the trial has recovered.
     pub back: u64,
     /// The number of acknowledged writes that were lost before the trial and still are.
     pub still: u64,
@@ -142,7 +142,7 @@ pub struct DrillView {
     pub all: usize,
     /// For a joint restore, the number of acknowledged writes that the plan itself declares lost.
     pub declared: Option<u64>,
-    /// Why the plan is impossible.
+    /// The reason why the plan cannot be carried out, if it was refused.
     pub refused: Option<Text>,
 }
 
@@ -169,7 +169,7 @@ struct Drill {
     view: DrillView,
     before: Before,
     parts: Vec<PlanStep>,
-    /// One for each trial.
+    /// The variation of each trial, in order.
     variations: Vec<Variation>,
     now: Option<Trial>,
     kept: Vec<Arc<BranchState>>,
@@ -194,7 +194,7 @@ struct Trial {
     parts: VecDeque<PlanStep>,
     /// When the current `Settle` step started.
     waits: Option<Instant>,
-    /// Since when all running servers have been serving.
+    /// The time since which all running servers have been serving.
     serves: Option<Instant>,
     /// When all running servers first served.
     served: Option<Instant>,
@@ -266,7 +266,7 @@ impl Drills {
         status.mark_changed();
         let mut left = steps;
         while left > 0 && drill.view.runs() {
-            // Beginning a trial counts as a step.
+            // Beginning a trial counts as one step of the `steps` budget.
             left -= u64::from(drill.now.is_none());
             let mut trial = drill.now.take().unwrap_or_else(|| {
                 let variation = drill.variations[drill.view.done.len()];

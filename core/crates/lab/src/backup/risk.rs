@@ -31,7 +31,7 @@ pub struct Risk {
     pub text: Text,
 }
 
-/// Where the disk of a server ends when the plan has been carried out.
+/// The last transaction on a server's disk after the plan has been carried out.
 #[derive(Clone, Debug)]
 struct DiskEnd {
     server: ServerId,
@@ -89,7 +89,7 @@ impl RiskContext<'_> {
         risks
     }
 
-    /// Returns the new end of each disk that the plan touches, or `None` if one of its backups is incomplete.
+    /// Returns the last transaction that each restored or wiped disk will hold, or `None` if a backup in the plan is incomplete.
     fn puts(&self, plan: &Plan) -> Option<Vec<DiskEnd>> {
         let put = |server, backup: &str, until: Option<Zx>| {
             Some(DiskEnd {
@@ -146,7 +146,7 @@ impl RiskContext<'_> {
         now.is_some_and(|world| world.config().db_autocreate)
     }
 
-    /// Returns where the disk of each voter ends after the plan.
+    /// Returns the last transaction on each voter's disk after the plan.
     fn ends(&self, puts: &[DiskEnd]) -> Vec<DiskEnd> {
         let voters = self.frame.servers.iter().filter(|row| !row.observer);
         let end = |row: &ServerRow| match puts.iter().find(|put| put.server == row.id) {
@@ -171,7 +171,7 @@ impl RiskContext<'_> {
     }
 }
 
-/// Groups the voters that the plan touches by where their disks end, earliest first.
+/// Groups the voters that the plan touches by the last transaction on their disks, lowest zxid first.
 fn groups(puts: &[DiskEnd], ends: &[DiskEnd]) -> BTreeMap<Option<Zx>, Vec<ServerId>> {
     let mut groups: BTreeMap<Option<Zx>, Vec<ServerId>> = BTreeMap::new();
     let is_put = |end: &&DiskEnd| puts.iter().any(|put| put.server == end.server);
@@ -235,7 +235,7 @@ fn forgotten(ends: &[DiskEnd], new: &[ServerId], told: &Told, point: Option<Zx>)
     })
 }
 
-/// The writes that a joint restore discards on purpose.
+/// Describes the acknowledged writes that a joint restore (a rollback of all servers) discards on purpose.
 fn declared(told: &Told, point: Option<Zx>) -> Option<Risk> {
     told.writes.last()?;
     let (writes, point) = (told.words(), point?);

@@ -79,7 +79,8 @@ impl Consoles {
         self.all.entry(client.id).or_insert_with(fresh)
     }
 
-    /// Prints the replies that each client has received by a moment, and returns the requests that follow from them.
+    /// Prints the replies that each client has received up to `at` (a branch index and a step), and returns the follow-up
+    /// requests that the running commands send next.
     fn hear(&mut self, world: &World, at: (usize, u64), name: &str) -> Vec<(ClientId, Request)> {
         let moved = at.0 != self.heard.0 || at.1 < self.heard.1;
         self.heard = at;
@@ -100,7 +101,7 @@ impl Consoles {
         self.version
     }
 
-    /// Playback no longer pauses when the answer arrives, because the user has taken it over.
+    /// Cancels the automatic pause at the next reply, because the user has taken control of playback.
     pub(crate) const fn release_playback(&mut self) {
         self.plays = false;
     }
@@ -128,7 +129,7 @@ impl Consoles {
         }
     }
 
-    /// Completes `before`. Paths are looked up in the tree of the client's server.
+    /// Completes `before`, the text before the cursor. Paths are looked up in the tree of the client's server.
     pub(crate) fn complete(&self, run: &Run, before: &str) -> Completed {
         let client = self.shown_client(run);
         let server = client.and_then(|client| client.server);
@@ -185,7 +186,7 @@ impl ConsoleControl<'_> {
         });
     }
 
-    /// Runs a line, or queues it while another command is running.
+    /// Runs an entered line, or queues it if the console is still running another command.
     pub(crate) fn enter(&mut self, id: ClientId, line: String) {
         self.consoles.chosen = Some(id);
         if self.consoles.all.get(&id).is_some_and(Terminal::is_busy) {
@@ -236,7 +237,8 @@ impl ConsoleControl<'_> {
         }
     }
 
-    /// Sends a request from a client. Only the first request of a line counts as an edit.
+    /// Sends a request from a client. One entered line may send several requests. Only the first starts an undoable edit, so that
+    /// they are undone together.
     fn ask(&mut self, id: ClientId, request: Request, first: bool) {
         if !first && !self.player.run.is_at_head() {
             self.refuse(
@@ -384,7 +386,7 @@ impl ConsoleControl<'_> {
         while self.hear_once() {}
         if self.consoles.plays && !self.awaits() {
             self.consoles.plays = false;
-            // With a stage, playback continues until the run is quiet.
+            // If the stage (the animated picture) is shown, playback continues until the run is quiet.
             if self.player.staging().is_none() {
                 self.player.clock.pause();
             }

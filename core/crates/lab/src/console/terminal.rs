@@ -34,7 +34,7 @@ pub struct ConsoleLine {
     /// The line's sequence number in this console.
     pub number: u64,
     pub kind: LineKind,
-    /// Output of the real tool is the same in both languages.
+    /// The text of the line. Output that imitates zkCli.sh is the same in both languages.
     pub text: Text,
     /// A corrected command to suggest, if there is one.
     pub instead: Option<String>,
@@ -50,7 +50,7 @@ pub enum LineKind {
     Refused,
     /// A watch or connection event that the client received.
     Heard,
-    /// A hint that the real tool does not print.
+    /// A hint from ZabLab that zkCli.sh would not print.
     Advice,
 }
 
@@ -69,7 +69,7 @@ pub(super) struct Terminal {
     proof_refused: bool,
 }
 
-/// The invocation that a command waits for.
+/// The request whose reply the running command waits for.
 #[derive(Clone, Debug)]
 struct PendingRequest {
     entry: usize,
@@ -154,7 +154,8 @@ impl Terminal {
         }
     }
 
-    /// Reports a jump to another moment, once.
+    /// Prints a note that the run has jumped to another position, unless that note is already the last line. Stops the running
+    /// command if its request does not exist at the new position.
     pub(super) fn moved(&mut self, client: &Client, text: &Text) {
         self.state = client.state;
         self.events = client.events.len();
@@ -277,7 +278,7 @@ impl Terminal {
         }
     }
 
-    /// The real tool reports changes of its connection in the same way as watch events.
+    /// Prints a change of the connection state. zkCli.sh reports such changes in the same format as watch events.
     fn hear_state(&mut self, client: &Client) {
         if self.state == client.state {
             return;
@@ -299,7 +300,7 @@ impl Terminal {
         }
     }
 
-    /// The real client gives up after a failed authentication.
+    /// Marks the client as unusable, because ZooKeeper's real client gives up after a failed authentication.
     fn refuse_proof(&mut self) {
         self.proof_refused = true;
         self.hear_connection("AuthFailed");

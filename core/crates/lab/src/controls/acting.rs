@@ -47,7 +47,7 @@ pub(crate) fn act(player: &mut Player, operation: &Operation, watch: bool) {
     }
 }
 
-/// Shows an edit that was made at `from`, and what follows until the run is quiet.
+/// Shows an edit that was made at position `from`, and the steps that follow it until the run is quiet.
 pub(crate) fn play_out(player: &mut Player, from: Position, watch: bool) {
     // The story view shows no branches, so it drops the notice about a new one.
     if player.reader.is_story()
@@ -62,7 +62,7 @@ pub(crate) fn play_out(player: &mut Player, from: Position, watch: bool) {
     show_way(player, from, end, watch);
 }
 
-/// Sends a write through a server that serves, preferably one that has a client already.
+/// Sends a write through a server that is serving clients, preferably one that already has a client.
 pub(crate) fn write_anywhere(player: &mut Player, watch: bool) {
     let frame = player.screen.frame();
     let serving = frame
@@ -82,7 +82,8 @@ pub(crate) fn write_anywhere(player: &mut Player, watch: bool) {
     }
 }
 
-/// Starts a branch of the reader's own at the chapter that the lesson names, or else at its first one.
+/// Starts a new branch in which the reader can experiment. It forks at the chapter that the lesson names for this purpose, or
+/// else at the first chapter.
 pub(crate) fn begin_free_play(player: &mut Player) {
     let first_branch = Arc::clone(&player.run.branches()[0]);
     let main = first_branch.whole();
@@ -118,7 +119,7 @@ pub(super) fn let_time_pass(player: &mut Player, watch: bool) -> bool {
 
 fn show_way(player: &mut Player, from: Position, end: u64, watch: bool) {
     if watch && player.staging().is_some() {
-        // The consequence of the previous action would hide the lines of this one.
+        // Clear the summary of the previous action's result, which would hide the captions of the moves that are played now.
         player.reader.set_consequence(None);
         moves::play(player, from, end);
     } else {
@@ -134,7 +135,8 @@ pub(super) fn grow_until_quiet(player: &mut Player) -> u64 {
     let done = last.map_or(at, |it| at.max(it.at_step + 1));
     player.grow_to(end);
     let branch = player.run.branch_mut();
-    // The scenario's own run is never cut short: an edit in it starts a branch.
+    // In the reader's own branch, an edit replaces the steps that were simulated ahead. The lesson's branch must stay intact, so
+    // its steps are not marked, and an edit there starts a new branch.
     if branch.source.is_none() {
         branch.foreseen = Some(done);
     }

@@ -32,7 +32,7 @@ pub(crate) fn switch_branch(player: &mut Player, index: usize) {
     }
 }
 
-/// An empty name removes the title.
+/// Sets the title of a branch. An empty name removes the title.
 pub(crate) fn name_branch(run: &mut Run, index: usize, name: &str) {
     run.set_branch_title(index, Text::same(tidy_name(name)));
 }

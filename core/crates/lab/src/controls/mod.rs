@@ -22,7 +22,8 @@ use crate::notice::NoticeKind;
 use crate::player::Player;
 use crate::story;
 
-/// Brings the task, the stage, the consequence and the script up to date. It follows every action.
+/// Updates everything that depends on the position: the task, the stage, the summary of what the reader's command caused, and the
+/// script text. It is called after every action.
 pub(crate) fn settle(player: &mut Player) {
     task::update(player);
     player.update_stage();
@@ -37,13 +38,13 @@ pub(crate) fn settle(player: &mut Player) {
     player.update_script();
 }
 
-/// Switches between the story view and the others. Questions before the moment shown count as skipped.
+/// Switches between the story view and the other views. Questions before the current step count as skipped.
 pub(crate) fn set_story(player: &mut Player, is_story: bool) {
     if player.reader.is_story() == is_story {
         return;
     }
     player.reader.set_story(is_story);
-    // The two kinds of views play in different ways, so neither takes over the other's playback.
+    // The story view and the other views play back in different ways, so playback stops at the switch.
     player.clock.stop();
     player.forget_stage();
     if player.reader.match_guide_to_view(&player.run) {

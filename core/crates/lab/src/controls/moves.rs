@@ -1,4 +1,5 @@
-//! Navigation through the moves of the stage: one forward, one back, or playing at reading pace up to a stop.
+//! Navigation through the moves of the stage (the animated picture): one move forward, one back, or playback at reading pace up
+//! to a given step. A move is a group of similar steps with a one-line caption.
 
 use zablab_view::moves::Position;
 
@@ -19,8 +20,8 @@ pub(super) fn pass(player: &mut Player, time_us: u64) -> bool {
     is_over
 }
 
-/// Handles the main button between two stops. It ends the animation, or else the wait, or else makes one move. Returns false at
-/// a stop.
+/// Handles a press of the main button between two chapters. It skips the rest of the current animation, or else the reading pause
+/// after it, or else it advances by one move. Returns false if the stage is at rest at a chapter or another stopping point.
 pub(super) fn hurry(player: &mut Player, watch: bool) -> bool {
     let (is_playing, is_on_the_way) = (player.clock.is_playing(), player.place().is_on_the_way);
     let Some(staging) = player.staging_mut() else {
@@ -70,7 +71,7 @@ pub(super) fn play(player: &mut Player, from: Position, end: u64) {
     }
 }
 
-/// Outside of a story, playback also ends at a breakpoint and where an invariant is violated.
+/// Returns the first step before `end` that hits a breakpoint or violates an invariant. The story view never halts at such steps.
 fn first_halt(player: &mut Player, from: u64, end: u64) -> Option<u64> {
     if player.reader.is_story() {
         return None;
@@ -107,7 +108,7 @@ pub(crate) fn step(player: &mut Player, direction: Direction, watch: bool) {
     }
 }
 
-/// Shows the first move beyond the staged range, and extends the run if necessary.
+/// Shows the first move after the range of steps for which moves have been prepared, and extends the run if necessary.
 fn step_beyond(player: &mut Player, position: Position, watch: bool) {
     let next_stop =
         |branch: &BranchState, at| branch.next_news(at).or(branch.next_stop(Unit::Beat, at));
@@ -121,9 +122,10 @@ fn step_beyond(player: &mut Player, position: Position, watch: bool) {
 }
 
 fn begin_move(player: &mut Player, at: usize, watch: bool, way_end: Option<usize>) {
-    // A reader who sends write after write does not want to wait for the same lines each time.
+    // A reader who sends many writes should not have to wait for the same captions each time, so repeated ones get no reading
+    // time.
     let skims = player.is_interactive();
-    // In a task the last line stays anyway, so the learner need not wait for its reading time to act again.
+    // In a task, the last caption stays on screen anyway, so the learner may act again without waiting for its reading time.
     let way_end = way_end.filter(|end| *end != at || !player.reader.is_in_task(&player.run));
     let Some(staging) = player.staging_mut() else {
         return;

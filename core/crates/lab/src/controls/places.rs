@@ -10,8 +10,8 @@ use crate::share::links;
 use crate::share_link::Arrival;
 use crate::unit::Direction;
 
-/// Goes to the moment of that name, also past an open question, or says what is wrong with the name. A step or a time
-/// beyond the end leads to the end.
+/// Goes to the position with this name, and skips any unanswered question before it. If the name cannot be resolved, a notice
+/// says why. A step number or a time beyond the end of the branch goes to the end.
 pub(crate) fn go(player: &mut Player, name: &str) {
     questions::skip_to(player, name);
     match (player.run.branch().place_of(name), Anchor::parse(name)) {
@@ -37,7 +37,7 @@ pub(crate) fn seek(player: &mut Player, step: u64) {
     player.jump(step);
 }
 
-/// Does nothing if the branch has no chapter of that name.
+/// Goes to the chapter with this name. Does nothing if the branch has no such chapter.
 pub(crate) fn seek_chapter(player: &mut Player, name: &str) {
     if let Some(at) = player.run.branch().beat(name) {
         player.jump(at);
@@ -51,7 +51,7 @@ pub(crate) fn seek_bookmark(player: &mut Player, direction: Direction) {
     }
 }
 
-/// Goes to the next chapter if it is at the same step, and returns whether it was.
+/// Several chapters can stop at the same step. This goes to the next of them, and returns false if there is none.
 pub(super) fn turn_chapter(player: &mut Player) -> bool {
     let has_more = player.place().chapters_ahead() > 0;
     if has_more {
@@ -60,7 +60,7 @@ pub(super) fn turn_chapter(player: &mut Player) -> bool {
     has_more
 }
 
-/// Shows one of several chapters at the present step, and skips the questions of those before it.
+/// Shows the named chapter among those that stop at the current step, and skips the questions of the earlier ones.
 fn turn_to(player: &mut Player, name: &str) {
     let at = player.place().chapters().position(|it| it.name == name);
     let Some(at) = at.filter(|_| player.run.shows_authors_branch()) else {
@@ -96,7 +96,7 @@ pub(crate) fn go_to_opening(player: &mut Player) {
     }
 }
 
-/// Shows the moment that a link names, and warns if the run is not the one that the link was made from.
+/// Shows the position that a link names, and warns if replaying the link gave a different run than the one that was shared.
 pub(crate) fn arrive(player: &mut Player, arrival: Arrival) {
     let (at, digest) = match arrival {
         Arrival::Step(at, digest) => (at, digest),

@@ -60,7 +60,8 @@ pub(super) fn say_breakpoint(player: &mut Player, steps: u64) -> bool {
     true
 }
 
-/// Playback pauses where an invariant is violated, and at the end of a tour or else at each chapter of a lesson.
+/// Whether playback pauses after this many steps. It pauses where an invariant is violated, and at the target of a tour (playback
+/// up to a given step). Without a tour, it pauses at each chapter of a lesson.
 fn pauses_at(player: &Player, steps: u64) -> bool {
     let branch = player.run.branch();
     let mut beats = branch.timeline.recording().beats.iter();
@@ -71,7 +72,7 @@ fn pauses_at(player: &Player, steps: u64) -> bool {
     is_stop || branch.broken().any(|it| it == steps)
 }
 
-/// Has playback at the head shown nothing but heartbeats for a long time?
+/// Whether playback is at the end of the recorded steps and has shown nothing but heartbeats for a long time.
 pub(crate) fn is_idle(player: &Player) -> bool {
     let (branch, at) = (player.run.branch(), player.run.at());
     if !player.clock.is_playing() || player.staging().is_some() || at < branch.timeline.len() {

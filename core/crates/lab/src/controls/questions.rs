@@ -62,9 +62,9 @@ pub(super) fn say_answer_first(player: &mut Player) {
     player.status.say(NoticeKind::Limit, text);
 }
 
-/// Swaps in new texts for a script that has already been run, and reopens all questions.
+/// Replaces the lesson with a version that has the same script, without running it again, and reopens all questions.
 pub(crate) fn restart_lesson(player: &mut Player, lesson: &Arc<Lesson>, library: &Library) {
-    // The staged moves may reach past questions that are about to be reopened.
+    // The moves that were prepared for the stage may extend past questions that are about to be reopened.
     player.forget_stage();
     player.clock.pause();
     if player.run.lesson() != Some(lesson) {

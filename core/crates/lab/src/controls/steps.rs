@@ -1,8 +1,8 @@
-//! Stepping by a count, by a unit or to a breakpoint.
+//! Stepping by a count, by a unit (such as a message or a chapter), or to a breakpoint.
 //!
-//! In the recorded part of a branch, a stop is looked up in its index. Beyond the head, the branch grows until there is one.
-//! If that takes long, these functions return a [`Growth`] that the caller runs in slices. A breakpoint on the way is a stop
-//! of every unit.
+//! A stop is a step at which stepping ends. In the recorded part of a branch, the next stop is looked up in the branch's index.
+//! Beyond that part, more steps are simulated until a stop is found. If that takes long, these functions return a [`Growth`] that
+//! the caller runs in slices. Stepping forward by any unit also stops at a breakpoint.
 
 use std::sync::Arc;
 
@@ -17,11 +17,11 @@ const AT_ONCE: u64 = 64;
 /// The most steps that a search for a stop may take.
 const SEARCH_MAX: u64 = 10_000;
 
-/// An unfinished extension of the current branch.
+/// A simulation of further steps of the current branch that has not reached its target yet.
 #[derive(Clone, Debug)]
 pub(crate) struct Growth {
     to: u64,
-    /// The search that ends the growth early, and the branch to restore if it finds nothing.
+    /// The search whose first result ends the simulation early, and the branch to restore if the search finds nothing.
     search: Option<(StopSearch, Arc<BranchState>)>,
 }
 
@@ -70,7 +70,7 @@ impl Growth {
 }
 
 impl StopSearch {
-    /// Looks in the recorded part of the branch only.
+    /// Returns the step that is searched for, if it lies in the recorded part of the branch.
     fn find(self, player: &mut Player) -> Option<u64> {
         let (branch, breakpoints) = (player.run.branch(), &mut player.breakpoints);
         match self {

@@ -1,4 +1,5 @@
-//! The meaning of actions inside a task. A fault takes no time, and each press advances by one move.
+//! Handles actions while the learner is in a lesson's task. There, injecting a fault lets no simulated time pass, and each press
+//! of the main button advances by one move.
 
 use std::sync::Arc;
 
@@ -99,7 +100,8 @@ pub(crate) fn replay_attempt(player: &mut Player, attempt: &Attempt) {
     }
 }
 
-/// Judges the attempt and extends it far enough to step through: to where it is solved, or else until the run is quiet.
+/// Checks the attempt against the task's goals, and simulates far enough for the learner to step through it: up to the step that
+/// solves the task, or else until the run is quiet.
 pub(crate) fn update(player: &mut Player) {
     let Some((start, lesson)) = player
         .reader
@@ -129,7 +131,8 @@ pub(crate) fn update(player: &mut Player) {
         None if player.run.is_at_head() => drop(acting::grow_until_quiet(player)),
         None => {}
     }
-    // An action in the past replaces what came later, and starts no further branch.
+    // Mark all steps of the attempt as replaceable, so that acting at an earlier step overwrites the later ones instead of
+    // starting another branch.
     if player.run.branch().foreseen != Some(start) {
         player.run.branch_mut().foreseen = Some(start);
     }
@@ -165,8 +168,8 @@ pub(crate) fn act(player: &mut Player, commands: Vec<Command>, watch: bool) {
     }
 }
 
-/// Skips to the end of the current step. A restart is shown as several moves within one engine step, and no command can be
-/// inserted between them.
+/// Skips to the end of the current engine step. The stage shows a restart as several moves within one step, and no command can be
+/// inserted between those moves.
 fn finish_step(player: &mut Player) {
     while player.position().part > 0 {
         let before = player.position();

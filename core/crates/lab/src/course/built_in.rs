@@ -1,6 +1,7 @@
-//! The three built-in courses: the order of their lessons, which lesson to recommend next, and each course as a unit.
+//! The three built-in courses: the order of their lessons, which lesson to recommend next, and each course as a unit (a Markdown
+//! file that lists lessons).
 //!
-//! Their order comes from the keys `group` and `order` of the lessons, and from nowhere else.
+//! The order of the lessons comes only from their `group` and `order` settings.
 
 use crate::gallery::{Card, Group};
 use crate::lesson::{LessonFiles, escaped};
@@ -13,8 +14,8 @@ pub fn lessons_of(cards: &[Card], group: Group) -> impl Iterator<Item = &Card> +
         .filter(move |it| it.group == group && it.is_listed())
 }
 
-/// The lesson that the list recommends. It stays in the course of the lesson that is shown, or else in the last course
-/// that was begun. `None` when all are done.
+/// Returns the lesson to recommend next, or `None` if all are done. It is taken from the course of the lesson that is shown, or
+/// else from the last course that the reader has begun.
 pub fn recommended<'a>(
     cards: &'a [Card],
     shown: Option<&str>,
@@ -26,7 +27,8 @@ pub fn recommended<'a>(
             .filter(|it| it.group.is_course() && it.is_listed())
     };
     let first_open = |near: &Card| lessons_of(cards, near.group).find(|it| !is_done(it));
-    // The page opens with the very first lesson, so that one says nothing about what the reader wants.
+    // The page opens the very first lesson by default, so showing that lesson does not mean that the reader has chosen its
+    // course.
     let chosen = all().skip(1).find(|it| Some(&*it.id) == shown);
     (chosen.filter(|it| !is_done(it)))
         .or_else(|| first_open(chosen?))

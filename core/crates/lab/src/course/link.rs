@@ -1,4 +1,5 @@
-//! A unit in a link: its own file as in [`crate::lesson_link`], and then the files of its lessons.
+//! Encodes a unit (a sequence of lessons) in a URL fragment: first the unit's own file, as in [`crate::lesson_link`], and then
+//! the files of its lessons.
 //!
 //! ```text
 //!   #part=2&at=beat:two-disks&lesson=eNpLzs8r…&translation=eNrLSM3J…&files=eNq1Wl1v…
@@ -15,13 +16,14 @@ use crate::share_link::value;
 use zablab_store::base::Text;
 
 impl CourseFiles {
-    /// The files as the end of a fragment.
+    /// Encodes the files as the last parameters of a URL fragment.
     pub fn fragment(&self) -> String {
         let files = packed(&joined(&self.lessons));
         format!("{}&files={files}", self.unit.fragment())
     }
 
-    /// The unit that a fragment carries, or why it cannot be read; `None` if it carries no unit.
+    /// Decodes the unit in a URL fragment. Returns `None` if the fragment holds no unit, and an error if its files cannot be
+    /// read.
     pub fn from_fragment(fragment: &str) -> Option<Result<Self, Text>> {
         let unit = LessonFiles::from_fragment(fragment)?.ok();
         let unit = unit.filter(|it| is_unit(&it.lesson))?;
@@ -58,8 +60,8 @@ impl Source for CourseFiles {
 }
 
 impl Course {
-    /// Returns the index of the lesson that a fragment asks for. An anchor without `part` refers to the first lesson, and a
-    /// number beyond the list means the last one.
+    /// Returns the index of the lesson that a URL fragment selects with `part`. A fragment with `at` but no `part` selects the
+    /// first lesson, and a number that is too large selects the last one.
     pub fn part_in(&self, fragment: &str) -> Option<usize> {
         let number = value(fragment, "part").and_then(|it| it.parse::<usize>().ok());
         let number = number.or_else(|| value(fragment, "at").map(|_| 1))?;
@@ -67,7 +69,7 @@ impl Course {
     }
 }
 
-/// Markdown itself reads a NUL as U+FFFD, so replacing it changes nothing that is shown.
+/// Joins paths and file contents with NUL. A NUL inside a file is replaced with U+FFFD, as a Markdown parser would do anyway.
 pub(super) fn joined(files: &BTreeMap<String, String>) -> String {
     let pieces = files.iter().flat_map(|(path, text)| [path, text]);
     let pieces: Vec<String> = pieces.map(|it| it.replace('\0', "\u{fffd}")).collect();

@@ -1,4 +1,4 @@
-//! The file of a unit: its title, its text, and the list of links to its lessons.
+//! Parses the Markdown file of a unit (a sequence of lessons): its title, its text, and its list of links to the lessons.
 
 use std::collections::BTreeSet;
 
@@ -11,7 +11,7 @@ use crate::lesson::{
 use crate::share_link::{decoded, value};
 use zablab_store::base::{Order, Text};
 
-/// The most problems to report. A file with more is not a unit at all, and the first ones show that.
+/// The most problems that are reported. A file with more is probably not a unit, which the first problems already make clear.
 const PROBLEMS_MAX: usize = 100;
 
 #[derive(Debug, Default)]
@@ -30,13 +30,13 @@ pub(super) struct ListedLesson {
     pub(super) target: Target,
 }
 
-/// Any item of a list.
+/// An item of a Markdown list, whether or not it links to a lesson.
 #[derive(Default)]
 struct Item {
     line: u32,
-    /// The number of its list.
+    /// The number of the list that contains the item.
     list: usize,
-    /// Where its first link to a lesson leads.
+    /// The target of the item's first link to a lesson.
     link: Option<Link>,
     is_in_link: bool,
     title: String,
@@ -59,7 +59,7 @@ pub fn is_unit(text: &str) -> bool {
     Introduction::read(text).is_some_and(|it| !it.has_script) && items(text).iter().any(is_link)
 }
 
-/// A path without `.`, and with `..` only at its beginning.
+/// Removes the `.` components of a path, and resolves all `..` components except leading ones.
 pub fn normalized(path: &str) -> String {
     let mut parts = Vec::new();
     for part in path.split('/') {
@@ -152,7 +152,8 @@ impl Listing {
     }
 
     pub(super) fn add(&mut self, line: u32, is_error: bool, what: Text) {
-        // Warnings must not crowd out an error, which decides whether the unit opens.
+        // Errors have a higher limit than warnings, so that an error, which keeps the unit from opening, is never dropped for
+        // warnings.
         if self.problems.len() < PROBLEMS_MAX * (1 + usize::from(is_error)) {
             self.problems.push(Problem {
                 in_translation: false,
@@ -165,7 +166,7 @@ impl Listing {
 }
 
 impl Item {
-    /// Markdown reads `[Title](week 1.md)` as plain text.
+    /// Whether the item has a link to a lesson that Markdown reads as plain text, such as `[Title](week 1.md)` with its space.
     fn has_broken_link(&self) -> bool {
         let address = self.rest.split_once("](").map(|(_, it)| it);
         let address = address.and_then(|it| it.split_once(')'));
@@ -225,12 +226,12 @@ fn items(text: &str) -> Vec<Item> {
     all
 }
 
-/// Site generators turn `.md` files into pages, so a lesson on such a site ends in `.txt`.
+/// Whether a path may name a lesson. `.txt` is accepted too, because site generators would turn a `.md` file into an HTML page.
 fn is_lesson_file(path: &str) -> bool {
     is_markdown(path) || path.ends_with(".txt")
 }
 
-/// `None` if the address leads to no lesson.
+/// Parses the address of a Markdown link. Returns `None` if it does not lead to a lesson.
 fn link(address: &str) -> Option<Link> {
     let address = address.split('#').next().unwrap_or_default();
     let (path, query) = address.split_once('?').unwrap_or((address, ""));
@@ -239,7 +240,7 @@ fn link(address: &str) -> Option<Link> {
     if let Some(id) = value(query, "s").filter(|_| is_page) {
         return Some(Link::Lesson(Target::BuiltIn(id.to_owned())));
     }
-    // In a path, `+` and `~` stand for themselves.
+    // `decoded` would read `+` as a space and `~` as a line break, but in a path they are literal characters.
     let plain = decoded(&path.replace('+', "%2B").replace('~', "%7E"));
     let path = plain
         .as_deref()
@@ -252,7 +253,8 @@ fn link(address: &str) -> Option<Link> {
     })
 }
 
-/// The text above the first list of lessons, and the text below it without such lists.
+/// Splits a unit's text at its first list of lessons. Returns the text above that list, and the text below it with all lists of
+/// lessons removed.
 pub(super) fn around_lists(text: &[Node]) -> [Vec<Node>; 2] {
     fn has_lesson(node: &Node) -> bool {
         match node {

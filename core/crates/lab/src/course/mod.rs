@@ -28,30 +28,30 @@ use zablab_view::Lang;
 
 /// The most lessons that a unit may list.
 pub const LESSONS_MAX: usize = 50;
-/// The most that the lesson files of a unit may hold together.
+/// The limit on the total size of a unit's lesson files, in bytes.
 pub const COURSE_BYTES_MAX: usize = 1024 * 1024;
 
 /// A unit with all its lessons.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Course {
-    /// Its title; the same in both languages if it has only one.
+    /// The unit's title. Without a translation, it is the same in both languages.
     pub title: Text,
-    /// Its language, if it has only one.
+    /// The unit's language, or `None` if it has both.
     pub lang: Option<Lang>,
     /// The text above the list of lessons.
     pub above: Prose,
-    /// The text below it, up to the first `##`.
+    /// The text below the list of lessons, up to the first `##` heading.
     pub below: Prose,
-    /// Never empty.
+    /// The lessons in order. There is at least one.
     pub parts: Vec<Part>,
     /// The files that the unit was read from.
     pub files: CourseFiles,
 }
 
-/// A lesson in its place in a unit.
+/// One entry of a unit: a lesson, with the title and note that the unit gives it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Part {
-    /// The text of its link.
+    /// The text of the link to the lesson.
     pub title: Text,
     /// The text after the link.
     pub note: Text,
@@ -69,7 +69,7 @@ pub enum Target {
     BuiltIn(String),
 }
 
-/// The Markdown of a unit and of its lessons. Built-in lessons are not among them.
+/// The Markdown files of a unit and of its lessons. Built-in lessons are not included.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct CourseFiles {
     /// The unit's own file, and its translation.

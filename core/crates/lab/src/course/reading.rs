@@ -44,7 +44,7 @@ pub struct Report {
     pub paths: Vec<String>,
     /// In the order of their lines.
     pub problems: Vec<Problem>,
-    /// There is no error, and no claim was found to be untrue.
+    /// The files have no error, and none of the lesson's `expect` claims has failed.
     pub holds: bool,
 }
 
@@ -61,7 +61,7 @@ pub fn bundled(library: &Library, id: &str) -> Result<Arc<Lesson>, Text> {
     })
 }
 
-/// The result of reading from a source that answers at once, such as a folder. `None` if the source had to wait.
+/// Polls a future once, which is enough for a source that never waits, such as a folder. Returns `None` if it is not ready.
 pub fn without_waiting<T>(reading: impl Future<Output = T>) -> Option<T> {
     match pin!(reading).poll(&mut Context::from_waker(Waker::noop())) {
         Poll::Ready(result) => Some(result),
@@ -79,8 +79,8 @@ struct Loader<'a, S> {
 }
 
 impl Course {
-    /// Reads a unit and its lessons. With `check_steps`, its lesson files are also played and judged, in at most this many
-    /// steps together; see [`Lesson::check_within`].
+    /// Reads a unit and its lessons. If `check_steps` is set, the lesson files are also simulated and their claims are checked,
+    /// in at most that many steps in total; see [`Lesson::check_within`].
     pub async fn read(
         unit: LessonFiles,
         source: &impl Source,
@@ -121,8 +121,8 @@ impl Course {
 type Pair<'a> = (&'a ListedLesson, Option<&'a ListedLesson>);
 
 impl<S: Source> Loader<'_, S> {
-    /// Drops a translation that lists a different number of lessons, because its titles would be attached to the wrong ones.
-    /// Returns its problems.
+    /// Drops the unit's translation if it lists a different number of lessons, because its titles would be attached to the wrong
+    /// lessons. Returns the problems of the dropped translation.
     fn drop_unfit_translation(&mut self) -> Vec<Problem> {
         let ours = self.listing.entries.len();
         let Some(mut unfit) = self.translation.take_if(|it| it.entries.len() != ours) else {
@@ -136,7 +136,8 @@ impl<S: Source> Loader<'_, S> {
         unfit.problems
     }
 
-    /// The file of an entry, then its translation: the one that the unit's translation links to, or one beside it.
+    /// Returns the path of an entry's lesson file, followed by the path of its translation if there is one. That is the file
+    /// which the unit's translation links to, or else a file such as `NAME.zh.md` next to the lesson.
     fn paths(&self, (entry, translated): Pair) -> Vec<String> {
         let Target::File(path) = &entry.target else {
             return Vec::new();
@@ -161,8 +162,8 @@ impl<S: Source> Loader<'_, S> {
         text.map_err(|why| text!("{path}: {why}", "{path}：{why}"; path, why))
     }
 
-    /// Reads one lesson file. An `Err` is reported at the unit's line. `Ok(None)` means that the lesson's own report has an
-    /// error.
+    /// Reads one lesson file. An `Err` is reported at the line of the unit's file that lists the lesson. `Ok(None)` means that
+    /// the lesson itself has an error, which is in its own report.
     async fn lesson_file(
         &mut self,
         (entry, translated): Pair<'_>,

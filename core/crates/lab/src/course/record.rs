@@ -9,7 +9,7 @@
 use super::{Course, Part, Target};
 use crate::{Lab, StoryView};
 
-/// One entry for each lesson of its unit.
+/// One reader's progress in a unit, with one entry for each lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Record(Vec<LessonRecord>);
 
@@ -44,7 +44,8 @@ impl Score {
 }
 
 impl Record {
-    /// Reads what [`Self::text`] wrote. A lesson begins again if it is not there, or has another number of questions now.
+    /// Parses what [`Self::text`] wrote. A lesson's progress is reset if the text has no entry for it, or if its number of
+    /// questions has changed.
     pub fn read(course: &Course, text: &str) -> Self {
         let lesson = |part: &Part| {
             let (key, count) = (key(&part.target), question_ids(part).count());
@@ -78,7 +79,7 @@ impl Record {
         self.0.iter().map(lesson).collect::<Vec<_>>().join(",")
     }
 
-    /// Adds what the reader has done in the lesson that the lab shows. True if that is anything new.
+    /// Records the reader's progress in the lesson that the lab shows. Returns true if the record has changed.
     pub fn note(&mut self, course: &Course, lab: &Lab) -> bool {
         // While a new script is loading, the lab still shows the previous lesson.
         let shown = lab.lesson().filter(|_| lab.working().is_none());

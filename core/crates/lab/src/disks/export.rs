@@ -29,9 +29,9 @@ pub struct Download {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DiskFile {
     pub name: String,
-    /// Its length without the zeros at its end.
+    /// The length of the file without its trailing zeros.
     pub data_end: u64,
-    /// How much of the file would survive a power loss. `None` if its directory entry would not.
+    /// How many bytes of the file would survive a power loss, or `None` if the whole file would be lost with its directory entry.
     pub durable_end: Option<u64>,
 }
 
@@ -75,7 +75,7 @@ pub(crate) fn download_disk(run: &Run, server: ServerId, durable: bool) -> Optio
     ))
 }
 
-/// The branch that is shown, as a script with the disks that it loads.
+/// Exports the current branch as an archive with its script and the disks that the script loads.
 pub(crate) fn download_run(run: &Run) -> Download {
     let mut places = BTreeMap::new();
     let mut files = Vec::new();

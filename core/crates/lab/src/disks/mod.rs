@@ -31,7 +31,8 @@ use crate::run::Run;
 const BYTES_PASSED: u64 = 1 << 20;
 /// The most bytes that are recovered in one call.
 const BYTES_RECOVERED: u64 = 96 << 10;
-/// Larger disks are not recovered during playback, because that would be repeated at every step.
+/// The largest disk, in bytes, whose recovery is predicted during playback. The prediction is repeated at every step, which would
+/// be too slow for a larger disk.
 const BYTES_PLAYED: u64 = 256 << 10;
 /// The most parsed files in the cache.
 const KEPT: usize = 12;
@@ -76,7 +77,7 @@ pub(crate) fn listing(run: &Run, server: ServerId) -> Option<DiskView> {
 }
 
 impl DiskCache {
-    /// A file of a server's disk at the moment shown, as much of it as is asked for.
+    /// Returns the requested part of a file on a server's disk at the current step.
     pub(crate) fn file(&mut self, run: &Run, server: ServerId, ask: &FileAsk) -> Option<FileView> {
         let world = &run.branch().timeline.here()?.world;
         let disk = &host(world, server)?.disk;
@@ -182,7 +183,7 @@ fn are_same(a: &Files, b: &Files) -> bool {
         })
 }
 
-/// Continues a recovery. Returns the bytes done and the total while it is unfinished.
+/// Starts or continues the cached recovery of these files. While it is unfinished, returns the bytes done and the total.
 fn judge(
     judged: &mut BTreeMap<(ServerId, bool), Judged>,
     key: (ServerId, bool),
@@ -250,7 +251,7 @@ fn lines(
     lines
 }
 
-/// The epochs that a server would find beside that database.
+/// Returns the epochs that a server would read from its epoch files after this recovery.
 fn epochs_of(
     world: &World,
     recovery: &Recovery,

@@ -9,10 +9,10 @@ use zablab_sim::world::client::{ClientState, RequestOutcome};
 use zablab_store::base::{ServerId, Text};
 use zablab_store::model::ErrorCode;
 
-/// Longer data would make a line that nobody reads.
+/// The longest znode data that a suggested fact may contain. Longer data would make the script line hard to read.
 const DATA_BYTES_MAX: usize = 24;
 
-/// Something that holds at a moment.
+/// A claim of the script language that is true at a given position in the run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TrueFact {
     pub(super) claim: Claim,
@@ -27,16 +27,16 @@ impl TrueFact {
     }
 }
 
-/// What can be claimed at the cursor.
+/// The facts that the editor suggests for the line of the cursor.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Facts {
     /// The chapter at which the facts hold, if the cursor is on an answer that is checked at a different chapter.
     pub checked_at: Option<String>,
-    /// Facts that did not hold at the previous stop come first.
+    /// The facts. Those that have become true since the previous chapter come first.
     pub all: Vec<TrueFact>,
 }
 
-/// The writes come first, then what clients know, then the servers.
+/// Returns the facts that hold in this state: first those about writes, then about clients, then about servers.
 pub(super) fn true_facts(replay: &Checkpoint) -> Vec<TrueFact> {
     let mut list = List {
         replay,
@@ -74,7 +74,7 @@ impl List<'_> {
         }
     }
 
-    /// Offers a fact for all the servers at which it holds.
+    /// Suggests a fact once, with the list of all servers on which it holds.
     fn offer_where(&mut self, fact: impl Fn(On) -> Fact, words: impl Fn(Text) -> Text) {
         let scene = self.replay.scene();
         let holds = |server: &ServerId| {

@@ -12,7 +12,8 @@ use zablab_script::scenario::{Action, Options, Program, Runner, parse, print, re
 use zablab_sim::world::Command;
 use zablab_view::Lang;
 
-/// Commands start new chapters only up to this number. The script's own `beat` lines always start one.
+/// The most chapters that are created by splitting at commands. A `beat` line in the script makes a chapter regardless of this
+/// limit.
 const CHAPTERS_MAX: usize = 12;
 const HEADING_CHARS_MAX: usize = 48;
 
@@ -22,7 +23,7 @@ type Written = (Action, String);
 #[derive(Default)]
 struct ChapterDraft {
     id: Option<String>,
-    /// Its first command, which names it if no `beat` does.
+    /// The chapter's first command, which becomes its heading if the chapter has no `beat` name.
     command: Option<String>,
     script: String,
     notes: Vec<String>,
@@ -65,7 +66,8 @@ pub(crate) fn as_lesson(run: &Run, reader: &Reader, lang: Lang) -> LessonFiles {
         "# 我的课程\n\n在这里写下这节课要讲什么。",
     );
     let mut lesson = format!("{top}\n\n```zab\n{set_up}```\n");
-    // Some claims are judged only at the very end of a run, where no chapter's stop may follow them.
+    // Trailing `expect` lines are kept out of the chapters. Some of them are checked only at the very end of a run, so no `beat`
+    // may follow them.
     let last = story
         .iter()
         .rposition(|(it, _)| !matches!(it, Action::Expect(_)));
@@ -146,7 +148,7 @@ fn chapters(story: &[Written]) -> Vec<ChapterDraft> {
     if !open.script.is_empty() || !open.notes.is_empty() {
         all.push(open);
     }
-    // A lesson has a stop at the end of its set-up anyway, with the text below the title.
+    // Drop an empty first chapter. A lesson stops at the end of its set-up anyway, and shows the text below the title there.
     let is_idle = |it: &ChapterDraft| {
         it.script.is_empty() && it.notes.is_empty() && it.id.as_deref() != Some(CALM)
     };
@@ -160,7 +162,7 @@ fn printed(action: &Action) -> Written {
     (action.clone(), print::action(action) + "\n")
 }
 
-/// The actions of a script in its author's spelling, each with the comments above it.
+/// Parses a script into actions, each with its original source text and the comments above it.
 fn as_written(script: &str) -> Option<Vec<Written>> {
     let program = parse(script).ok()?;
     let lines: Vec<&str> = script.lines().map(str::trim_end).collect();

@@ -27,11 +27,11 @@ const SEARCHED_STEPS_MAX: u64 = 2_000;
 /// The default timeout of `until`.
 const USUAL_WAIT: Duration = Duration::from_s(60);
 
-/// Where a moment is in the text.
+/// The place in the lesson's text that corresponds to a position in the run.
 enum Spot<T> {
     /// After all commands of the section on these lines.
     EndOf(Range<u32>),
-    /// At the `beat` on this line, which the author wrote to stop a chapter before its last commands.
+    /// At the `beat` on this line, which the author wrote so that the chapter stops before its last commands.
     Beat(u32),
     /// At a line of the script, or within it.
     Inside(T),
@@ -47,13 +47,15 @@ struct Split {
 }
 
 impl Draft {
-    /// A new chapter that ends at this moment. At a chapter, it follows that one and has an empty `zab` block.
+    /// Returns the edit that inserts a new chapter ending at this moment. If a chapter already ends there, the new one follows it
+    /// and has an empty `zab` block.
     pub fn insert_chapter(&self, moment: &Moment) -> Option<Edit> {
         let heading = heading(self.lang);
         Some(self.chapter(&self.spot(moment)?, "", Selected::Words(heading)))
     }
 
-    /// A question that is asked at this moment. On the way to a chapter, it comes with a chapter of its own.
+    /// Returns the edit that inserts a question at this moment. Between two chapters, it also inserts a new chapter for the
+    /// question.
     pub fn insert_question(&self, moment: &Moment) -> Option<Edit> {
         let (question, stem) = (question(self.lang), Selected::Words(stem(self.lang)));
         let spot = self.spot(moment)?;
@@ -63,7 +65,7 @@ impl Draft {
         })
     }
 
-    /// Returns the section whose stop is at this spot.
+    /// Returns the lines of the chapter that ends at this spot, if there is one.
     fn section_that_ends_at<T>(&self, spot: &Spot<T>) -> Option<Range<u32>> {
         match spot {
             Spot::EndOf(section) if self.written_stop(section).is_none() => Some(section.clone()),
@@ -72,8 +74,9 @@ impl Draft {
         }
     }
 
-    /// One of [`Self::facts`] as a claim: in the answer on `line`, or else in the script at this moment. A wrong answer
-    /// gets its opposite, because the claim of a wrong answer has to fail.
+    /// Returns the edit that inserts one of [`Self::facts`] as an `expect` claim. The claim goes into the answer on `line` if
+    /// there is one, and otherwise into the script at this moment. For a wrong answer the fact is negated, because its claim has
+    /// to fail.
     pub fn insert_fact(&self, moment: &Moment, line: u32, fact: &TrueFact) -> Option<Edit> {
         if let Some(answer) = self.answer_at(moment, line) {
             let text = self.lines.text(answer).trim_end();
@@ -121,7 +124,8 @@ impl Draft {
         let is_over = |index| self.steps_of(index).is_some_and(|it| it.end <= step);
         let open = self.program_lines().find(|(index, _)| !is_over(*index));
         if let (None, Some((index, line))) = (stop, open) {
-            // The reader does not watch the set-up, so it has no moments.
+            // The set-up (the script before the first chapter) is never shown to the reader, so nothing can be inserted within
+            // it.
             let is_watched =
                 self.lines.kind(self.lines.section(line.at.line).start) == LineRole::Chapter;
             return (is_watched && self.steps_of(index).is_some())
@@ -130,7 +134,8 @@ impl Draft {
         let section = self
             .lines
             .section(stop.or_else(|| self.stops().next_back())?.line);
-        // The line with the error, and what follows it, would come between the moment and the new text.
+        // Nothing can be inserted if the section has an error, because the failing line and those after it would come between
+        // this moment and the new text.
         let is_whole = self.ends_before.is_none_or(|it| it >= section.end);
         let written = self
             .written_stop(&section)
@@ -181,7 +186,8 @@ impl Draft {
         }))
     }
 
-    /// `question` is empty, or begins with an empty line.
+    /// Returns the edit that inserts a new chapter at `spot`. `question` is its question in Markdown, which must either be empty
+    /// or begin with a blank line.
     fn chapter(&self, spot: &Spot<Split>, question: &str, selected: Selected) -> Edit {
         let (heading, prose) = (format!("## {}", heading(self.lang)), prose(self.lang));
         let lines = &self.lines;
@@ -265,8 +271,9 @@ impl Draft {
         lines.replace(section.start..split.line + 1, &text, selected)
     }
 
-    /// The edit of the translation that goes with [`Self::insert_question`], or else with [`Self::insert_chapter`].
-    /// There is none for a translation that does not match the lesson as it is.
+    /// Returns the edit of the translation that matches [`Self::insert_question`] if `is_question` is set, and
+    /// [`Self::insert_chapter`] otherwise. Returns `None` if the translation is missing or does not match the lesson's current
+    /// structure.
     pub fn insert_in_translation(&self, moment: &Moment, is_question: bool) -> Option<Edit> {
         if self.playable()?.lang().is_some() {
             return None;
@@ -293,7 +300,7 @@ impl Draft {
         if !matches!(spot, Spot::Inside(_)) || stop.is_some_and(|it| it < line) {
             return Some(lines.append(&section, &chapter(""), selected));
         }
-        // The new chapter comes first, and takes the button along.
+        // The new chapter is inserted before the existing one, and the `button` setting moves into it.
         let Some(button) = section
             .clone()
             .find(|it| lines.setting(*it, "button").is_some())

@@ -7,7 +7,7 @@ use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag};
 /// The syntactic role of a line in a lesson.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum LineRole {
-    /// Prose, or nothing.
+    /// Prose, or a blank line.
     #[default]
     Text,
     /// The first `#` heading.
@@ -48,7 +48,7 @@ pub struct Edit {
     pub selected: Range<u32>,
 }
 
-/// The line, from 1, of an offset in UTF-16.
+/// Returns the line number, counted from 1, at an offset in UTF-16 code units.
 pub fn line_at_offset(text: &str, offset: u32) -> u32 {
     let before = text.encode_utf16().take(offset as usize);
     before.filter(|it| *it == u16::from(b'\n')).count() as u32 + 1
@@ -65,7 +65,7 @@ fn units(text: &str) -> u32 {
     text.encode_utf16().count() as u32
 }
 
-/// Lines are counted from 1.
+/// The lines of a lesson's text, each with its role. Line numbers count from 1.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Lines {
     texts: Vec<String>,
@@ -146,7 +146,8 @@ impl Lines {
         among.filter(move |it| self.kind(*it) == kind)
     }
 
-    /// The chapter that a line belongs to, from its heading to the next one; or all that precedes the first.
+    /// Returns the lines of the chapter that contains `line`, from its heading to the next chapter. For a line before the first
+    /// chapter, it returns all lines before that chapter.
     pub(super) fn section(&self, line: u32) -> Range<u32> {
         let all = self.all();
         let start = self.of_kind(LineRole::Chapter, 1..line + 1).next_back();
@@ -185,7 +186,8 @@ impl Lines {
         self.replace(behind..section.end, &text, selected)
     }
 
-    /// Puts `text` in place of whole lines, or before a line if the range is empty. It ends in a line break.
+    /// Returns the edit that replaces whole lines with `text`, or inserts it before a line if the range is empty. `text` must end
+    /// in a line break.
     pub(super) fn replace(&self, lines: Range<u32>, text: &str, wanted: Selected) -> Edit {
         let offset = |line: u32| -> u32 { (1..line).map(|it| units(self.text(it)) + 1).sum() };
         let end_of_text = offset(self.all().end) - 1;

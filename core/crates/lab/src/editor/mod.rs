@@ -33,15 +33,16 @@ use zablab_script::scenario::Program;
 use zablab_store::base::Order;
 use zablab_view::Lang;
 
-/// The released name of [`LineRole`].
+/// The earlier name of [`LineRole`], kept for compatibility.
 pub use LineRole as LineKind;
 
 /// The lesson that a new draft begins with.
 pub const EXAMPLE: &str = include_str!("../../../../../static/examples/two-disks.md");
 
-/// The most attempts to parse a draft. Each one drops what failed in the previous one. A text that needs more has no preview.
+/// The most attempts to parse a draft. Each attempt removes the parts that had errors in the previous one. A draft that still has
+/// errors after that gets no preview.
 const ATTEMPTS_MAX: usize = 12;
-/// A script with a line that fails is played twice: whole, and up to that line.
+/// The number of cached runs. Two are needed, because a script with a failing line is run twice: in full, and up to that line.
 const RUNS_KEPT: usize = 2;
 const STEM_CHARS_MAX: usize = 40;
 
@@ -52,7 +53,7 @@ pub struct Draft {
     lines: Lines,
     translated_lines: Lines,
     lang: Lang,
-    /// The parser's problems with the whole text, and the line at which its script fails.
+    /// The problems that the parser found in the text, and the run-time error of the script if it has one.
     problems: Vec<Problem>,
     playable: Option<Playable>,
     ends_before: Option<u32>,
@@ -64,7 +65,7 @@ pub struct Draft {
 #[derive(Clone, Debug)]
 struct Playable {
     lesson: Arc<Lesson>,
-    /// Its lines have the numbers that they have in the draft.
+    /// The parsed script, with the line numbers of the draft's Markdown.
     program: Program,
     lines: Lines,
 }
@@ -79,7 +80,7 @@ impl LessonFiles {
         }
     }
 
-    /// The words of the first `#` heading, also of a text that has errors.
+    /// Returns the text of the first `#` heading, even if the lesson has errors.
     pub fn title(&self) -> &str {
         let mut lines = self.lesson.split('\n').zip(line_kinds(&self.lesson));
         let title = lines.find(|(_, kind)| *kind == LineRole::Title);
@@ -167,7 +168,8 @@ impl Draft {
         self.runs.drain(..self.runs.len().saturating_sub(RUNS_KEPT));
     }
 
-    /// The names under which the lesson and its translation are saved. They are made of the title, up to a colon or a full stop.
+    /// Returns the file names for saving the lesson and its translation. They are derived from the title, up to its first colon
+    /// or full stop.
     pub fn file_names(&self) -> [String; 2] {
         let sentence = self.title.split(". ").next().unwrap_or_default();
         let title = sentence
@@ -197,7 +199,7 @@ impl Draft {
         self.playable.as_ref().map(|it| &it.lesson)
     }
 
-    /// The line of that error.
+    /// The line of the error at which the preview is cut off, if there is one.
     pub const fn ends_before(&self) -> Option<u32> {
         self.ends_before
     }
@@ -217,7 +219,7 @@ impl Draft {
         playable.is_some_and(|it| self.verdict_on(&judged(&it.lines).1).is_none())
     }
 
-    /// Judges the claims, with the lesson's own seed and with others. It plays at most 42,000 steps, all at once.
+    /// Checks the draft's claims, with the lesson's own seed and with others. This blocks, and simulates at most 42,000 steps.
     pub fn check(&mut self) {
         let Some(playable) = &self.playable else {
             return;
@@ -234,7 +236,7 @@ impl Draft {
         self.verdict.as_ref().filter(|it| it.judged == judged)
     }
 
-    /// All that is known to be wrong, in the order of the lines.
+    /// Returns all problems that have been found so far, sorted by line.
     pub fn problems(&self) -> Vec<Problem> {
         let mut all = self.problems.clone();
         if let Some((playable, run)) = self.run() {

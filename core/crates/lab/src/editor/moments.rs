@@ -15,12 +15,12 @@ use zablab_store::base::Order;
 /// The most facts that the editor suggests.
 const OFFERED_MAX: usize = 16;
 
-/// What the preview shows.
+/// A position in a lesson that the editor's preview can show.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Moment {
-    /// The stop of this id. Its question, if it has one, is open.
+    /// The end of the chapter with this id. Its question, if it has one, is still unanswered.
     Chapter(String),
-    /// The stop of this id, after the answer with this index was given.
+    /// The end of the chapter with this id, after the answer with this index was given.
     Reply(String, usize),
     /// The position after this many steps, between two chapters.
     Step(u64),
@@ -55,13 +55,13 @@ impl Moment {
     }
 }
 
-/// A `beat` of the script. The parser generates one for each question of a chapter, on the line of its heading, unless the
-/// author has written it into the chapter's script.
+/// A point at which the lesson pauses, that is, a `beat` of the script. The parser generates one for each chapter and one more
+/// for each additional question, with the line number of the heading. An author may also write a chapter's `beat` explicitly.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Stop<'a> {
     pub(super) id: &'a str,
     pub(super) line: u32,
-    /// `None` beyond the steps that the editor simulates.
+    /// The step of the `beat`, or `None` if it lies beyond the steps that the editor simulates.
     pub(super) step: Option<u64>,
 }
 
@@ -83,7 +83,7 @@ impl Draft {
             })
     }
 
-    /// The steps before a line of the program, and after it.
+    /// Returns the range of steps during which the program line with this index runs.
     pub(super) fn steps_of(&self, index: usize) -> Option<Range<u64>> {
         let (start, end) = self.run()?.1.span(index)?;
         Some(start.step..end.step)
@@ -100,7 +100,7 @@ impl Draft {
         }
     }
 
-    /// The stops of a section, without other `beat` lines in its script.
+    /// Returns the stops of a section's chapter and questions. Any other `beat` lines in its script are left out.
     pub(super) fn stops_of(&self, section: Range<u32>) -> impl Iterator<Item = Stop<'_>> {
         let lesson = self.playable().map(Arc::as_ref);
         let is_of_heading =
@@ -135,7 +135,7 @@ impl Draft {
                 let on_the_way = steps.filter(|it| Some(it.end) != stop.step);
                 on_the_way.map_or(Moment::Chapter(id), |it| Moment::Step(it.end))
             }
-            // A reply that waits for a later chapter is not shown at this one.
+            // With `explained-at`, the reply appears at a later chapter, so it cannot be previewed at this one.
             LineRole::Reply
                 if let Some(question) = lines.question(line)
                     && question
@@ -149,7 +149,7 @@ impl Draft {
         })
     }
 
-    /// The line that says what is shown at a moment: a text, a question, a reply, or the command that is under way.
+    /// Returns the line of the draft that corresponds to a moment: a chapter's text, a question, a reply, or the running command.
     pub fn line_of(&self, moment: &Moment, in_translation: bool) -> Option<u32> {
         let line = self.line_in_lesson(moment)?;
         Some(match in_translation {
@@ -223,7 +223,7 @@ impl Draft {
     }
 }
 
-/// The line of the other file that has the same place among headings, answers and replies.
+/// Maps a line of a lesson to the matching line of its translation, or the reverse, by counting headings and answers.
 pub(super) fn counterpart(line: u32, from: &Lines, to: &Lines) -> u32 {
     fn landmarks(lines: &Lines) -> impl Iterator<Item = u32> {
         let kinds = [LineRole::Chapter, LineRole::Question, LineRole::Answer];

@@ -27,7 +27,7 @@ pub(super) struct RunPoint {
 pub(super) struct Played {
     /// A copy of the run every [`SLICE`] steps, starting at 0. The last one is the furthest point reached.
     checkpoints: Vec<Checkpoint>,
-    /// Where each line of the program begins, as far as it was played.
+    /// The position in the run at which each line of the program begins, for the lines that have been run so far.
     beginnings: Vec<RunPoint>,
     progress: Progress,
 }
@@ -136,7 +136,7 @@ impl Played {
         self.beginnings.len().saturating_sub(1)
     }
 
-    /// Why that line cannot be carried out.
+    /// The reason why the last line failed, if it did.
     pub(super) fn failure(&self) -> Option<Text> {
         match &self.progress {
             Progress::Failed(error) => Some(error.problem.text()),
@@ -144,7 +144,7 @@ impl Played {
         }
     }
 
-    /// Where the line of that index in the program begins and ends.
+    /// Returns the positions in the run at which the program line with this index begins and ends.
     pub(super) fn span(&self, index: usize) -> Option<(RunPoint, RunPoint)> {
         let last = (self.progress == Progress::Finished).then(|| self.head().place());
         let end = self.beginnings.get(index + 1).copied().or(last);

@@ -1,4 +1,4 @@
-//! The problems of a draft, and what is left of it without its errors.
+//! Caches the problems that checking a draft has found, and removes the parts with errors so that the rest can be previewed.
 
 use super::lines::{LineRole, Lines};
 use crate::lesson::{LessonFiles, Problem};
@@ -7,11 +7,11 @@ use crate::lesson::{LessonFiles, Problem};
 #[derive(Clone, Debug)]
 pub(super) struct CheckResult {
     pub(super) judged: Vec<String>,
-    /// Each problem with the index of its line in `judged`, since typing moves the lines.
+    /// Each problem with the index of its line in `judged`. A line number would become stale as the author types.
     pub(super) problems: Vec<(usize, Problem)>,
 }
 
-/// The lines on which the check depends: their numbers, and what it reads of them.
+/// Returns the numbers of the lines on which the check depends, and the part of each line that affects the result.
 pub(super) fn judged(lines: &Lines) -> (Vec<u32>, Vec<String>) {
     let essence = |line: u32| {
         let text = lines.text(line);
@@ -21,7 +21,7 @@ pub(super) fn judged(lines: &Lines) -> (Vec<u32>, Vec<String>) {
             LineRole::Chapter => format!("##{}", text.rsplit_once("{#").map_or("", |it| it.1)),
             LineRole::Setting => lines.setting(line, "checked-at")?.to_owned(),
             LineRole::Answer => format!("{}{}", is_ticked(text), code_spans(text)),
-            // An answer may go on in a second line.
+            // An answer's claims may continue on a second line.
             _ if text.contains("`expect") => code_spans(text),
             _ => return None,
         })
@@ -41,8 +41,8 @@ pub(super) fn is_ticked(answer: &str) -> bool {
     inside.is_some_and(|(_, rest)| rest.starts_with(['x', 'X']))
 }
 
-/// The files without the parts that have errors, and the line before which the lesson had to be cut off. Every line that
-/// stays keeps its number.
+/// Removes the parts of a lesson that have errors, without changing the numbers of the remaining lines. Also returns the line at
+/// which the lesson had to be cut off, if any.
 pub(super) fn without_errors(
     files: &LessonFiles,
     problems: &[Problem],

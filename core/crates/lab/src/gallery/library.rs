@@ -1,14 +1,11 @@
 //! The bundled lessons that a lab can open by their ids.
 //!
-//! With the feature `embedded`, an empty library stands for those that are compiled in. The page is built without it, and
-//! fills its library from the files that `cargo xtask lessons` writes. Each is a series of lessons, and a lesson is three
-//! parts that begin with a form feed: its id, its Markdown, and the translation.
+//! With the feature `embedded`, an empty library falls back to the lessons that are compiled in. The page is built without that
+//! feature, and fills its library from the files that `cargo xtask lessons` writes. Each file is a series of lessons, and each
+//! lesson has three parts that begin with a form feed: its id, its Markdown, and its translation.
 //!
-//! ```text
-//!   index.txt   every lesson, up to its first chapter
-//!   ID.txt      one lesson, and the corrected one that can stand beside it
-//!   all.txt     every lesson, for a page that is saved as one file
-//! ```
+//! `index.txt` holds every lesson up to its first chapter. `ID.txt` holds one lesson, with its corrected version if it has one.
+//! `all.txt` holds every lesson in full, for a page that is saved as one file.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -23,10 +20,10 @@ use crate::lesson::Lesson;
 /// The scenario that is shown when none is asked for.
 pub const USUAL_SCENARIO: &str = "happy-path";
 
-/// A shorter text is the beginning of too many ids to mean one of them.
+/// The shortest prefix that is completed to a lesson id. A shorter one would match too many ids.
 const PREFIX_MIN: usize = 4;
 
-/// A list of lessons, and those of them that have been read. It is cheap to clone.
+/// The list of bundled lessons, with the full content of those that have been loaded. It is cheap to clone.
 #[derive(Clone, Debug, Default)]
 pub struct Library {
     cards: Arc<[Card]>,
@@ -43,8 +40,8 @@ impl Library {
         })
     }
 
-    /// Reads the lesson of this id from a file, and the corrected one that it names. Returns false if the file lacks one
-    /// of them, or it has errors.
+    /// Loads the lesson with this id from the text of a file, along with its corrected version if it names one. Returns false if
+    /// either lesson is missing from the file or has errors.
     pub fn add_lesson(&mut self, id: &str, text: &str) -> bool {
         let mut add = |id: &str| {
             let (_, texts) = lessons_in(text).find(|(it, _)| *it == id)?;
@@ -76,7 +73,7 @@ impl Library {
         cards.iter().find(|it| it.id == id).cloned()
     }
 
-    /// None if there is no such lesson, or it has not been added yet.
+    /// Returns the lesson with this id, or `None` if it does not exist or has not been loaded yet.
     pub fn lesson(&self, id: &str) -> Option<Arc<Lesson>> {
         #[cfg(feature = "embedded")]
         if self.cards.is_empty() {

@@ -16,17 +16,17 @@ pub use crate::group::Group;
 /// A scenario in the gallery.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Card {
-    /// Its id, in links.
+    /// The id by which links name the scenario.
     pub id: String,
     pub title: Text,
     /// The textbook's terms for its subject, shown below the title.
     pub term: Text,
-    /// What it is about, in one line.
+    /// The textbook terms for the scenario's subject, shown below the title.
     pub about: Text,
     pub group: Group,
     /// The estimated reading time.
     pub minutes: u32,
-    /// The rules that the scenario runs under, if they are its subject.
+    /// Marks a scenario that demonstrates the defect of a ZooKeeper release, or its correction.
     pub badge: Badge,
     has_write: bool,
     is_listed: bool,
@@ -35,7 +35,7 @@ pub struct Card {
     pub(crate) words: String,
 }
 
-/// Which rules a scenario runs under.
+/// Which version of ZooKeeper's behaviour a scenario simulates.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Badge {
     /// The default rules, which have the known defects corrected.
@@ -72,12 +72,14 @@ impl Card {
         }
     }
 
-    /// Is it part of a course, or about a write of the reader's? Then a link to one of its moments opens the story view too.
+    /// Whether the scenario is part of a course, or follows a write that the reader sends. If so, a link to a position in it also
+    /// opens the story view.
     pub const fn is_lesson(&self) -> bool {
         self.has_write || self.group.is_course()
     }
 
-    /// False for a scenario that another lesson has replaced. Only its address still leads to it.
+    /// Whether the gallery lists the scenario. One that another lesson has replaced is unlisted, but can still be opened by its
+    /// URL.
     pub const fn is_listed(&self) -> bool {
         self.is_listed
     }

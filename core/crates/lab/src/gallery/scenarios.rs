@@ -12,7 +12,7 @@ use zablab_store::base::Text;
 /// A bundled lesson. Nothing is cached: each method parses what it needs.
 #[derive(Clone, Copy, Debug)]
 pub struct Scenario {
-    /// Its id, in links.
+    /// The id by which links name the lesson.
     pub id: &'static str,
     has_write: bool,
     /// The lesson and its translation.
@@ -33,7 +33,7 @@ impl Scenario {
         Self::find(USUAL_SCENARIO).unwrap_or(&SCENARIOS[0])
     }
 
-    /// Its script, chapters and questions.
+    /// Parses the lesson with its script, chapters and questions.
     ///
     /// # Panics
     /// If its file was edited and has errors, which [`Self::check`] names.
@@ -74,7 +74,7 @@ impl Scenario {
         self.has_write
     }
 
-    /// What is wrong with it, by the rules for bundled lessons.
+    /// Checks the lesson against the stricter rules for bundled lessons, and returns the violations.
     pub fn check(&self) -> Vec<Flaw> {
         match Lesson::read_bundled(self.id, self.texts) {
             Ok(lesson) => house_rules::flaws(&lesson, self.id),

@@ -1,4 +1,5 @@
-//! Grading. Each file gets a row, whose result comes from a replay on the variant that the student's name selects.
+//! Grades hand-ins. Each file gets one row, whose result comes from replaying the student's actions on their variant of the
+//! lesson (the lesson with renumbered servers). The student's name selects the variant.
 
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
@@ -13,7 +14,7 @@ use crate::lesson::Lesson;
 use crate::task::{Attempt, Judge};
 use crate::{Action, Given, Lab};
 
-/// The most other students that a note names. The rest are counted.
+/// The most other students that a note lists by name. Any further ones are only counted.
 const NAMED_MAX: usize = 2;
 
 /// A student's result for one question.
@@ -43,7 +44,7 @@ impl QuestionResult {
 pub enum TaskResult {
     /// The goal was reached with this many faults.
     Solved(u32),
-    /// It was not reached, or the actions broke the task's rules.
+    /// The goal was not reached, or the actions broke the task's rules.
     NotSolved,
 }
 
@@ -60,13 +61,13 @@ pub struct GradeRow {
     pub is_graded: bool,
     /// `None` if the lesson has no task or the file was not graded.
     pub task: Option<TaskResult>,
-    /// The questions of the lesson.
+    /// The results for the lesson's questions.
     pub answers: Vec<QuestionResult>,
-    /// The student's own practice questions.
+    /// The results for the practice questions that were generated for this student.
     pub practice: Vec<QuestionResult>,
-    /// What the teacher should know.
+    /// Remarks for the teacher, such as why the file could not be graded.
     pub notes: Vec<Text>,
-    /// `None` if there are no actions that can be played.
+    /// The student's actions in the task, or `None` if there are none that can be replayed.
     pub replay: Option<Replay>,
     student_key: Option<String>,
 }
@@ -104,7 +105,7 @@ impl GradeRow {
         right.count() + usize::from(self.faults().is_some())
     }
 
-    /// The faults that it took, if the task is solved.
+    /// The number of faults that the student used, if the task is solved.
     pub const fn faults(&self) -> Option<u32> {
         match self.task {
             Some(TaskResult::Solved(faults)) => Some(faults),
@@ -131,7 +132,7 @@ impl GradeRow {
 /// The hand-ins of one homework.
 pub struct Gradebook {
     homework: Homework,
-    /// A variant is read and played up to its task once, however many students have it.
+    /// A cache, so that each variant is parsed and simulated up to its task only once, however many students have it.
     variants: BTreeMap<usize, Prepared>,
     rows: Vec<GradeRow>,
 }
@@ -170,7 +171,7 @@ impl Gradebook {
         }
     }
 
-    /// The row of one hand-in, without the notes that compare it with others.
+    /// Grades one hand-in. The notes that compare it with other hand-ins are added later, by [`Self::rows`].
     pub fn grade(&mut self, hand_in: &HandIn) -> GradeRow {
         let mut row = GradeRow {
             name: hand_in.student.name().to_owned(),
@@ -237,7 +238,8 @@ impl Gradebook {
             .map_or(Ok(()), |judge| replay(row, hand_in, lesson, judge))
     }
 
-    /// All rows by name, with notes on students who have several files or the same actions as another one.
+    /// Returns all rows, sorted by name. A row gets a note if its student handed in several files, or if its actions are
+    /// identical to those of another student.
     pub fn rows(&self) -> Vec<GradeRow> {
         let mut rows = self.rows.clone();
         rows.order_by_key(|it| (it.name.to_lowercase(), it.file.clone()));

@@ -45,7 +45,7 @@ pub struct HandIn {
 }
 
 impl HandIn {
-    /// Is this meant to be a hand-in, perhaps a damaged one?
+    /// Whether these bytes contain the header line of a hand-in. The rest of the file may be damaged.
     pub fn is_in(bytes: &[u8]) -> bool {
         lines(&decode_any(bytes)).any(|it| format_in(&it).is_some())
     }
@@ -191,7 +191,7 @@ impl Fields {
 }
 
 fn givens(signs: &str) -> Option<Vec<Option<Given>>> {
-    /// No lesson that fits into its limit has so many questions.
+    /// An upper bound on the number of answers. No lesson within the size limit has this many questions.
     const MOST: usize = 10_000;
     let given = |sign: &str| match *sign.to_ascii_uppercase().as_bytes() {
         [letter @ b'A'..=b'Z'] => Some(Some(Given::Answer(usize::from(letter - b'A')))),

@@ -34,11 +34,11 @@ pub use student::Student;
 use variant::Variant;
 pub use work::{Assignment, Progress};
 
-/// The released name of [`QuestionResult`].
+/// The earlier name of [`QuestionResult`], kept for compatibility.
 pub type Mark = QuestionResult;
-/// The released name of [`GradeRow`].
+/// The earlier name of [`GradeRow`], kept for compatibility.
 pub type Row = GradeRow;
-/// The released name of [`Assignment`].
+/// The earlier name of [`Assignment`], kept for compatibility.
 pub type Work = Assignment;
 
 /// A lesson as it is given to a class.
@@ -46,18 +46,20 @@ pub type Work = Assignment;
 pub struct Homework {
     /// The lesson without its solution, and with the author's server ids.
     lesson: Arc<Lesson>,
-    /// Never empty. The variants are part of the link, because proving them needs the solution.
+    /// The server numberings that students get; there is at least one. The link lists them, because finding the valid ones
+    /// requires the solution, which the link leaves out.
     variants: Vec<Variant>,
     practice: Practice,
 }
 
 impl Homework {
-    /// Is there a question, a task with a goal, or a line that asks for practice questions?
+    /// Whether the lesson has anything to grade: a question, a task with a goal, or a `practice` setting.
     pub fn can_be_made_of(lesson: &Lesson) -> bool {
         lesson.task().is_some() || !questions(lesson).is_empty() || Practice::is_asked(lesson)
     }
 
-    /// Plays the lesson's variants, and keeps those that hold.
+    /// Makes homework from a lesson. Each numbering of its servers is simulated, and those that give the same story become
+    /// variants.
     ///
     /// # Errors
     /// If nothing in it can be graded, or its `practice` line cannot be read.
@@ -77,7 +79,8 @@ impl Homework {
         Practice::of(lesson).err()
     }
 
-    /// The homework of a lesson that came in this fragment; `None` if the fragment carries a plain lesson.
+    /// Reads the homework from a URL fragment, given the lesson from the same fragment. Returns `None` if the fragment holds only
+    /// a plain lesson.
     pub fn from_fragment(fragment: &str, lesson: &Arc<Lesson>) -> Option<Result<Self, Text>> {
         let variants = value(fragment, "homework")?.split('_').map(Variant::parse);
         let voters = lesson.program().ok()?.config().ensemble.voters.len();
@@ -106,7 +109,7 @@ impl Homework {
         format!("homework={}&{files}", variants.join("_"))
     }
 
-    /// The lesson with its author's numbers and without its solution.
+    /// The lesson with the author's original server ids, and without its solution.
     pub const fn lesson(&self) -> &Arc<Lesson> {
         &self.lesson
     }
@@ -126,12 +129,12 @@ impl Homework {
         self.variants.len()
     }
 
-    /// One for each question, one for each practice question, and one for the task.
+    /// The maximum score: one point for each question and each practice question, and one for the task.
     pub fn points_max(&self) -> usize {
         self.questions().len() + self.practice.count + usize::from(self.lesson.task().is_some())
     }
 
-    /// Changes with the commands and the right answers, and not with the words around them.
+    /// A hash of the lesson's commands and right answers. Editing only the prose does not change it.
     pub fn version(&self) -> u32 {
         let lines = self.lesson.script().lines();
         let commands = lines.filter(|it| beat_of(it).is_none());
@@ -141,7 +144,7 @@ impl Homework {
         student::hash(words.chain(answers.map(|it| if it.right { "x" } else { "" }))) as u32
     }
 
-    /// Is this the lesson that the student had, perhaps with corrections since?
+    /// Whether a hand-in was made for this homework. The version or the title must match, so a lesson can be corrected later.
     pub fn is_meant_by(&self, hand_in: &HandIn) -> bool {
         hand_in.version == self.version() || hand_in.title == self.title()
     }
@@ -150,8 +153,8 @@ impl Homework {
         student::one_line(&self.lesson.title().en)
     }
 
-    /// Selects a student's variant by rendezvous hashing: the highest hash of student and variant wins. If a variant is dropped
-    /// later only its students move, and if one is added students move only to it.
+    /// Selects a student's variant by rendezvous hashing: the variant with the highest hash of student and variant wins. So
+    /// removing a variant reassigns only the students who had it, and adding one reassigns only those who now get it.
     fn variant_of(&self, student: &Student) -> usize {
         let draw = |at: &usize| student.draw(&format!("variant {}", self.variants[*at]));
         (0..self.variants.len()).max_by_key(draw).unwrap_or(0)
@@ -166,7 +169,7 @@ fn questions(lesson: &Lesson) -> &[Question] {
     lesson.guide.as_ref().map_or(&[], |it| &it.questions)
 }
 
-/// Reads files that were made from a readable lesson.
+/// Parses files that were rewritten from a valid lesson, and returns only the first error if that fails.
 fn read(files: LessonFiles) -> Result<Lesson, Text> {
     Lesson::read(files).map_err(|problems| {
         let first = problems.into_iter().find(|it| it.is_error);

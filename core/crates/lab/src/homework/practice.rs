@@ -45,7 +45,8 @@ impl Practice {
         Ok(Self { count, kinds })
     }
 
-    /// Each round through the kinds is one level harder. `version` gives a student other cases in another homework.
+    /// Generates a student's practice questions. They cycle through the kinds, and each cycle is one level harder. `version` is
+    /// part of the seed, so that the same student gets different questions in different homework.
     pub(super) fn cases<'a>(
         &'a self,
         student: &'a Student,

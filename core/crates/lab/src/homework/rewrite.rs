@@ -1,7 +1,6 @@
-//! A lesson's Markdown as a student gets it: without the solution, and with other numbers for its servers.
+//! Rewrites a lesson's Markdown for a student: the solution is removed, and the servers are renumbered.
 //!
-//! The Markdown is rewritten and parsed again, so a variant is an ordinary lesson. [`super::search`] checks that it is still
-//! correct.
+//! The result is parsed again, so such a variant is an ordinary lesson. [`super::search`] checks that it is still correct.
 
 use std::ops::Range;
 
@@ -16,7 +15,7 @@ use crate::lesson::{LessonFiles, with_plain_line_ends};
 const SERVER_OPTIONS: [&str; 10] = [
     "server", "servers", "on", "for", "seen-by", "by", "from", "to", "stopped", "groups",
 ];
-/// After these words a bare number is a count. Everywhere else it is a server.
+/// In a script, a bare number after one of these words is a count. Any other bare number is a server id.
 const COUNTING_WORDS: [&str; 4] = ["zablab", "step", "repeat", "rpo"];
 
 pub(super) fn without_solution(files: &LessonFiles) -> LessonFiles {
@@ -29,7 +28,7 @@ pub(super) fn without_solution(files: &LessonFiles) -> LessonFiles {
     })
 }
 
-/// `config` is that of the lesson as its author wrote it.
+/// Renumbers the servers in a lesson's files. `config` is the configuration of the original lesson.
 pub(super) fn renumbered(files: &LessonFiles, config: &Config, variant: &Variant) -> LessonFiles {
     let mut rewriter = Rewriter {
         variant,
@@ -60,7 +59,7 @@ fn fence(tag: &Tag) -> Option<String> {
     Some(words.join(" ").to_lowercase())
 }
 
-/// The ranges must come in the order of the text.
+/// Replaces ranges of `text` with new strings. The ranges must be in ascending order.
 fn replaced(text: &str, changes: impl Iterator<Item = (Range<usize>, String)>) -> String {
     let (mut out, mut done) = (String::new(), 0);
     for (range, new) in changes {
@@ -142,8 +141,8 @@ impl Rewriter<'_> {
         }
     }
 
-    /// Rewrites the `ensemble` line. The highest id wins the first election, so if the lesson's highest server gets a lower id,
-    /// the servers above it start late.
+    /// Rewrites the `ensemble` line. The running server with the highest id wins the first election. So if the lesson's original
+    /// leader gets a lower id, the servers with higher ids are started only after it has been elected.
     fn ensemble(&mut self, line: &str) -> String {
         self.has_ensemble = true;
         let (variant, voters) = (self.variant, self.variant.voters());
@@ -166,7 +165,7 @@ impl Rewriter<'_> {
         format!("{line} stopped={late}\nuntil leader {leader}\n{starts}until quiet")
     }
 
-    /// A line of the script language, or a fact.
+    /// Renumbers the servers in a script line or in a claim.
     fn command(&self, line: &str) -> String {
         let all: Vec<Range<usize>> = words(line).collect();
         let is = |at: usize, word: &str| line[all[at].clone()].eq_ignore_ascii_case(word);

@@ -17,7 +17,8 @@ use super::variant::Variant;
 use super::{read, rewrite};
 use crate::lesson::Lesson;
 
-/// Hand-ins name their variants, so these three limits decide whether an old one can still be graded from its lesson.
+/// The most numberings to try. Hand-ins name their variants, so changing this limit or the next two could make an old hand-in
+/// impossible to grade from its lesson file.
 const NUMBERINGS_MAX: usize = 24;
 /// The most seeds to try for a numbering, which may have failed only because of random delays.
 const SEEDS_MAX: u64 = 8;
@@ -27,15 +28,16 @@ const STEPS_MAX: u64 = 60_000;
 /// The valid and the rejected numberings of a lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Variants {
-    /// The author's own comes first.
+    /// The valid variants, starting with the author's original numbering.
     pub(super) holding: Vec<Variant>,
     left_out: BTreeMap<Vec<u8>, Text>,
-    /// Why no other numbering was tried, though the lesson asks for it.
+    /// The reason why no other numbering was tried, although the lesson asks for variants.
     obstacle: Option<Text>,
 }
 
 impl Variants {
-    /// Without `vary: servers` there is only the author's own.
+    /// Searches for the variants of a lesson. Unless its task has `vary: servers`, the only one is the author's original
+    /// numbering.
     pub fn of(lesson: &Lesson) -> Self {
         let config = lesson.program().unwrap_or_default().config();
         let own = Variant {
@@ -75,7 +77,7 @@ impl Variants {
         }
     }
 
-    /// The variants that students get, as hand-ins name them.
+    /// The variants that students get, in the notation of hand-ins, such as `132-7`.
     pub fn given(&self) -> Vec<String> {
         self.holding.iter().map(Variant::to_string).collect()
     }
@@ -86,7 +88,7 @@ impl Variants {
         self.left_out.iter().map(move |(it, why)| (digits(it), why))
     }
 
-    /// For an author who has asked for variants and gets none.
+    /// Returns a warning if the lesson asks for variants but only the original numbering is usable.
     pub fn warning(&self) -> Option<Text> {
         let why = self
             .left_out
@@ -103,7 +105,7 @@ impl Variants {
     }
 }
 
-/// The lesson with the numbers and the seed of a variant.
+/// Returns the lesson rewritten with the server ids and the seed of a variant.
 pub(super) fn lesson_in(lesson: &Lesson, variant: &Variant) -> Result<Lesson, Text> {
     if variant.is_original() {
         return Ok(lesson.clone());
@@ -170,7 +172,8 @@ impl<'a> VariantSearch<'a> {
             return Err(new.what.clone());
         }
         self.play(&lesson, variant)?;
-        // The claims, the task's start, the solution and doing nothing take about one run each.
+        // Charge four runs to the step budget: one each for checking the claims, reaching the task, playing the solution, and
+        // checking that waiting alone does not solve the task.
         self.steps += 4 * self.length;
         let checked = lesson.check_with(0, u64::MAX);
         let mut new = checked
@@ -183,7 +186,8 @@ impl<'a> VariantSearch<'a> {
         }
     }
 
-    /// Stops at the first check that fails, and at the first chapter that differs from the original's.
+    /// Runs a variant and returns its state at each chapter. Fails at the first claim that is false, or at the first chapter
+    /// whose state differs from the original's.
     fn play(&mut self, lesson: &Lesson, variant: &Variant) -> Result<Vec<EnsembleState>, Text> {
         let program = lesson.program().map_err(|it| it.problem.text())?;
         let options = Options {
@@ -226,13 +230,13 @@ impl<'a> VariantSearch<'a> {
     }
 }
 
-/// What a chapter's text can say about the servers without an `expect`, in the order of the author's numbers.
+/// The state of each server, in the order of the original ids. It covers what a chapter's prose may rely on without an `expect`.
 #[derive(PartialEq, Eq)]
 struct EnsembleState(Vec<ServerState>);
 
 #[derive(PartialEq, Eq)]
 struct ServerState {
-    /// Its role and epoch, and the last write that it has logged and applied; `None` while it is down.
+    /// The server's role, its epoch, and its last logged and last applied zxids. `None` while it is down.
     running: Option<(Role, Epoch, Zxid, Zxid)>,
     is_writing: bool,
     clients: Vec<String>,

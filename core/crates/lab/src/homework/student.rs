@@ -4,7 +4,7 @@ use zablab_store::base::Text;
 
 const NAME_CHARS_MAX: usize = 80;
 
-/// The plain letter of each accented one from U+00C0 on, or a dot where there is none.
+/// The unaccented letter for each character from U+00C0 onward, or a dot if there is none.
 const PLAIN_LETTERS: &[u8] = b"aaaaaa.ceeeeiiii.nooooo..uuuuy..aaaaaa.ceeeeiiii.nooooo..uuuuy.yaaaaaaccccccccdd..eeeeeeeeeegggg\
     gggghh..iiiiiiiii...jjkk.llllll....nnnnnn...oooooo..rrrrrrsssssssstttt..uuuuuuuuuuuuwwyyyzzzzzz.";
 
@@ -36,7 +36,7 @@ impl Student {
         Ok(Self { name, key })
     }
 
-    /// As it was typed, on one line.
+    /// The name as it was typed, with its whitespace collapsed.
     pub fn name(&self) -> &str {
         &self.name
     }
@@ -47,14 +47,15 @@ impl Student {
         &self.key
     }
 
-    /// Hashes the student together with a purpose. Hand-ins depend on the result, so it must never change.
+    /// Hashes the normalized name together with `purpose`, to choose a variant or a seed. Grading old hand-ins depends on the
+    /// result, so it must never change.
     pub(super) fn draw(&self, purpose: &str) -> u64 {
         hash([&self.key, purpose])
     }
 }
 
-/// FNV-1a with the finalizer of SplitMix64, which spreads student numbers that differ in one digit. The engine's own hash may
-/// change with a release, and this one must not.
+/// FNV-1a with the SplitMix64 finalizer, so that student numbers which differ in one digit get unrelated hashes. The engine's own
+/// hash is not used, because it may change between releases and this one must not.
 pub(super) fn hash<'a>(words: impl IntoIterator<Item = &'a str>) -> u64 {
     let bytes = words.into_iter().flat_map(|it| it.bytes().chain([0xff]));
     let sum = bytes.fold(0xcbf2_9ce4_8422_2325, |sum: u64, byte| {

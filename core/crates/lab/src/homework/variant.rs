@@ -2,7 +2,8 @@
 
 use std::fmt;
 
-/// Written as `132-7`: the lesson's S1, S2 and S3 are called S1, S3 and S2, and its seed is 7.
+/// A renumbering of a lesson's servers, with a seed. `132-7` means that S1, S2 and S3 become S1, S3 and S2, and that the seed is
+/// 7.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Variant {
     /// The new number of each voter. Observers keep theirs.

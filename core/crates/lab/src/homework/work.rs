@@ -9,23 +9,24 @@ use crate::lesson::Lesson;
 use crate::task::{Attempt, Judge};
 use crate::{Action, Given, Lab};
 
-/// Its parts are the student's variant of the lesson, and then one small lesson for each practice question.
+/// One student's homework. Its parts are the student's variant of the lesson, and then one small lesson for each practice
+/// question.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Assignment {
     parts: Vec<Arc<Lesson>>,
     hand_in: HandIn,
-    /// The faults of the attempt in the hand-in, if that solves the task.
+    /// The number of faults that the hand-in's attempt uses, or `None` if that attempt does not solve the task.
     solved_with: Option<u32>,
 }
 
 /// How much of an assignment is done.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Progress {
-    /// The lesson's questions that were answered or skipped, and all of them.
+    /// How many of the lesson's questions were answered or skipped, and their total number.
     pub questions: (usize, usize),
-    /// The practice questions that were answered or skipped, and all of them.
+    /// How many practice questions were answered or skipped, and their total number.
     pub practice: (usize, usize),
-    /// `None` if the lesson has no task with a goal.
+    /// Whether the task is solved, or `None` if the lesson has no task with a goal.
     pub is_solved: Option<bool>,
 }
 
@@ -117,20 +118,20 @@ impl Assignment {
         &self.hand_in
     }
 
-    /// The part that the lab shows.
+    /// Returns the index in [`Self::parts`] of the lesson that the lab shows.
     pub fn part_in(&self, lab: &Lab) -> Option<usize> {
         // While a new script is loading, the lab still shows the previous lesson.
         let shown = lab.lesson().filter(|_| lab.working().is_none())?;
         self.parts.iter().position(|it| Arc::ptr_eq(it, shown))
     }
 
-    /// The first practice question that is open, as a part.
+    /// Returns the index in [`Self::parts`] of the first unanswered practice question.
     pub fn next_practice(&self) -> Option<usize> {
         let open = self.hand_in.practice.iter().position(Option::is_none);
         open.map(|at| at + 1)
     }
 
-    /// Where to go at the end of the part that the lab shows; `None` if it is time to hand in.
+    /// Returns the index of the part to open after the one that the lab shows, or `None` if it is time to hand in.
     pub fn next_part(&self, lab: &Lab) -> Option<usize> {
         let (done, all) = self.progress().of_lesson();
         let is_lesson_open = done < all && self.part_in(lab) != Some(0);
@@ -146,7 +147,8 @@ impl Assignment {
         }
     }
 
-    /// Opens a part with the answers that were given, at a chapter if one is named, or else where the work in it has got to.
+    /// Opens a part in the lab and restores the student's answers. It shows `chapter` if one is given, and otherwise the place
+    /// where the student left off.
     pub fn open(&self, part: usize, chapter: Option<&str>, lab: &mut Lab) {
         let Some(lesson) = self.parts.get(part) else {
             return;
@@ -177,8 +179,8 @@ impl Assignment {
         }
     }
 
-    /// The work with what the student has just done; `None` if that is nothing new. The first answer to a question stays,
-    /// and so does the solution with the fewest faults.
+    /// Returns the assignment updated with what the student has just done in the lab, or `None` if nothing has changed. It keeps
+    /// the first answer to each question, and the solution with the fewest faults.
     pub fn after(&self, lab: &Lab) -> Option<Self> {
         let (part, mut work) = (self.part_in(lab)?, self.clone());
         let answers = match part {

@@ -16,9 +16,9 @@ use zablab_view::caption;
 use crate::run::{BranchState, EventLine, Run, event};
 use crate::unit::Unit;
 
-/// The released name of [`ComparisonRow`].
+/// The earlier name of [`ComparisonRow`], kept for compatibility.
 pub type Row = ComparisonRow;
-/// The released name of [`FinalState`].
+/// The earlier name of [`FinalState`], kept for compatibility.
 pub type End = FinalState;
 
 /// The most events shown for each branch.
@@ -32,8 +32,8 @@ const WRITES: usize = 8;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Comparison {
     pub names: [String; 2],
-    /// The index of the first step that differs, which is visible after `differs + 1` steps. `None` if the branches are the
-    /// same.
+    /// The index of the first step that differs, or `None` if the branches are identical. To show that step, seek to `differs +
+    /// 1`.
     pub differs: Option<u64>,
     /// The events from that step on, in time order.
     pub rows: Vec<ComparisonRow>,
@@ -85,7 +85,7 @@ impl ComparedBranches {
         Some((run.branch_named(left)?, run.branch_named(right)?))
     }
 
-    /// The first step of the branch that is shown that differs from the one it is compared with.
+    /// Returns the first step in which the compared branches differ, or `None` if they are identical or neither of them is shown.
     pub(crate) fn first_difference(&self, run: &Run) -> Option<u64> {
         let (left, right) = self.indices(run)?;
         let other = match run.shown() {
@@ -170,7 +170,7 @@ fn ends(sides: [&BranchState; 2]) -> Vec<FinalState> {
     ends
 }
 
-/// Role, epoch, and how far log and commits reach.
+/// Describes a server's role, its epoch, and its last logged and last committed zxids.
 fn server_state(host: &Host) -> Text {
     let Some(process) = &host.process else {
         return text!("down", "已停止");

@@ -33,7 +33,7 @@ use crate::what_if::Fork;
 const WINDOW: u64 = 768;
 /// How many steps ahead are searched for the next one that concerns the target.
 const AHEAD: u64 = 256;
-/// How many steps after the commit of an older transaction are searched too.
+/// For a transaction that is older than [`WINDOW`], how many steps after its commit are searched for its history.
 const AROUND: u64 = 256;
 /// The most lines in a history.
 const HISTORY: usize = 14;
@@ -59,7 +59,7 @@ struct InspectCache {
     trials: Vec<(u64, Command, Result<String, Text>)>,
 }
 
-/// Explains what the user selects, and makes its menu.
+/// Explains the object that the user has selected (the target), such as a server or a message, and builds its menu.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Inspector {
     cache: InspectCache,
@@ -92,7 +92,8 @@ impl Inspector {
         found
     }
 
-    /// With `checks`, each operation is tried, so that the menu can say why one is not possible.
+    /// Builds the menu of a target. With `checks`, each operation is tried first, so that the menu can say why one is not
+    /// possible.
     pub(crate) fn menu(
         &mut self,
         source: InspectInput,
@@ -141,7 +142,8 @@ impl InspectInput<'_> {
         make(&look)
     }
 
-    /// Returns the write that a target names. If a zxid was used twice, a log entry means the write in its own server's log.
+    /// Returns the write that a target refers to. A zxid can be used twice, for example after a wipe, so a log entry is looked up
+    /// in the log of its own server.
     fn write_of(&self, target: &Target) -> Option<WriteState> {
         let (server, zx) = match target {
             Target::Entry(server, zx) => (Some(*server), *zx),
@@ -234,7 +236,8 @@ impl InspectInput<'_> {
         cache
     }
 
-    /// Walks over the last steps, and those around the commit of a transaction.
+    /// Collects the target's history by replaying the most recent steps. For an older transaction, the steps around its commit
+    /// are replayed too.
     fn look_up(&self, cache: &mut InspectCache, target: &Target) {
         let at = self.run.at();
         let recent = at.saturating_sub(WINDOW);
@@ -281,7 +284,7 @@ impl InspectInput<'_> {
         });
     }
 
-    /// These steps as lines of a history, ascending.
+    /// Converts these step numbers to lines of a history, in ascending order.
     fn past_steps(&self, numbers: &[u64]) -> Vec<PastStep> {
         let timeline = &self.run.branch().timeline;
         let mut wanted = numbers.to_vec();
@@ -372,7 +375,7 @@ fn past(step: &Step, world: &World) -> PastStep {
     }
 }
 
-/// Returns the steps in which a message was sent and ended, as far as they lie before `at`.
+/// Returns the step in which a message was sent and the one in which it arrived or was lost, leaving out any from `at` onward.
 fn own_steps(trace: Option<&MessageTrace>, at: u64) -> Vec<u64> {
     let Some(trace) = trace else {
         return Vec::new();

@@ -13,14 +13,13 @@ use zablab_view::{LogIndex, cover};
 
 use crate::run::{EventLine, Run, event};
 
-/// The tree of a server at the moment shown, as [`TreeView::of`] makes it. `None` when its memory
-/// is gone.
+/// Returns a server's data tree at the current step (see [`TreeView::of`]), or `None` if its process is not running.
 pub(crate) fn tree(run: &Run, server: ServerId, toggled: &BTreeSet<String>) -> Option<TreeView> {
     let moment = run.branch().timeline.here()?;
     TreeView::of(&moment.world, moment.step.as_ref(), server, toggled)
 }
 
-/// Compares the trees of two servers. Returns `None` if either has lost its memory.
+/// Compares the data trees of two servers. Returns `None` if the process of either is not running.
 pub(crate) fn tree_difference(
     run: &Run,
     left: ServerId,
@@ -32,7 +31,8 @@ pub(crate) fn tree_difference(
     TreeDifference::of(run.world()?, [left, right], between, monitor)
 }
 
-/// The vault at the moment shown, and what the ledger says was lost by then.
+/// Returns the data of the backup panel at the current step: the backups, the recoveries, and the acknowledged writes that are
+/// lost.
 pub(crate) fn vault(run: &Run, logs: &mut LogIndex) -> VaultView {
     let branch = run.branch();
     let Some(moment) = branch.timeline.here() else {
@@ -57,7 +57,8 @@ pub(crate) fn vault(run: &Run, logs: &mut LogIndex) -> VaultView {
     }
 }
 
-/// The step in which a client got the answer to a request, or lost the connection. It is found by replaying its instant.
+/// Returns the step in which a client got the reply to a request, or lost its connection. The client's history records only the
+/// time, so the steps at that time are replayed to find it.
 pub(crate) fn step_told(run: &Run, client: ClientId, entry: u32) -> Option<u64> {
     let timeline = &run.branch().timeline;
     let asked = timeline.world().clients().get(usize::from(client.0))?;
@@ -72,7 +73,7 @@ pub(crate) fn step_told(run: &Run, client: ClientId, entry: u32) -> Option<u64> 
     found.map(|step| step.id.0)
 }
 
-/// The events of the instant that is shown, when there are several.
+/// Returns all events that happen at the current simulated time, or nothing if there is only one.
 pub(crate) fn concurrent(run: &Run) -> Vec<EventLine> {
     let branch = run.branch();
     let instant = branch.instant(run.at());

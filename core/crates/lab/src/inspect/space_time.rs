@@ -32,7 +32,7 @@ const KEPT: usize = 64;
 const WINDOW: u64 = 12;
 /// How many steps back and ahead are searched for causes and effects.
 const REACH: u64 = 20_000;
-/// How many steps after its proposal a write is followed.
+/// For how many steps after its proposal a write is traced.
 const LIFE: u64 = 1_200;
 /// How many columns beyond the window are searched for the arrival of a message.
 const BEYOND: u64 = 64;
@@ -44,7 +44,7 @@ pub(crate) struct SpaceTimes {
     branches: BTreeMap<usize, Tiles>,
 }
 
-/// The tiles of one branch.
+/// The cached tiles of one branch. A tile is a fixed number of adjacent columns of the diagram.
 #[derive(Clone, Debug, Default)]
 struct Tiles {
     made: BTreeMap<u64, Made>,
@@ -94,7 +94,7 @@ pub(crate) fn cone(run: &Run, branch: usize, step: u64) -> Option<ConeView> {
     })
 }
 
-/// The life of a write, as far as this branch has it.
+/// Traces a write through a branch, from the client's request to the snapshots and backups that contain it.
 pub(crate) fn life(run: &Run, branch: usize, zx: Zx) -> Option<Life> {
     let branch = run.branches().get(branch)?;
     let zxid = Zxid::new(Epoch(zx.epoch), zx.counter);
@@ -146,7 +146,7 @@ fn copies(life: &mut Life, branch: &BranchState, zxid: Zxid, proposed: u64) {
     }
 }
 
-/// Returns the place in the diagram of the position after `shown` steps.
+/// Returns where the diagram marks the current position, which is after `shown` steps.
 fn now(branch: &BranchState, shown: u64, us: Option<u64>) -> Now {
     let index = branch.timeline.briefs();
     let shown = shown.min(index.len());
@@ -205,9 +205,9 @@ impl SpaceTimes {
         self.branches.entry(number).or_default()
     }
 
-    /// A window of the picture of a branch: the tiles that cover `cells`. While it is not complete, ask
-    /// again in the next frame. `differs_from` is the first step that the branch does not share with
-    /// the one it is compared with.
+    /// Returns the tiles of a branch's space-time diagram that cover the columns `cells`. Tiles are built in slices, so while the
+    /// result is incomplete, the caller should ask again in the next frame. `differs_from` is the first step in which the branch
+    /// differs from the one that it is compared with.
     pub(crate) fn window(
         &mut self,
         run: &Run,
@@ -306,7 +306,7 @@ impl Tiles {
 }
 
 impl PendingTile {
-    /// Starts a walk towards the first step of a tile.
+    /// Starts replaying towards the first step of a tile.
     fn new(tile: u64, timeline: &Timeline) -> Self {
         Self {
             tile,
@@ -315,7 +315,7 @@ impl PendingTile {
         }
     }
 
-    /// Whether this walk is at the end of the tile just before `tile`, so that it can be reused.
+    /// Whether this replay has reached the end of the tile just before `tile`, so that it can continue into `tile`.
     fn is_before(&self, tile: u64, timeline: &Timeline) -> bool {
         let behind = self.weaver.is_some() && self.tile + 1 == tile;
         behind && next_loud(&self.walk, timeline) == Some(first_step(tile, timeline))
@@ -368,7 +368,7 @@ fn first_step(tile: u64, timeline: &Timeline) -> u64 {
     index.step_at_cell(tile * TILE).unwrap_or(index.len())
 }
 
-/// Returns the walk's next step that is not background traffic.
+/// Returns the next step of the replay that is not background traffic, such as a heartbeat.
 fn next_loud(walk: &Walk, timeline: &Timeline) -> Option<u64> {
     let index = timeline.briefs();
     index.step_at_cell(index.cells_before(walk.at()))

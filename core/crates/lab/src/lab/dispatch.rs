@@ -29,7 +29,8 @@ use crate::share_link::{Arrival, Unreadable, read_lesson_link};
 use crate::unit::Direction;
 use crate::what_if::Fork;
 
-/// The most steps of a changed past that are replayed within one action. A longer replay shows a progress bar.
+/// The most steps of a what-if branch that are replayed within one action. A longer replay continues as a job with a progress
+/// bar.
 const REPLAYED_AT_ONCE: u64 = 20_000;
 
 impl Lab {
@@ -230,7 +231,8 @@ impl Lab {
         controls::set_story(&mut self.player, asks);
     }
 
-    /// Sets whether a view other than the story shows the stage. If so, the run plays by moves there too.
+    /// Sets whether the stage (the animated picture) is shown outside the story view. If so, playback there also advances by
+    /// moves.
     pub fn show_stage(&mut self, shown: bool) {
         controls::show_stage(&mut self.player, shown);
     }
@@ -255,7 +257,7 @@ impl Lab {
         self.player.jump(self.player.run.at());
     }
 
-    /// Like [`Action::OpenLesson`], at the moment and with the run that a fragment may name.
+    /// Like [`Action::OpenLesson`], but also applies the position and the run in a URL fragment, if it has any.
     ///
     /// # Errors
     /// If the run cannot be read. The lesson then opens as its author wrote it.
@@ -271,7 +273,7 @@ impl Lab {
         Ok(())
     }
 
-    /// Shows a draft of a lesson at a moment. Its script is run again, as work, only if it has changed.
+    /// Shows a draft of a lesson at the given moment. If its script has changed, a job runs it again; see [`Lab::work`].
     pub fn preview(&mut self, lesson: &Arc<Lesson>, moment: &Moment) {
         let (anchor, player) = (moment.anchor().to_string(), &mut self.player);
         let main = player.run.branches()[0].whole();
@@ -297,7 +299,7 @@ impl Lab {
         self.imports.begin(&mut self.player.status, total, None)
     }
 
-    /// Begins to import the disks that [`Lab::download_disks`] gave. Then the saved run is restored, as with
+    /// Starts importing an archive that [`Lab::download_disks`] produced. Afterwards, the run in `saved` is restored, as with
     /// [`Action::Restore`].
     pub fn begin_return(&mut self, total: u64, saved: String) -> ImportId {
         self.imports
@@ -370,7 +372,7 @@ impl Lab {
         self.imports.upload(&mut self.player.status, id)
     }
 
-    /// True while there is more to do, also in a job that the imported disks have started.
+    /// Advances the import by one slice. Returns true while the import, or a job that it has started, has more to do.
     fn work_on_import(&mut self, steps: u64) -> bool {
         match self.imports.advance(&mut self.player.status, steps) {
             Some(Imported::Script(script, images, notes)) => {
@@ -407,7 +409,7 @@ impl Lab {
     fn load_link(&mut self, script: &str, lesson: Option<Arc<Lesson>>, arrival: Arrival) {
         let is_carried = lesson.as_ref().is_none_or(|it| it.script() != script);
         self.load(script, lesson, Some(arrival));
-        // The reader did not write this script, so the parser's message alone would not help.
+        // The script came from a link and was not written by the reader, so the parser's message alone would not help.
         let error = self
             .player
             .status
@@ -430,7 +432,7 @@ impl Lab {
         }
     }
 
-    /// Makes a what-if branch. If that is quick, it is shown from where it differs until things are quiet.
+    /// Creates a what-if branch. If the replay finishes at once, the branch is shown from its fork point until the run is quiet.
     fn change_past(&mut self, change: Change, watch: bool) {
         self.player.clock.end_tour();
         let edition = self.edition();

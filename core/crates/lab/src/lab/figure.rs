@@ -17,7 +17,7 @@ use crate::unit::Direction;
 /// The most moves in one chart or animation.
 pub const FIGURE_MOVES_MAX: usize = 60;
 
-/// Moves from which a reader chooses a range.
+/// The moves (animated groups of steps) from which a reader chooses a range for a figure.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct RecentMoves {
     /// The most recent moves, up to the end of the current chapter.
@@ -29,15 +29,15 @@ pub struct RecentMoves {
 /// One chapter of a printed handout.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HandoutPart {
-    /// What the chapter is called; empty for a moment between chapters.
+    /// The name of the chapter, or empty for a position between chapters.
     pub name: Text,
-    /// Its picture, and its text without the question.
+    /// The chapter's picture, and its text without the question.
     pub moment: Moment,
-    /// What is asked there.
+    /// The question that is asked at this chapter.
     pub question: Option<Question>,
 }
 
-/// A paused copy of a lab, in the story view.
+/// A paused copy of a lab in the story view, which can be stepped through without affecting the original.
 pub(super) struct Storyboard {
     lab: Lab,
 }

@@ -89,7 +89,7 @@ impl Lab {
         })
     }
 
-    /// Gives the lab the lessons that have been fetched since it was opened.
+    /// Replaces the lab's library, for example after more lessons have been fetched.
     pub fn set_library(&mut self, library: Library) {
         self.library = library;
     }
@@ -133,13 +133,13 @@ impl Lab {
         lessons.map(|card| card.id).collect()
     }
 
-    /// Every built-in scenario, theme by theme.
+    /// Returns the cards of all built-in scenarios, sorted by group.
     pub fn gallery() -> Vec<Card> {
         Library::default().cards().to_vec()
     }
 }
 
-/// Tests compare what the lab shows with the state of the engine.
+/// Gives tests access to the engine's state, so that they can compare it with what the lab shows.
 #[cfg(test)]
 impl Lab {
     pub(crate) const fn player(&self) -> &Player {

@@ -65,7 +65,7 @@ impl Lab {
         self.player.status.version()
     }
 
-    /// Changes with every edit, and so whenever [`Lab::saved`] does.
+    /// A counter that changes with every edit of the run, and therefore whenever the result of [`Lab::saved`] changes.
     pub fn edition(&self) -> u64 {
         self.player.run.edition()
     }
@@ -75,7 +75,7 @@ impl Lab {
         self.player.run.shown_moment()
     }
 
-    /// The servers, clients and messages.
+    /// The state of the servers, clients and messages at the current step.
     pub fn frame(&self) -> Arc<Frame> {
         Arc::clone(self.player.screen.frame())
     }
@@ -97,17 +97,18 @@ impl Lab {
         Arc::clone(self.player.screen.script())
     }
 
-    /// The last line of the script that has been carried out or is under way, from 1.
+    /// The number of the last script line that has finished or is running, counted from 1.
     pub fn script_line(&self) -> Option<u32> {
         self.player.screen.script_line(&self.player.run)
     }
 
-    /// The violated properties, with the steps that show it.
+    /// The violated properties, each with the steps that prove the violation.
     pub fn breaches(&self) -> Arc<[Breach]> {
         self.player.screen.breaches(&self.player.run)
     }
 
-    /// The invariants I1 to I6. While a question is open, none is reported as violated.
+    /// The invariants I1 to I6. While a question is unanswered, none is reported as violated, because that could reveal the
+    /// answer.
     pub fn invariants(&self) -> Vec<InvariantView> {
         self.player.screen.invariants(&self.player.run)
     }
@@ -122,19 +123,19 @@ impl Lab {
         self.player.screen.event_filter()
     }
 
-    /// The last steps, or those around the moment shown that pass the filter.
+    /// The most recent events or, if a filter is set, the matching events before and after the current step.
     pub fn event_page(&self) -> EventPage {
         self.player.screen.event_page(&self.player.run)
     }
 
-    /// The events of this instant, if there are several.
+    /// All events that happen at the current simulated time, or nothing if there is only one.
     pub fn concurrent(&self) -> Vec<EventLine> {
         panels::concurrent(&self.player.run)
     }
 
     // Playback and the timeline.
 
-    /// False while it is paused.
+    /// Whether playback is running.
     pub fn is_playing(&self) -> bool {
         self.player.clock.is_playing()
     }
@@ -144,15 +145,15 @@ impl Lab {
         transport::transport(&self.player, &self.compared)
     }
 
-    /// Where a message is, in wall time at the present speed. It stays valid until another step is shown or an action is
-    /// dispatched.
+    /// The progress of a message in flight, in wall time at the current speed. The result stays valid until another step is shown
+    /// or an action is dispatched.
     pub fn flight(&self, message: u64) -> Option<Flight> {
         self.player
             .clock
             .flight(self.player.screen.frame(), message)
     }
 
-    /// The wall time until [`Lab::advance`] shows something else; none while paused.
+    /// The wall time until [`Lab::advance`] next changes what is shown, or `None` while playback is paused.
     pub fn wait_us(&self) -> Option<u64> {
         self.player
             .clock
@@ -184,7 +185,7 @@ impl Lab {
         self.player.run.branch().place_of(text)
     }
 
-    /// The chapters and crashes that one can go to, in order.
+    /// The chapters and crashes that the user can jump to, in step order.
     pub fn places(&self) -> Vec<Offer> {
         transport::places(&self.player)
     }
@@ -194,7 +195,7 @@ impl Lab {
         self.player.run.visible_bookmarks()
     }
 
-    /// All conditions without a parameter, then the other breakpoints that are set.
+    /// All breakpoint conditions that take no parameter, set or not, followed by the conditions with a parameter that are set.
     pub fn breakpoints(&self) -> Vec<Breakpoint> {
         self.player.breakpoints.list(self.player.run.branch())
     }
@@ -216,7 +217,7 @@ impl Lab {
         self.lesson()?.id.clone()
     }
 
-    /// The files of the teacher's lesson that is shown.
+    /// The Markdown files of the current lesson, or `None` if there is no lesson or it is a bundled one.
     pub fn lesson_files(&self) -> Option<&LessonFiles> {
         self.player.run.teachers_files()
     }
@@ -226,17 +227,18 @@ impl Lab {
         self.player.reader.group()
     }
 
-    /// The title of the lesson, or a name for a script of one's own.
+    /// The title of the lesson, or a default title if the run is the user's own script.
     pub fn title(&self) -> Text {
         story::title(&self.player)
     }
 
-    /// Is it a lesson of a course or of a teacher? Those keep their formatted texts in every view.
+    /// Whether the lesson belongs to a built-in course or was loaded from a teacher's file. Such lessons show their formatted
+    /// texts in every view.
     pub fn is_course_or_teachers(&self) -> bool {
         story::is_course_or_teachers(&self.player)
     }
 
-    /// The chapter at which a lesson without questions opens when its address names a view, as `beat:NAME`.
+    /// The chapter, as `beat:NAME`, at which a lesson without questions opens if the URL selects a view.
     pub fn start_without_questions(&self) -> Option<String> {
         self.lesson().filter(|it| it.guide.is_none())?.start.clone()
     }
@@ -246,32 +248,32 @@ impl Lab {
         story::story_view(&self.player, &self.library)
     }
 
-    /// The author's caption; none between two chapters.
+    /// The author's caption for the current chapter, or `None` between two chapters.
     pub fn caption(&self) -> Option<ChapterCaption> {
         story::authored_caption(&self.player)
     }
 
-    /// The released name of [`Lab::invariants`].
+    /// The earlier name of [`Lab::invariants`], kept for compatibility.
     pub fn lamps(&self) -> Vec<InvariantView> {
         self.invariants()
     }
 
-    /// The released name of [`Lab::story_view`].
+    /// The earlier name of [`Lab::story_view`], kept for compatibility.
     pub fn telling(&self) -> StoryView {
         self.story_view()
     }
 
-    /// The released name of [`Lab::caption`].
+    /// The earlier name of [`Lab::caption`], kept for compatibility.
     pub fn story(&self) -> Option<ChapterCaption> {
         self.caption()
     }
 
-    /// Does a question wait for its answer?
+    /// Whether an unanswered question is shown.
     pub fn is_asking(&self) -> bool {
         self.player.place().is_asking()
     }
 
-    /// For each closed question its chapter, and whether the answer was right; `None` if it was skipped.
+    /// Returns the chapter of each answered or skipped question, with whether the answer was right, or `None` if it was skipped.
     pub fn results(&self) -> Vec<(&str, Option<bool>)> {
         self.player.reader.results()
     }
@@ -281,7 +283,7 @@ impl Lab {
         task::view(&self.player)
     }
 
-    /// What the learner has done in the task so far. The author's solution is no attempt.
+    /// What the learner has done in the task so far. Returns `None` outside a task, and while the author's solution is shown.
     pub fn attempt(&self) -> Option<Attempt> {
         let run = &self.player.run;
         self.player
@@ -292,7 +294,7 @@ impl Lab {
 
     // The stage.
 
-    /// The move that the stage shows; none in a view without one.
+    /// The move that the stage (the animated picture) shows, or `None` in a view without a stage.
     pub fn shot(&self) -> Option<Arc<Shot>> {
         self.player.staging()?.shot()
     }
@@ -312,12 +314,12 @@ impl Lab {
         self.player.staging().map_or(0, |it| it.timer().held_ms())
     }
 
-    /// Can the things on the stage be pressed? In a lesson the author's buttons take their place.
+    /// Whether the reader can click the objects on the stage. Some lessons offer the author's buttons instead.
     pub fn has_hands(&self) -> bool {
         self.player.is_interactive()
     }
 
-    /// Does a thing on the stage have a menu? Outside of a task, all do.
+    /// Whether an object on the stage has a menu. Outside a task, every object has one.
     pub fn has_menu(&self, target: &Target) -> bool {
         let session = self
             .player
@@ -327,7 +329,7 @@ impl Lab {
         session.is_none_or(|(session, world)| session.has_menu(target, world))
     }
 
-    /// The menu of a thing on the stage; `None` if it does not exist now.
+    /// The menu of an object on the stage, or `None` if the object does not exist at the current step.
     pub fn menu(&mut self, target: &Target) -> Option<Menu> {
         let Player { run, reader, .. } = &self.player;
         if !reader.is_in_task(run) {
@@ -344,7 +346,7 @@ impl Lab {
         self.player.beside.shows_corrected(&self.player.run)
     }
 
-    /// The run that is shown beside this one, at the same time.
+    /// The second run that is shown beside this one, at the corresponding simulated time.
     pub fn beside(&self) -> Option<Beside> {
         let shot = self.player.staging().and_then(Staging::other_shot);
         self.player
@@ -364,7 +366,7 @@ impl Lab {
         self.inspector.offers(source(&self.player), target)
     }
 
-    /// The tree of a server, as [`TreeView::of`] makes it; `None` if its memory is gone.
+    /// A server's data tree (see [`TreeView::of`]), or `None` if its process is not running.
     pub fn tree(&self, server: ServerId, toggled: &BTreeSet<String>) -> Option<TreeView> {
         panels::tree(&self.player.run, server, toggled)
     }
@@ -374,7 +376,7 @@ impl Lab {
         ZnodeView::at(self.player.run.world()?, server, path)
     }
 
-    /// How the trees of two servers differ; `None` if the memory of either is gone.
+    /// The differences between the data trees of two servers, or `None` if the process of either is not running.
     pub fn tree_difference(&self, left: ServerId, right: ServerId) -> Option<TreeDifference> {
         panels::tree_difference(&self.player.run, left, right)
     }
@@ -399,8 +401,9 @@ impl Lab {
         self.compared.first_difference(&self.player.run)
     }
 
-    /// The tiles of a branch's space-time diagram that cover `cells`. While it is not complete, ask again in the next frame.
-    /// `differs_from` is the first step that the branch does not share with the one it is compared with.
+    /// The tiles of a branch's space-time diagram that cover the columns `cells`. Tiles are built in slices, so while the result
+    /// is incomplete, the caller should ask again in the next frame. `differs_from` is the first step in which the branch differs
+    /// from the one that it is compared with.
     pub fn space_time(
         &mut self,
         number: usize,
@@ -417,17 +420,17 @@ impl Lab {
         space_time::cone(&self.player.run, branch, step)
     }
 
-    /// The steps of a write, as far as a branch has them.
+    /// The steps that concern one write in a branch, from the client's request onward.
     pub fn life(&self, branch: usize, zx: Zx) -> Option<Life> {
         space_time::life(&self.player.run, branch, zx)
     }
 
-    /// The console that was chosen, or that of the first client.
+    /// The console of the selected client, or of the first client if none is selected.
     pub fn console(&self) -> ConsoleView {
         self.consoles.view(&self.player.run)
     }
 
-    /// Changes whenever a console shows something else.
+    /// A counter that changes whenever the content of a console changes.
     pub fn console_version(&self) -> u64 {
         self.consoles.version()
     }
@@ -471,7 +474,8 @@ impl Lab {
         export::download_run(&self.player.run)
     }
 
-    /// The imported disks of all branches, to be kept beside [`Lab::saved`] and brought back by [`Lab::begin_return`].
+    /// An archive of the imported disks of all branches. Store it with [`Lab::saved`], and restore both with
+    /// [`Lab::begin_return`].
     pub fn download_disks(&self) -> Download {
         export::download_disks(&self.player.run)
     }
@@ -481,7 +485,7 @@ impl Lab {
         export::has_disks(&self.player.run)
     }
 
-    /// Would an import look at a file of that path?
+    /// Whether an import would use a file with this path.
     pub fn wants_file(path: &str) -> bool {
         Imports::wants_file(path)
     }
@@ -491,7 +495,7 @@ impl Lab {
         self.imports.view()
     }
 
-    /// True while files are being read or judged.
+    /// Whether an import is still reading files or recovering disks.
     pub fn is_importing(&self) -> bool {
         self.imports.is_busy()
     }
@@ -506,14 +510,14 @@ impl Lab {
         risk::risks(&self.player.run, &mut self.player.screen, plan)
     }
 
-    /// The drill that began at this moment.
+    /// The restore drill that was started at the current step, if any.
     pub fn drill(&self) -> Option<DrillView> {
         self.drills.view(&self.player.run)
     }
 
     // Links, files and figures.
 
-    /// The best name for this moment: its chapter, crash or commit, or else its step.
+    /// The most descriptive anchor for the current position: a chapter, a crash or a commit, or else the step number.
     pub fn anchor(&self) -> Anchor {
         links::anchor(&self.player)
     }
@@ -523,13 +527,14 @@ impl Lab {
         links::shared(&self.player)
     }
 
-    /// The fragment of a link that begins at a lesson's first chapter, or at step 0 of another script. It is empty if the
-    /// lesson opens there anyway, and for a teacher's lesson, which always begins as it was written.
+    /// The URL fragment of a link to a lesson's first chapter, or to step 0 of any other script. It is empty if the lesson opens
+    /// there by default. It is also empty for a teacher's lesson, because such a link always opens the unchanged lesson.
     pub fn fragment_from_beginning(&self) -> String {
         links::fragment_from_beginning(&self.player)
     }
 
-    /// The anchors of the moment at which a link begins and of the chapters after it, also those behind an open question.
+    /// The anchors of a link's starting position and of all later chapters, including those that an unanswered question still
+    /// hides. The link starts at the beginning of the run if `is_beginning` is set, and otherwise at the current position.
     pub fn moments_from(&self, is_beginning: bool) -> Vec<String> {
         links::moments_from(&self.player, &self.library, is_beginning)
     }
@@ -564,18 +569,20 @@ impl Lab {
         Storyboard::of(self).present()
     }
 
-    /// The moves that lead to the present chapter. Between two chapters, and at the first, that is the next one.
+    /// The moves that lead to the current chapter. Between two chapters, and at the first chapter, they lead to the next chapter
+    /// instead.
     pub fn recent_moves(&self) -> RecentMoves {
         Storyboard::of(self).recent_moves()
     }
 
-    /// The moves from the moment of that name to this one, or what is wrong with that range. Without a name they begin at the
-    /// chapter before.
+    /// The moves from the named position to the current one, or the reason why that range is invalid. Without a name, they begin
+    /// at the previous chapter.
     pub fn moves_since(&self, name: Option<&str>) -> Result<Vec<Moment>, Text> {
         Storyboard::of(self).moves_since(name)
     }
 
-    /// All chapters as they are before their questions are answered. A branch of the reader's own has only this moment.
+    /// All chapters for a printed handout, each as it looks before its question is answered. For a branch that the reader has
+    /// made, the handout has only the current position.
     pub fn handout(&self) -> Vec<HandoutPart> {
         Storyboard::of(self).handout()
     }

@@ -1,7 +1,7 @@
 //! Starts a new ensemble from imported disks.
 //!
-//! The result is an ordinary script: `ensemble …`, then `load NAME server=1 sha256=…`. Each branch that loads a disk keeps it
-//! in its recording, so it remains available to undo, other branches and an edited script.
+//! The result is an ordinary script: `ensemble …`, then `load NAME server=1 sha256=…`. Each branch keeps the disks that it loads
+//! in its recording, so they remain available after an undo, to other branches, and to an edited script.
 
 use std::sync::Arc;
 

@@ -15,13 +15,13 @@ use zablab_sim::protocol::{Config, Profile, Switch};
 use zablab_store::storage::{Content, Digesting, Image, RecoverOptions, Recovering};
 use zablab_view::import::{DiskView, VerdictView};
 
-/// Disks that are being judged.
+/// Imported disks that are being hashed and run through recovery, to find out whether a server could start from each.
 #[derive(Debug)]
 pub(super) struct Judging {
     pub(super) goal: Purpose,
     /// The disks that have been hashed, with their verdicts so far.
     pub(super) view: ImportView,
-    /// Their files, in the same order.
+    /// The files of the hashed disks, in the same order as in `view`.
     pub(super) images: Vec<Arc<Image>>,
     /// The disks that have not been hashed yet.
     raw: VecDeque<Disk>,
@@ -71,7 +71,7 @@ fn rules(profile: Profile) -> RecoverOptions {
     }
 }
 
-/// The defaults of a release.
+/// Returns the default configuration of a ZooKeeper release.
 pub(super) fn release(profile: Profile) -> Config {
     Config {
         profile,
@@ -81,7 +81,7 @@ pub(super) fn release(profile: Profile) -> Config {
 }
 
 impl Judging {
-    /// Starts judging newly imported files.
+    /// Starts hashing and recovering newly imported files.
     pub(super) fn new(found: SortedFiles, profile: Profile) -> Self {
         let files = found.disks.iter().flat_map(|disk| disk.files.values());
         let passes = if found.goal == Purpose::Show { 2 } else { 1 };
@@ -101,7 +101,7 @@ impl Judging {
         }
     }
 
-    /// Starts judging the same disks under another release.
+    /// Starts recovering the same disks again, by the rules of another ZooKeeper release.
     pub(super) fn again(shown: &ImportView, images: &[Arc<Image>], profile: Profile) -> Self {
         let files = images.iter().flat_map(|image| image.files().values());
         let mut view = shown.clone();
@@ -160,7 +160,7 @@ impl Judging {
     }
 }
 
-/// The default plan gives each disk a server, and has at least three servers.
+/// Returns the default assignment of disks to servers: one server for each disk, and at least three servers.
 fn plan(disks: usize) -> Vec<Option<usize>> {
     let servers = disks.max(3);
     (0..servers).map(|i| (i < disks).then_some(i)).collect()

@@ -39,12 +39,12 @@ const BYTES_A_STEP: u64 = 1 << 10;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ImportId(u64);
 
-/// Why the files themselves could not be read.
+/// Why the front end could not read an imported file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unread {
     /// The browser refused a file.
     File,
-    /// The file should be gzip, but it is not or it is damaged.
+    /// The file was expected to be gzip, but has another format or is damaged.
     Gzip,
 }
 
@@ -97,7 +97,7 @@ struct IncomingFiles {
     unpacking: Option<(String, Unpacking)>,
 }
 
-/// Disks that are ready, and what the caller is to run with them.
+/// The result of a finished import that the caller has to run: a script or a saved run that uses the disks.
 pub(crate) enum Imported {
     /// A script that came with its disks, and notes on what was left out.
     Script(String, Images, Vec<Text>),
@@ -105,7 +105,8 @@ pub(crate) enum Imported {
     SavedRun(String),
 }
 
-/// One import whose files are being read. Each method returns false when nothing more is wanted.
+/// A handle through which the front end passes in the files of one import. Its methods return false once the import has been
+/// cancelled or has failed, so that the caller can stop reading.
 pub(crate) struct Upload<'a> {
     imports: &'a mut Imports,
     status: &'a mut Status,
@@ -113,7 +114,8 @@ pub(crate) struct Upload<'a> {
 }
 
 impl Imports {
-    /// Cancels any running import, and starts one of about `total` bytes. With `saved`, the disks belong to that run.
+    /// Cancels any running import, and starts a new one of about `total` bytes. If `saved` is given, the disks are imported to
+    /// restore that saved run.
     pub(crate) fn begin(
         &mut self,
         status: &mut Status,
@@ -174,7 +176,7 @@ impl Imports {
         (self.shown, self.images) = (None, Vec::new());
     }
 
-    /// Judges the disks that are shown as another release would.
+    /// Recovers the imported disks again, by the rules of another ZooKeeper release.
     pub(crate) fn judge(&mut self, profile: Profile) {
         if let Some(shown) = &self.shown {
             self.judging = Some(Judging::again(shown, &self.images, profile));
@@ -197,7 +199,8 @@ impl Imports {
         })
     }
 
-    /// Judges the next slice of the disks. Returns what is to run when all are done.
+    /// Hashes or recovers the next slice of the disks. When all are done, returns the script or saved run that came with them, if
+    /// any.
     pub(crate) fn advance(&mut self, status: &mut Status, steps: u64) -> Option<Imported> {
         let mut judging = self.judging.take()?;
         status.mark_changed();
@@ -229,7 +232,7 @@ impl Upload<'_> {
         })
     }
 
-    /// The start of a file, or some of its bytes.
+    /// Adds the header of a new file, or some bytes of the current file.
     pub(crate) fn piece(&mut self, piece: Piece<'_>) -> bool {
         self.read(|reading| match piece {
             Piece::File { path, len } => reading.sorting.file(path, len),
@@ -272,7 +275,7 @@ impl Upload<'_> {
         self.read(|_| Err(Refused::Archive(name.to_owned(), why)));
     }
 
-    /// All files have been read, and judging begins.
+    /// Reports that all files have been read, and starts hashing and recovering the disks.
     pub(crate) fn end(&mut self) {
         if !self.read(IncomingFiles::close_archive) {
             return;
@@ -290,7 +293,8 @@ impl Upload<'_> {
         }
     }
 
-    /// The notes are shown with the disks, or with the reason why there are none.
+    /// Like [`Self::end`], with notes for the user. They are shown with the imported disks, or with the error if there are no
+    /// disks.
     pub(crate) fn end_with(&mut self, notes: Vec<Text>) {
         if !self.read(|_| Ok(())) {
             return;

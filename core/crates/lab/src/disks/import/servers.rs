@@ -1,4 +1,5 @@
-//! Maps dropped directories to servers. A separate log directory is joined to its snapshots, and unusual ids get a note.
+//! Maps imported directories to servers. A separate log directory is merged with the snapshot directory of the same server, and
+//! unusual `myid` values are reported in a note.
 
 use std::collections::BTreeMap;
 
@@ -26,11 +27,11 @@ impl Disk {
     }
 }
 
-/// Makes one disk of each directory of snapshots and its directory of logs.
+/// Merges each separate log directory into the disk that holds the snapshots of the same server.
 pub(super) fn join_logs(disks: &mut Vec<Disk>, notes: &mut Vec<Text>) {
     let folders: Vec<Folder> = disks.iter().map(Disk::folder).collect();
     let mut pairings = pairing::pair(&folders);
-    // If only a snapshot directory and a log directory are dropped, they are one server, whatever their names.
+    // If the import has just one snapshot directory and one log directory, they belong to one server, whatever their names.
     for (data, log) in [(0, 1), (1, 0)] {
         if folders.len() == 2 && folders[data].may_own(&folders[log]) {
             pairings[data] = Some(Pairing::Log(log));
@@ -73,7 +74,7 @@ pub(super) fn take_empty(disks: &mut Vec<Disk>) -> Vec<String> {
 }
 
 /// Returns notes on `myid` files that a real server would refuse, and on ids that no simulated server can have. `disks` must be
-/// sorted.
+/// sorted by their ids.
 pub(super) fn about_numbers(disks: &[Disk]) -> Vec<Text> {
     let mut notes = Vec::new();
     for disk in disks {

@@ -24,7 +24,7 @@ const FILES_MAX: usize = 1_000;
 const NAME_MAX: usize = 80;
 /// The most servers in an ensemble.
 const DISKS_MAX: usize = 9;
-/// One byte more than a script may have, so that the parser reports its own limit.
+/// The most bytes that are read of a script. It is one more than a script may have, so that the parser reports an oversized one.
 const SCRIPT_MAX: u64 = 65_537;
 /// The most file names that a note lists.
 const LISTED: usize = 3;
@@ -36,7 +36,7 @@ const NAMELESS: &str = "dropped";
 pub(super) enum Refused {
     /// A limit was reached.
     Limit(Text),
-    /// No file is one that a server would read. The string lists some of the files.
+    /// None of the files is a ZooKeeper data file. The string lists some of their names.
     Nothing(String),
     /// An archive cannot be read.
     Archive(String, Text),
@@ -106,13 +106,13 @@ impl Refused {
     }
 }
 
-/// Is it a file that a server reads, or a script?
+/// Whether an import keeps the file at this path: a file that a ZooKeeper server reads, or a script.
 pub(super) fn belongs(path: &str) -> bool {
     let name = base(path);
     is_of_disk(name) || matches!(name, "myid" | "initialize") || is_script(path)
 }
 
-/// macOS packs a file `._NAME` with attributes beside each file, which is no script.
+/// Whether the path names a script. The `._NAME` files in which macOS archives store file attributes are excluded.
 fn is_script(path: &str) -> bool {
     path.ends_with(".zab") && !base(path).starts_with("._")
 }
@@ -240,7 +240,7 @@ impl Sorting {
         Ok(SortedFiles { disks, goal, notes })
     }
 
-    /// Gives each file to its directory. Of two files with one name there, the first is kept.
+    /// Groups the files by server directory. If a directory has two files with the same name, the first is kept.
     fn directories(&mut self, notes: &mut Vec<Text>) -> Vec<Disk> {
         let mut disks: Vec<Disk> = Vec::new();
         let mut twice = Vec::new();
@@ -271,7 +271,7 @@ impl Sorting {
         disks
     }
 
-    /// The script of a run file, and the directory it lies in.
+    /// Returns the directory and the text of the script among the imported files. If there are several, `run.zab` is preferred.
     fn script(&self, notes: &mut Vec<Text>) -> Option<(String, String)> {
         let scripts = self.files.iter().filter(|(path, _)| is_script(path));
         let mut scripts: Vec<&(String, Content)> = scripts.collect();
@@ -323,8 +323,8 @@ fn keep_an_ensemble(disks: &mut Vec<Disk>, notes: &mut Vec<Text>) {
     }
 }
 
-/// Returns a note on the disks that the script does not load. A dropped script is run instead of showing the disks, so the user
-/// would not see them.
+/// Returns a note that lists the imported disks which the script does not load. When a script is imported, it is run and the list
+/// of disks is not shown, so the user would otherwise never notice these disks.
 fn not_loaded(disks: &[Disk], script: &str) -> Option<Text> {
     let program = parse(script).ok()?;
     let mut names: Vec<String> = disks.iter().map(|disk| disk.name.clone()).collect();
