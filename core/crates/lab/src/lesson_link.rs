@@ -21,7 +21,7 @@ use super::share_link::value;
 pub const LESSON_LINK_MAX: usize = 60_000;
 
 impl LessonFiles {
-    /// The files as the end of a fragment.
+    /// Encodes the files as the last parameters of a URL fragment.
     pub fn fragment(&self) -> String {
         let mut fragment = format!("lesson={}", packed(&self.lesson));
         if let Some(translation) = &self.translation {
@@ -66,7 +66,7 @@ pub(super) fn unpacked(
     let letters = letters.trim_end_matches("%3D").trim_end_matches('=');
     let bytes = BASE64URL_NOPAD.decode(letters.as_bytes());
     let bytes = bytes.map_err(|_| damaged())?;
-    // The decoder stops at the capacity, so a short link cannot fill the memory.
+    // The decoder never grows the buffer beyond this capacity, so a short link cannot expand to fill the memory.
     let mut out = Vec::with_capacity(bytes_max + 1);
     let mut decoder = Decompress::new(has_zlib_header(&bytes));
     let status = decoder.decompress_vec(&bytes, &mut out, FlushDecompress::Finish);
@@ -78,7 +78,7 @@ pub(super) fn unpacked(
     text.map(String::from).ok_or_else(damaged)
 }
 
-/// See RFC 1950, section 2.2.
+/// Whether the bytes start with a zlib header, as defined in RFC 1950, section 2.2.
 fn has_zlib_header(bytes: &[u8]) -> bool {
     matches!(*bytes, [method, flags, ..] if method & 0x0f == 8 && u16::from_be_bytes([method, flags]).is_multiple_of(31))
 }

@@ -117,7 +117,7 @@ pub use zablab_sim::world::command::{Command, CrashKind, Endpoint};
 pub use zablab_store::base::{ClientId, Duration, Order, ServerId};
 pub use zablab_store::storage::{Member, Piece, Unpacking};
 
-/// The released name of [`StoryView`].
+/// The earlier name of [`StoryView`], kept for compatibility.
 pub type Telling = StoryView;
-/// The released name of [`ChapterCaption`].
+/// The earlier name of [`ChapterCaption`], kept for compatibility.
 pub type Story = ChapterCaption;

@@ -13,13 +13,13 @@ pub struct Notice {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NoticeKind {
-    /// Something was done.
+    /// An action has succeeded.
     Done,
     /// A branch was created, and undo would remove it.
     Branched,
     /// A command could not be performed.
     Refused,
-    /// A script is wrong.
+    /// A script has an error, or one of its claims has failed.
     Script,
     /// A limit was reached.
     Limit,

@@ -22,7 +22,7 @@ pub struct Shared {
     pub script: String,
     /// The step to show.
     pub at: u64,
-    /// The upper half of the digest there.
+    /// The upper 32 bits of the run's digest at that step.
     pub digest: u32,
 }
 
@@ -31,18 +31,18 @@ pub struct Shared {
 pub(crate) enum Arrival {
     /// A number of steps, and the digest expected there.
     Step(u64, u32),
-    /// An anchor.
+    /// The text of a [`crate::Anchor`].
     Named(String),
 }
 
 impl Shared {
-    /// As the fragment of an address, without `#`.
+    /// Encodes the run as a URL fragment, without the `#`.
     pub fn fragment(&self) -> String {
         let (at, digest) = (self.at, self.digest);
         format!("at={at}&digest={digest:08x}&run={}", encoded(&self.script))
     }
 
-    /// What a fragment carries; `None` when it carries no run, an error when it cannot be read.
+    /// Decodes a URL fragment. Returns `None` if it holds no run, and an error if its run cannot be read.
     pub fn read(fragment: &str, scenario: Option<String>) -> Option<Result<Self, Unreadable>> {
         let of = |key: &str| value(fragment, key);
         let script = decoded(of("run")?);
@@ -60,11 +60,11 @@ impl Shared {
     }
 }
 
-/// A link that carries a run which cannot be read: cut off, or written by hand.
+/// The error for a link whose run cannot be read, for example because the link was truncated or edited by hand.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Unreadable;
 
-/// Whether a fragment ends between its step and its script, as `at=137&digest=9f2c` does.
+/// Whether a fragment was truncated between its step and its script, as in `at=137&digest=9f2c`.
 pub(crate) fn ends_before_run(fragment: &str) -> bool {
     let fragment = fragment.trim_start_matches('#');
     let Some((before, after)) = fragment.split_once("&digest=") else {
@@ -125,7 +125,7 @@ pub(crate) fn read_lesson_link(
     fragment: &str,
     own_script: &str,
 ) -> Result<Option<(String, Arrival)>, Unreadable> {
-    // The lesson has a script of its own, so its link may end with the digest.
+    // A lesson supplies its own script, so a link to it may end with the digest without being truncated.
     let last_key = fragment.rsplit('&').next().unwrap_or_default();
     if ends_before_run(fragment) && !last_key.starts_with("digest=") {
         return Err(Unreadable);

@@ -1,7 +1,7 @@
-//! What a reader can do to each server in a run of their own: one button for each tool that the lesson offers.
+//! The buttons with which a reader acts on each server during free play: one button for each tool that the lesson offers.
 //!
-//! A task names the tools by their verbs, as in `allow: crash, partition`. A button reverses its effect if that is already in
-//! place, and is hidden where it makes no sense.
+//! A task names the tools by their verbs, as in `allow: crash, partition`. If a button's fault is already in effect, the button
+//! undoes it instead. A button is hidden where it makes no sense.
 
 use zablab_sim::world::Command;
 use zablab_store::base::{ServerId, Text};
@@ -15,9 +15,9 @@ pub enum Tool {
     Network,
     /// Has a client read the znode that the lesson is about.
     Ask,
-    /// A server that is off gets the files of a backup.
+    /// Copies the files of a backup onto a stopped server.
     Restore,
-    /// A server that is off gets an empty disk.
+    /// Erases the disk of a stopped server.
     Wipe,
 }
 
@@ -50,7 +50,7 @@ impl Tool {
         }
     }
 
-    /// The verb of the script language that stands for it in a task.
+    /// The script verb that enables this tool in a task's `allow` setting.
     pub(crate) const fn verb(self) -> &'static str {
         match self {
             Self::Power => "crash",
@@ -70,7 +70,7 @@ impl Tool {
         tools.collect::<Option<_>>().unwrap_or_default()
     }
 
-    /// The tool of that word.
+    /// Finds a tool by its name; see [`Self::word`].
     #[cfg(feature = "embedded")]
     pub(crate) fn named(word: &str) -> Option<Self> {
         Self::ALL.into_iter().find(|tool| tool.word() == word)

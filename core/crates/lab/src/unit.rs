@@ -12,17 +12,17 @@
 
 use zablab_sim::history::classify::Weight;
 
-/// How far one step goes.
+/// The distance by which one press of a step button moves through the run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Unit {
     /// To the next instant at which anything happens.
     Micro,
-    /// To the next message that arrives, or anything else that somebody does.
+    /// To the next arrival of a message, end of an fsync, or command. Background traffic such as heartbeats is skipped.
     #[default]
     Message,
     /// To the next step of the protocol, such as a proposal, a quorum or a commit.
     Phase,
-    /// To the next turning point.
+    /// To the next turning point, such as a new leader, a commit or a crash.
     Notable,
     /// To the next named moment.
     Beat,
@@ -49,7 +49,7 @@ impl Unit {
         }
     }
 
-    /// The next coarser one; after the coarsest comes the finest.
+    /// The next coarser unit. After the coarsest, it wraps around to the finest.
     #[must_use]
     pub const fn next(self) -> Self {
         Self::ALL[(self as usize + 1) % Self::ALL.len()]

@@ -37,9 +37,9 @@ pub(crate) struct WhatIfReplay {
     branch: BranchState,
     left: VecDeque<Later>,
     until: Instant,
-    /// Commands that could not be done again, and why.
+    /// The commands that were refused in the replay, each with the reason.
     skipped: Vec<(String, Text)>,
-    /// The message that is to be lost or delayed, until it has been sent.
+    /// The id of the message that is to be lost or delayed. It is cleared once that message has been sent.
     wanted: Option<u64>,
     /// The step to show when the branch is done.
     shown: u64,
@@ -47,7 +47,7 @@ pub(crate) struct WhatIfReplay {
     commands: usize,
 }
 
-/// A command and its place in time.
+/// A command of the original branch that is still to be replayed, with its time.
 #[derive(Clone, Debug)]
 struct Later {
     at: Instant,
@@ -65,7 +65,7 @@ pub(crate) struct Fork {
 }
 
 impl Fork {
-    /// Fails if the branch has no such message or command.
+    /// Finds where a change forks from the branch. Fails if the branch has no such message or command.
     pub(crate) fn of(branch: &BranchState, change: Change) -> Result<Self, Text> {
         match change {
             Change::Lost(message) => Self::at_message(branch, message, |packet, said| {

@@ -8,7 +8,7 @@ pub struct Work {
     pub line: u32,
     /// The number of lines in the script. For an import, the total KiB.
     pub lines: u32,
-    /// Steps so far.
+    /// The number of steps simulated so far.
     pub steps: u64,
     /// Simulated time so far, in microseconds.
     pub now_us: u64,

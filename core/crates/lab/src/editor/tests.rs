@@ -9,7 +9,7 @@ use zablab_view::inspect::Operation;
 use super::*;
 use crate::{Action, Lab};
 
-/// It has every kind of wait, a block below a question, and signs that take two units of UTF-16.
+/// A lesson with every kind of wait, a script block below a question, and characters that take two UTF-16 code units.
 const MIXED: &str = "---\nlang: en\n---\n# 🦓 Waits\n\n~~~zab\nuntil quiet\nclient a server=1\nuntil quiet\n~~~\n\n## One 🦓\n\n\
     ```lesson\nbutton: Write\n```\n\n```zab\na create /x \"1\"\nrun 9ms\n```\n\nText.\n\n### Which?\n\n* [X] This\n* [ ] That\n\n\
     ```zab\nstep 7\ncrash 3 power\nuntil leader 3 within=300ms\n```\n## Words\n## Two\n```zab\nat 2s\nbeat inner\na set /x \"2\"\nuntil quiet\nbeat two\na set /x \"3\"\nrun 30ms\nexpect committed /x\n```";
@@ -77,7 +77,7 @@ fn random_lesson(seed: u64) -> String {
     source(&draft)
 }
 
-/// All stops, and `count` steps that are spread over the part that a reader watches.
+/// Returns all chapter stops, and `count` steps that are evenly spread over the run after its set-up.
 fn moments(draft: &Draft, count: u64) -> Vec<Moment> {
     let steps: Vec<u64> = draft.stops().filter_map(|it| it.step).collect();
     let end = lab_of(draft).run().branch().whole().timeline.len();
@@ -138,7 +138,7 @@ fn every_offered_fact_holds_where_it_is_inserted() {
             let mut edit = draft
                 .insert_fact(&moment, 1, &facts[0])
                 .expect("it has a place");
-            // One run judges them all, as they would stand in the same place.
+            // All facts would be inserted at the same place, so a single run can check them together.
             let codes: Vec<String> = facts
                 .iter()
                 .map(|it| format!("expect {}", it.code()))
@@ -188,7 +188,7 @@ fn a_fact_in_an_answer_agrees_with_its_tick_at_the_chapter_that_judges_it() {
         let facts = draft.facts(&moment, at);
         assert_eq!(facts.checked_at.as_deref(), checked_at);
         for fact in &facts.all {
-            // The answer's own claim would decide for a wrong answer.
+            // Remove the answer's existing claim. For a wrong answer, that claim fails anyway and would mask the inserted one.
             let own = EXAMPLE
                 .lines()
                 .nth(at as usize - 1)

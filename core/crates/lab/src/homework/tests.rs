@@ -1,4 +1,4 @@
-//! Homework from the teacher's lesson to the table of grades.
+//! Tests of homework, from the teacher's lesson to the table of grades.
 
 use std::sync::Arc;
 
@@ -83,7 +83,7 @@ fn servers_get_their_new_numbers_and_nothing_else_does() {
     );
 }
 
-/// The parser knows which numbers are servers, while the rewriter only uses heuristics.
+/// The parser knows which numbers are server ids, so it serves as the reference for the rewriter, which only uses heuristics.
 #[test]
 fn in_every_bundled_script_exactly_what_the_parser_takes_for_a_server_is_renumbered() {
     let lines = |script: &str| -> Vec<String> {
@@ -115,7 +115,7 @@ fn in_every_bundled_script_exactly_what_the_parser_takes_for_a_server_is_renumbe
         };
         let mut expected: Vec<String> = lines(original.script()).iter().map(swapped).collect();
         let mut found = lines(changed.script());
-        // A `repeat` over the servers keeps its order.
+        // A `repeat` loop over the server ids is not renumbered, so it runs the same commands in a different order.
         if original.script().contains("$i") {
             expected.sort();
             found.sort();
@@ -138,7 +138,7 @@ fn only_numberings_that_tell_the_same_story_and_can_be_solved_are_given_out() {
     assert!(variants.holding.iter().any(|it| it.number_of(5) != 5));
     assert!(variants.left_out().count() >= 5 && variants.warning().is_none());
     for variant in &variants.holding {
-        // The text says that S3 wins by its id against S1 and S2.
+        // The lesson's text says that S3 beats S1 and S2 by its id, so every variant must keep that id the highest of the three.
         assert!(variant.number_of(3) > variant.number_of(1).max(variant.number_of(2)));
         let lesson = search::lesson_in(&original, variant).expect("it holds");
         let judge = Judge::new(&lesson).expect("it has a task");

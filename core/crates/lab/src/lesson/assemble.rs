@@ -18,9 +18,9 @@ use zablab_script::scenario::parser::is_name;
 use zablab_store::base::Text;
 use zablab_view::Lang;
 
-/// More answers do not fit below the picture.
+/// The most answers that a question may have. More would not fit below the picture.
 const ANSWERS_MAX: usize = 8;
-/// The name of the stop at the end of the set-up.
+/// The id of the chapter that is generated for the end of the set-up (the script before the first `##` heading).
 const OPENING: &str = "start";
 
 /// A part of the lesson, with the same part of the translation if there is one.
@@ -91,8 +91,8 @@ pub(super) fn lesson(files: LessonFiles) -> Result<Lesson, Vec<Problem>> {
     })
 }
 
-/// Collects the lesson's English texts. The stage searches them for English terms, so those are appended where the text has
-/// their Chinese equivalents.
+/// Joins the lesson's English texts in lower case. The stage searches this string for terms such as "epoch" to decide what to
+/// draw. If the lesson has such a term in Chinese, its English equivalent is appended.
 fn wording(lesson: &Lesson, guide: &Guide, about: &Text) -> String {
     let chapters = lesson.chapters.values();
     let mut texts = vec![&lesson.title, about];
@@ -114,8 +114,8 @@ fn wording(lesson: &Lesson, guide: &Guide, about: &Text) -> String {
 }
 
 impl Assembly {
-    /// Returns both versions in the order of [`Lang`], each with its real language. Untranslated text falls back to the
-    /// original.
+    /// Extracts a value from the original and from its translation, and returns both as English, then Chinese. An untranslated
+    /// value falls back to the original, so each comes with the language that it is actually written in.
     pub(super) fn both<T, U: Default + PartialEq>(
         &self,
         (own, other): Pair<T>,
@@ -147,7 +147,8 @@ impl Assembly {
                 "这个文件里没有脚本。请把命令写在以 ```zab 开头的代码块中。"
             ));
         }
-        // The reader does not watch the set-up, so a stop after it is needed from which to watch the first chapter.
+        // The set-up is not animated. If the first chapter has commands, the reader needs a starting point from which to watch
+        // them, so a "Start" chapter is added.
         let is_watched = chapters
             .first()
             .is_none_or(|(it, _)| it.script.has_commands());
@@ -171,7 +172,7 @@ impl Assembly {
                 self.problems.warn(*line, no_chapter(id, &self.lesson));
             }
         }
-        // A reply must not wait for a chapter that never comes.
+        // If `explained-at` names a chapter that does not exist, show the reply at once, or it would never appear.
         for question in &mut self.guide.questions {
             if !self.lesson.chapters.contains_key(&question.then) {
                 question.then.clear();
@@ -213,13 +214,13 @@ impl Assembly {
         if self.is_free(wanted) {
             return wanted.to_owned();
         }
-        // The number must fit into the 40 letters of a name.
+        // Leave room for the number, because an id may have at most 40 characters.
         let stem: String = wanted.chars().take(32).collect();
         let mut numbered = (self.lesson.chapters.len() + 1..).map(|n| format!("{stem}-{n}"));
         numbered.find(|it| self.is_free(it)).unwrap_or_default()
     }
 
-    /// A stop has one question, so each further question of a chapter gets a stop of its own at the same moment.
+    /// Adds a chapter. A `beat` can have only one question, so each further question gets its own `beat` at the same step.
     fn add_chapter(&mut self, pair: Pair<Section>, mut id: String, name: Text, is_last: bool) {
         let section = pair.0;
         let pace = section.settings.get("pace");
@@ -254,10 +255,11 @@ impl Assembly {
         for at in 0..section.questions.len().max(1) {
             if at > 0 {
                 id = self.free_id(self.previous.as_deref().unwrap_or_default());
-                // The reader has already seen the text, and repeating it for every question would multiply the lesson's size.
+                // Further questions do not repeat the chapter's text. The reader has already seen it, and copies would multiply
+                // the lesson's size.
                 (chapter.prose, chapter.caption) = Default::default();
             }
-            // An author who wants script lines after the stop writes its `beat` explicitly.
+            // Add a `beat` at the end of the chapter, unless the author has written one in order to place script lines after it.
             if !section
                 .script
                 .lines
@@ -367,7 +369,7 @@ impl Assembly {
         }
     }
 
-    /// The chapter that a key names, if the lesson has it.
+    /// Returns the chapter id that the setting `key` names. If the lesson has no such chapter, it warns and returns `None`.
     pub(super) fn chapter_in(&mut self, settings: &Settings, key: &str) -> Option<String> {
         let setting = settings.get(key)?;
         let id = chapter_named(setting);
@@ -380,7 +382,7 @@ impl Assembly {
     }
 }
 
-/// In a small frame the reply follows on the same line, so the answer must end visibly.
+/// Adds a full stop to an answer that has none. In a small embedded view, the reply follows the answer on the same line.
 fn as_sentence(answer: Text) -> Text {
     answer.map(|it| match it.chars().last() {
         Some(last) if is_chinese(last) && last.is_alphabetic() => format!("{it}。"),
@@ -389,7 +391,7 @@ fn as_sentence(answer: Text) -> Text {
     })
 }
 
-/// Authors often copy an id together with the `#` from its heading.
+/// Returns the chapter id in a setting, without the leading `#` that authors often copy from the heading.
 fn chapter_named(setting: &Setting) -> &str {
     setting.value.trim_start_matches('#')
 }
@@ -399,7 +401,8 @@ fn no_chapter(id: &str, lesson: &Lesson) -> Text {
     text!("There is no chapter “{id}”. The chapters are: {ids}.", "没有“{id}”这一章。现有章节：{ids}。"; id, ids)
 }
 
-/// Marks the sentence to take away: a paragraph that begins with a bold "Remember:", or a bold one in the last chapter.
+/// Marks the takeaway, the paragraph with the lesson's main point. That is any paragraph that begins with a bold "Remember:", or
+/// an entirely bold paragraph in the last chapter.
 fn with_takeaway(nodes: &[Node], is_last: bool) -> Vec<Node> {
     let is_takeaway = |inner: &[Node]| match inner {
         [Node::Element(Element::Strong, _)] if is_last => true,

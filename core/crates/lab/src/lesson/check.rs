@@ -1,4 +1,5 @@
-//! Plays a lesson and judges its claims: with its own seed, and with others to see whether it was only lucky.
+//! Runs a lesson and checks its `expect` claims, first with its own seed, and then with other seeds to find claims that hold only
+//! by chance.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -12,7 +13,7 @@ use zablab_store::base::Text;
 /// How many other seeds a lesson is played with.
 pub const OTHER_SEEDS: u64 = 20;
 
-/// The `expect` spans of one answer. All of them hold if it is right, and one fails if it is wrong.
+/// The `expect` claims of one answer. For the right answer all must hold, and for a wrong answer at least one must fail.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct AnswerClaims {
     pub(super) line: u32,
@@ -20,7 +21,7 @@ pub(super) struct AnswerClaims {
     pub(super) claims: Vec<String>,
     /// The chapter of the question.
     pub(super) asked_at: String,
-    /// The chapter at which they are judged, and the line that says so.
+    /// The chapter at which the claims are checked, and the line of the file that selects this chapter.
     pub(super) chapter: String,
     pub(super) chapter_line: u32,
 }
@@ -34,13 +35,13 @@ pub struct Checked {
     pub holds: bool,
 }
 
-/// What went wrong in one run, by the lines of the file.
+/// The failures of one run, by their line numbers in the Markdown file.
 #[derive(Default)]
 struct Failures {
     claims: BTreeMap<u32, Text>,
     /// The line at which the script could not go on.
     stop: Option<(u32, Text)>,
-    /// The steps ran out before its end.
+    /// The run reached the step limit before the end of the script.
     is_cut_short: bool,
 }
 
@@ -55,7 +56,7 @@ impl Lesson {
         Script { lines }.program()
     }
 
-    /// Plays it once, and if all is well again with [`OTHER_SEEDS`] other seeds.
+    /// Runs the lesson with its own seed. If all claims hold, it runs it again with each of [`OTHER_SEEDS`] other seeds.
     pub fn check(&self) -> Checked {
         self.check_within(u64::MAX)
     }
@@ -127,7 +128,8 @@ fn check(source: &LessonSource, other_seeds: u64, mut steps: u64, problems: &mut
     true
 }
 
-/// The script with the claims of the answers before their chapters' `beat` lines, and the answer of each such line.
+/// Inserts the claims of each answer into the script, just before the `beat` of the chapter at which they are checked. Returns
+/// that script, and a map from each inserted line to its answer.
 fn with_claims(source: &LessonSource) -> (Script, BTreeMap<u32, &AnswerClaims>) {
     let (mut script, mut answers) = (Script::default(), BTreeMap::new());
     for line in source.script.lines.iter().chain(&source.checks.lines) {

@@ -18,10 +18,11 @@ pub fn too_large() -> Text {
     )
 }
 
-/// The text of a file in UTF-8 or UTF-16.
+/// Decodes the bytes of a file as UTF-8 or UTF-16.
 ///
 /// # Errors
-/// If it is something else.
+///
+/// If the file has any other encoding.
 pub fn text_of(bytes: &[u8]) -> Result<String, Text> {
     decode(bytes).map(String::from).ok_or_else(|| {
         text!(
@@ -37,7 +38,7 @@ pub fn translation_names(name: &str) -> [String; 2] {
     ["zh", "en"].map(|lang| format!("{stem}.{lang}.{ending}"))
 }
 
-/// `NAME.md`, if this is named like its translation.
+/// Returns `NAME.md` for the name of a translation, `NAME.zh.md` or `NAME.en.md`, and `None` for any other name.
 pub fn original_name(name: &str) -> Option<String> {
     let (rest, ending) = name.rsplit_once('.')?;
     let (stem, lang) = rest.rsplit_once('.')?;

@@ -10,9 +10,10 @@ use zablab_view::followed::Follow;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Guide {
-    /// The write that the lesson is about, then later ones. Their client is "you". Empty if the lesson only has questions.
+    /// The writes that the lesson follows, the main one first. Their client is shown as "you". The list is empty if the lesson
+    /// only has questions.
     pub(crate) writes: Vec<Write>,
-    /// In the order of their beats.
+    /// The questions, in the order of their chapters.
     pub(crate) questions: Vec<Question>,
     /// The display name of each client, by its name in the script. An empty name means "you".
     pub(crate) people: Vec<(String, Text)>,
@@ -38,11 +39,11 @@ pub(crate) struct Guide {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Write {
     pub(crate) follow: Follow,
-    /// A description in plain words.
+    /// A description of the write in plain words.
     pub(crate) name: Text,
-    /// The label of its row. Empty means "your write".
+    /// The label of the write's row in the picture. Empty means "your write".
     pub(crate) head: Text,
-    /// The label in its log records.
+    /// The label on the write's log records in the picture.
     pub(crate) label: Text,
     /// The beat after which the lesson follows this write. If it is empty, the write is shown but never followed.
     pub(crate) after: String,
@@ -52,7 +53,7 @@ pub(crate) struct Write {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Question {
-    /// The beat at which it is asked.
+    /// The beat (the id of the chapter) at which the question is asked.
     pub at: String,
     /// The text of the question.
     pub stem: Text,
@@ -62,11 +63,12 @@ pub struct Question {
     pub then: String,
     /// Hides which servers have the write until the question is answered, because that would reveal the answer.
     pub quiet: bool,
-    /// Exactly one is right.
+    /// The possible answers, of which exactly one is right.
     pub answers: Vec<Choice>,
-    /// `head` only repeats the right answer. The reply to a wrong answer does not explain it, so that reply is shown first.
+    /// Whether `head` merely repeats the right answer. If so, the reply to a wrong answer is shown before `head`, because it
+    /// explains the chosen answer and not the right one.
     pub head_is_answer: bool,
-    /// A one-line summary of the truth, shown for every answer.
+    /// A one-line summary of the correct outcome, shown whichever answer was chosen.
     pub head: Text,
     /// The servers that decide the answer, such as `S1`. The picture joins them with a bracket.
     pub joins: Vec<String>,
@@ -78,7 +80,7 @@ pub struct Question {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Choice {
     pub text: Text,
-    /// Why it is right, or what is wrong with it.
+    /// The explanation of why this answer is right or wrong, as plain text.
     pub why: Text,
     /// `why` with its formatting.
     pub reply: Prose,

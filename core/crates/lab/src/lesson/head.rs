@@ -7,7 +7,8 @@ use super::prose::plain;
 pub(crate) struct Head(Section);
 
 impl Head {
-    /// The text may end before its first chapter. Problems are reported when the whole lesson is read.
+    /// Parses the text up to its first chapter, so the rest of the file may be missing. Problems are ignored here, and reported
+    /// when the whole lesson is read.
     pub(crate) fn read(text: &str) -> Self {
         let head = text.split("\n## ").next().unwrap_or_default();
         let outline = Outline::read(head, &mut Problems::default());
@@ -23,7 +24,7 @@ impl Head {
         plain(self.0.prose.get(..1).unwrap_or_default())
     }
 
-    /// Empty if the key is not set.
+    /// Returns the value of a setting, or an empty string if it is not set.
     pub(crate) fn setting(&self, key: &str) -> String {
         self.0.settings.value(key)
     }

@@ -8,7 +8,7 @@ use zablab_store::base::Text;
 
 /// The most words of an English text.
 pub(crate) const WORDS_MAX: usize = 45;
-/// The most [characters] of a Chinese one.
+/// The most characters in a Chinese text, as counted by [`characters`].
 pub(crate) const CHARACTERS_MAX: usize = 80;
 
 /// The length of a Chinese text. A Latin word counts as at most two characters, because it is read at a glance. Spaces do not
@@ -29,7 +29,7 @@ impl super::Beat {
     }
 }
 
-/// Returns all warnings of the lesson's own run and all violations of the house rules. Other seeds are not tried.
+/// Returns the problems of running the lesson with its own seed, and all violations of the rules for bundled lessons.
 pub(crate) fn flaws(lesson: &Lesson, id: &str) -> Vec<Flaw> {
     let problems = lesson.check_with(0, u64::MAX).problems;
     let mut flaws: Vec<Flaw> = problems.iter().map(|it| it.in_lesson(id)).collect();
@@ -107,7 +107,8 @@ fn question_flaws(lesson: &Lesson, question: &Question) -> Vec<String> {
 }
 
 fn text_flaws<'a>(texts: impl IntoIterator<Item = &'a Text>) -> Vec<String> {
-    /// A name or a value may be the same in both languages; a sentence cannot.
+    /// The most words that a text may have without a translation. A name may be the same in both languages, but a sentence may
+    /// not.
     const SHARED_WORDS_MAX: usize = 3;
     let flaw = |text: &Text| {
         let (words, characters) = (text.en.split_whitespace().count(), characters(&text.zh));

@@ -1,4 +1,5 @@
-//! The title and the text before the first `##` of a Markdown file, read as in a lesson. A unit shows them.
+//! The title of a Markdown file and its text before the first `##`, parsed as in a lesson. They form the introduction of a unit
+//! (a file that lists lessons).
 
 use super::outline::Outline;
 use super::problem::Problems;
@@ -29,7 +30,8 @@ impl Introduction {
         })
     }
 
-    /// A part of the text, from the file for English readers and from that for Chinese readers.
+    /// Builds formatted text from the part of the introduction that `part` selects. `both` holds the English file, then the
+    /// Chinese one.
     pub(crate) fn prose(both: [&Self; 2], part: impl Fn(&[Node]) -> Vec<Node>) -> Prose {
         Prose::new(
             both.map(|it| (it.lang, part(&it.text))),

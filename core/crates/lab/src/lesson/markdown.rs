@@ -1,4 +1,4 @@
-//! Markdown as the blocks that a lesson is made of, each with its line.
+//! Parses Markdown into the blocks that a lesson consists of, each with its line number.
 
 use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag};
 
@@ -9,7 +9,7 @@ use super::prose::{Element, Node, plain};
 const DEPTH_MAX: usize = 12;
 
 pub(super) enum Block {
-    /// Its level, from 1, and its words.
+    /// A heading with its level, counted from 1, and its text.
     Heading(usize, String),
     /// A `zab`, `lesson`, `task` or `write` block: its info string in lower case, and its text.
     Fence(String, String),
@@ -17,13 +17,13 @@ pub(super) enum Block {
     Prose(Node),
 }
 
-/// An item of a task list.
+/// One answer to a question, written as an item of a Markdown task list (`- [x] …`).
 #[derive(Debug)]
 pub(super) struct AnswerItem {
     pub(super) line: u32,
     pub(super) is_right: bool,
     pub(super) text: String,
-    /// Its code spans that begin with `expect`.
+    /// The answer's code spans that begin with `expect`.
     pub(super) claims: Vec<String>,
     pub(super) reply: Vec<Node>,
 }
@@ -80,7 +80,7 @@ pub(super) fn blocks(text: &str, problems: &mut Problems) -> Vec<(u32, Block)> {
                 push(&mut open.nodes, Node::Text(it.into_string()));
             }
             (Event::Code(code), Some(open)) => open.nodes.push(Node::Code(code.into_string())),
-            // Chinese has no spaces, so a line that was only wrapped must not bring one in.
+            // Chinese has no spaces between words, so a wrapped line is joined to the next without one.
             (Event::SoftBreak, _) if text[..range.start].trim_end().ends_with(is_chinese) => {}
             (Event::SoftBreak, Some(open)) => push(&mut open.nodes, Node::Text(" ".to_owned())),
             (Event::HardBreak, Some(open)) => open.nodes.push(Node::Break),
@@ -224,7 +224,8 @@ fn nodes(open: OpenElement, problems: &mut Problems) -> Vec<Node> {
     vec![Node::Element(kind, open.nodes)]
 }
 
-/// Browsers ignore spaces and control characters in a scheme, so any colon before the path counts as one.
+/// Whether a link is relative or uses `http` or `https`. Browsers ignore spaces and control characters within a scheme such as
+/// `javascript:`, so anything with a colon before the path is treated as having a scheme.
 fn is_safe(address: &str) -> bool {
     let start = address.split(['/', '?', '#']).next().unwrap_or_default();
     let is_web = ["http:", "https:"].map(|it| start.eq_ignore_ascii_case(it));

@@ -47,7 +47,7 @@ use task::Task;
 use zablab_store::base::Text;
 use zablab_view::Lang;
 
-/// The most that a lesson file may hold. It is some thirty times the longest of our own lessons.
+/// The size limit of a lesson file. It is about thirty times the size of the longest bundled lesson.
 pub const LESSON_BYTES_MAX: usize = 256 * 1024;
 
 /// The Markdown of a lesson, as its author saved it.
@@ -62,18 +62,18 @@ pub struct LessonFiles {
 /// A lesson that can be played.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Lesson {
-    /// Only a bundled lesson has an id, by which links name it.
+    /// The id by which links name the lesson. Only bundled lessons have one.
     pub(crate) id: Option<String>,
     pub(crate) title: Text,
     pub(crate) script: Arc<str>,
     pub(crate) group: Option<Group>,
-    /// The chapter at which a view without questions opens it.
+    /// The chapter at which the lesson opens in a view that does not ask questions.
     pub(crate) start: Option<String>,
-    /// The picture leaves out trees and counts, for a reader who has not met them yet.
+    /// The picture leaves out data trees and counts, for beginners who have not learned about them yet.
     pub(crate) is_bare: bool,
     /// The chapters by their names in the script.
     pub(crate) chapters: BTreeMap<String, Beat>,
-    /// Its English texts in lower case. The picture shows epochs, snapshots and files if these speak of them.
+    /// The lesson's English texts in lower case. The picture shows epochs, snapshots and files only if the texts mention them.
     pub(crate) wording: String,
     pub(crate) beside: Option<OtherRules>,
     /// The id of a bundled lesson with the same chapters and without the defect.
@@ -91,15 +91,15 @@ pub struct Beat {
     pub caption: Text,
     /// The chapter's text with its formatting.
     pub prose: Prose,
-    /// The reader steps to this chapter with one press per move.
+    /// On the way to this chapter, the reader presses the main button once for each move, instead of watching them all play.
     pub goes_by_moves: bool,
-    /// What the main button of the story says there; empty for "Continue".
+    /// The label of the story view's main button at this chapter. Empty means "Continue".
     pub next: Text,
     /// What to highlight: names for [`zablab_view::Target::named`], separated by spaces.
     pub spotlight: String,
 }
 
-/// A second run of the same script, beside the first.
+/// The settings for a second run of the same script, which is shown beside the first for comparison.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct OtherRules {
     /// The settings of `ensemble` that differ.
@@ -130,7 +130,7 @@ impl Lesson {
         assemble::lesson(files)
     }
 
-    /// Reads a bundled lesson. One without a question or a goal leaves its reader free to act, as a bare script does.
+    /// Reads a bundled lesson. If it has neither a question nor a goal, the reader may act freely in it, as in a plain script.
     pub(crate) fn read_bundled(
         id: &str,
         [lesson, translation]: [&str; 2],
@@ -146,22 +146,22 @@ impl Lesson {
         Ok(lesson)
     }
 
-    /// Is it one of ours, and not a teacher's file?
+    /// Whether the lesson ships with ZabLab, as opposed to being loaded from a teacher's file.
     pub const fn is_bundled(&self) -> bool {
         self.id.is_some()
     }
 
-    /// Its title; the same in both languages if it has only one.
+    /// The lesson's title. Without a translation, it is the same in both languages.
     pub const fn title(&self) -> &Text {
         &self.title
     }
 
-    /// Its `zab` blocks as one script, with a `beat` for each chapter.
+    /// The lesson's `zab` blocks joined into one script, with a `beat` for each chapter.
     pub fn script(&self) -> &str {
         &self.script
     }
 
-    /// Its task, if that has a goal.
+    /// The lesson's task, or `None` if it has no task with a goal.
     pub fn task(&self) -> Option<&Task> {
         self.task.as_deref()
     }
@@ -171,7 +171,7 @@ impl Lesson {
         &self.source.files
     }
 
-    /// Its language, if it has only one.
+    /// The lesson's language, or `None` if it has both.
     pub const fn lang(&self) -> Option<Lang> {
         self.source.lang
     }

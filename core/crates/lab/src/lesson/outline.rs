@@ -1,4 +1,5 @@
-//! One Markdown file sorted into its title, sections and questions. A lesson and its translation both have this form.
+//! The outline of one Markdown file: its title, sections and questions. A lesson and its translation are both parsed into this
+//! form.
 
 use super::LESSON_BYTES_MAX;
 use super::markdown::{self, AnswerItem, Block};
@@ -31,7 +32,7 @@ pub(super) struct Section {
     pub(super) task: Option<Settings>,
     /// The lines of its `zab solution` blocks.
     pub(super) solution: Script,
-    /// Its `write` blocks with their lines. Only the top has any.
+    /// The section's `write` blocks with their line numbers. Only the section before the first chapter has any.
     pub(super) writes: Vec<(u32, Settings)>,
 }
 
@@ -60,8 +61,8 @@ impl Outline {
         Some(outline)
     }
 
-    /// Reads the YAML front matter of site generators. Only the title and our own keys are used. Returns the text with empty
-    /// lines in its place.
+    /// Reads the YAML front matter that site generators use. Only `title`, `lang` and `minutes` are taken from it. Returns the
+    /// text with blank lines in place of the front matter, so that line numbers stay the same.
     fn take_front_matter(&mut self, text: String) -> String {
         let lines: Vec<&str> = text.split('\n').collect();
         let is_end = |line: &&str| matches!(line.trim_end(), "---" | "...");
@@ -73,7 +74,7 @@ impl Outline {
         let title = yaml.iter().find_map(|it| it.strip_prefix("title:"));
         let title = title.unwrap_or_default().trim().trim_matches(['"', '\'']);
         title.clone_into(&mut self.top.heading);
-        // `format` and `name` mean something else to those generators.
+        // Other lesson settings, such as `format` and `name`, are ignored here, because site generators give them other meanings.
         let is_ours = |it: &str| ["lang:", "minutes:"].iter().any(|key| it.starts_with(key));
         let ours: Vec<&str> = yaml
             .iter()
@@ -169,7 +170,7 @@ impl Section {
         let is_next_to_answer = question.explanation.is_empty();
         match (question.answers.last_mut(), node) {
             (None, node) => self.prose.push(node),
-            // A reply that was not indented has ended the list, but still belongs to its answer.
+            // A reply that the author did not indent lies outside the Markdown list, but still belongs to the last answer.
             (Some(answer), Node::Element(Element::Quote, reply))
                 if answer.reply.is_empty() && is_next_to_answer =>
             {
@@ -194,7 +195,7 @@ fn answers_follow(blocks: &[(u32, Block)]) -> Vec<bool> {
     all
 }
 
-/// Other braces stay in the heading, as in `Quorum {S1, S2}`.
+/// Splits a trailing `{#id}` off a heading. Other braces stay in the heading, as in `Quorum {S1, S2}`.
 fn split_id(heading: &str) -> (String, Option<String>) {
     let found = heading.strip_suffix('}').and_then(|it| it.rsplit_once('{'));
     match found.and_then(|(words, id)| Some((words, id.trim().strip_prefix('#')?))) {

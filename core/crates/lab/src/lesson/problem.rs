@@ -4,15 +4,15 @@ use std::fmt;
 
 use zablab_store::base::{Order, Text};
 
-/// The most problems to report. A file with more is not a lesson at all, and the first ones show that.
+/// The most problems that are reported. A file with more is probably not a lesson, which the first problems already make clear.
 const PROBLEMS_MAX: usize = 100;
 
 /// An error or a warning.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Problem {
-    /// The line is one of the translation, not of the lesson itself.
+    /// Whether `line` refers to the translation instead of the lesson's own file.
     pub in_translation: bool,
-    /// Counted from 1.
+    /// The line number, counted from 1.
     pub line: u32,
     /// An error keeps the lesson from being shown; a warning never does.
     pub is_error: bool,
@@ -37,7 +37,8 @@ impl Problems {
     }
 
     fn add(&mut self, line: u32, is_error: bool, what: Text) {
-        // Warnings must not crowd out an error, which decides whether the lesson opens.
+        // Errors have a higher limit than warnings, so that an error, which keeps the lesson from opening, is never dropped for
+        // warnings.
         if self.all.len() < PROBLEMS_MAX * (1 + usize::from(is_error)) {
             self.all.push(Problem {
                 in_translation: self.in_translation,
@@ -61,7 +62,7 @@ impl Problems {
 /// Something that is wrong with a bundled lesson or a lesson folder, in English.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Flaw {
-    /// A file with a line, a key or a chapter.
+    /// Where the flaw is: a file name, followed by a line number, a key or a chapter.
     pub place: String,
     /// What is wrong, and what to do.
     pub what: String,

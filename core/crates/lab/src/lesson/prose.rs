@@ -17,7 +17,7 @@ pub(super) type Explained = [BTreeSet<&'static str>; 2];
 /// A piece of formatted text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Node {
-    /// Plain text, also where the author wrote HTML.
+    /// Plain text. Any HTML that the author wrote ends up here too, and is shown literally.
     Text(String),
     /// Code within a line.
     Code(String),
@@ -43,14 +43,14 @@ pub enum Node {
 #[allow(missing_docs, reason = "most are named as in Markdown")]
 pub enum Element {
     Paragraph,
-    /// The paragraph with the sentence to take away.
+    /// The paragraph that states the main point for the reader to remember.
     Takeaway,
     Emphasis,
     Strong,
-    /// The address is relative, or begins with `http://` or `https://`.
+    /// A link. Its address is relative, or begins with `http://` or `https://`.
     Link(String),
     Quote,
-    /// A numbered list has the number of its first item.
+    /// A list. If it is numbered, this holds the number of its first item.
     List(Option<u64>),
     Item,
     Table,
@@ -60,8 +60,9 @@ pub enum Element {
 }
 
 impl Prose {
-    /// Each text comes with the language that it is written in, which for a lesson of one language is the same twice.
-    /// Terms that are in `explained` stay plain words, and the others are added to it.
+    /// Builds the text from its English and its Chinese version, each tagged with the language that it is actually written in.
+    /// Without a translation, both have the same language. A glossary term is marked only if it is not in `explained` yet, and is
+    /// then added to that set.
     pub(super) fn new(texts: [(Lang, Vec<Node>); 2], explained: &mut Explained) -> Self {
         let has_text = texts.iter().any(|(_, nodes)| !nodes.is_empty());
         let mut sets = explained.iter_mut();
@@ -72,7 +73,7 @@ impl Prose {
         Self(has_text.then(|| texts.map(marked)))
     }
 
-    /// Is there no formatted text, so that the plain one is to be shown?
+    /// Whether there is no formatted text. The caller then shows the plain text instead.
     pub const fn is_empty(&self) -> bool {
         self.0.is_none()
     }
@@ -82,7 +83,8 @@ impl Prose {
         self.0.as_ref().map_or(&[], |both| &both[lang as usize])
     }
 
-    /// The words alone, for a screen reader and the caption of a figure. Commands to copy would drown them.
+    /// The text without formatting, for screen readers and figure captions. Code blocks are left out unless there is nothing
+    /// else.
     pub(super) fn plain(&self) -> Text {
         let words = self.words_of(|it| !matches!(it, Node::CodeBlock(_)));
         match words.is_empty() {
@@ -91,7 +93,8 @@ impl Prose {
         }
     }
 
-    /// Returns the passages that are read in full: the running text and the takeaway. Tables and commands are only looked up.
+    /// Returns the passages to which the length limits apply: the running text and the takeaway. Tables and code blocks are
+    /// exempt, because readers only look things up in them.
     #[cfg(feature = "embedded")]
     pub(super) fn passages(&self) -> Vec<Text> {
         let running = self.words_of(|it| {
@@ -143,13 +146,13 @@ pub(super) fn plain(nodes: &[Node]) -> String {
     out.split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
-/// Marks the names of servers, and each word of the glossary once.
+/// Marks all server names, and the first occurrence of each glossary term.
 fn recognise(nodes: Vec<Node>, lang: Lang, explained: &mut BTreeSet<&'static str>) -> Vec<Node> {
     let mut out = Vec::new();
     for node in nodes {
         match node {
             Node::Text(text) => split(&text, lang, explained, &mut out),
-            // A word of the glossary is a button, which cannot stand inside a link.
+            // Links are skipped, because a glossary term is rendered as a button, which HTML does not allow inside a link.
             Node::Element(kind, inner) if !matches!(kind, Element::Link(_)) => {
                 out.push(Node::Element(kind, recognise(inner, lang, explained)));
             }
@@ -184,7 +187,7 @@ fn split(text: &str, lang: Lang, explained: &mut BTreeSet<&'static str>, out: &m
     out.extend((done < text.len()).then(|| Node::Text(text[done..].to_owned())));
 }
 
-/// Is this place in the middle of a Latin word or of a path? Chinese has no such boundaries.
+/// Whether offset `at` lies inside a Latin word or a path. Chinese text has no word boundaries, so this is always false there.
 fn continues_word(text: &str, at: usize) -> bool {
     let is_part = |c: char| c.is_ascii_alphanumeric() || "/_".contains(c);
     text[..at].ends_with(is_part) && text[at..].starts_with(is_part)
@@ -202,7 +205,7 @@ fn server_at(text: &str) -> Option<&str> {
 /// The length of the longest word of the glossary with which the text begins, and its explanation.
 fn term_at(text: &str, lang: Lang) -> Option<(usize, &'static str)> {
     let is_here = |form: &&str| {
-        // `SNAP` is a message, and "snap" is not.
+        // A term in capitals matches only in capitals: `SNAP` is a message, but "snap" is an ordinary word.
         let fits = |it: &str| it == *form || it.to_ascii_lowercase() == *form;
         text.as_bytes()[0].eq_ignore_ascii_case(&form.as_bytes()[0])
             && text.get(..form.len()).is_some_and(fits)
@@ -210,7 +213,7 @@ fn term_at(text: &str, lang: Lang) -> Option<(usize, &'static str)> {
     };
     let found = TERMS.iter().flat_map(|term| {
         let forms = term.forms(lang).filter(is_here);
-        // `COMMIT` is the message, although it is also "commit" in capitals.
+        // An exact match of case wins, so that `COMMIT` gets the explanation of the message and not that of the word "commit".
         forms.map(move |form| (form.len(), text.starts_with(form), term.line[lang as usize]))
     });
     found.max().map(|(len, _, line)| (len, line))

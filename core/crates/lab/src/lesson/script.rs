@@ -1,9 +1,9 @@
-//! The script of a Markdown lesson. Each of its lines remembers where it stands in the file.
+//! The script of a Markdown lesson, in which each line is stored with its line number in the Markdown file.
 
 use super::problem::Problems;
 use zablab_script::scenario::{Program, ScriptError, parse};
 
-/// The parser stops at its first error, so each further one costs another pass.
+/// The most syntax errors that are reported. The parser stops at its first error, so each further one costs another pass.
 const ERRORS_MAX: usize = 20;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -18,7 +18,7 @@ impl Script {
         self.lines.extend((fence + 1..).zip(lines));
     }
 
-    /// Is there something to run before the first stop?
+    /// Whether the script has a command before its first `beat`.
     pub(super) fn has_commands(&self) -> bool {
         let lines = self.lines.iter().map(|(_, text)| text.trim_start());
         let mut lines = lines.take_while(|it| beat_of(it).is_none());
@@ -35,7 +35,7 @@ impl Script {
         found.or(self.lines.last()).map_or(1, |(line, _)| *line)
     }
 
-    /// The program, with the lines of the file in its positions and in its error.
+    /// Parses the script. Line numbers in the program and in an error refer to the Markdown file.
     pub(super) fn program(&self) -> Result<Program, ScriptError> {
         let mut program = parse(&self.text()).map_err(|mut error| {
             error.at.line = self.line_in_file(error.at.line);
@@ -47,7 +47,7 @@ impl Script {
         Ok(program)
     }
 
-    /// Reports every line that cannot be read, and empties it. Returns the program of the others, if they make one.
+    /// Reports each line that cannot be parsed, and blanks it. Returns the program of the remaining lines, if they are valid.
     pub(super) fn parse_leniently(&mut self, problems: &mut Problems) -> Option<Program> {
         for _ in 0..ERRORS_MAX {
             let error = match parse(&self.text()) {

@@ -88,7 +88,7 @@ impl SettingScope {
 pub(super) struct Setting {
     pub(super) line: u32,
     key: String,
-    /// What stands between the key and the colon: `b` in `name b: Colleague`.
+    /// The word between the key and the colon, such as `b` in `name b: Colleague`.
     pub(super) subject: String,
     pub(super) value: String,
 }

@@ -19,13 +19,13 @@ use super::task::rules::Allowed;
 use super::task::{Goal, Task, words};
 use crate::tools::Tool;
 
-/// More hints and goals than this do not fit on the page. Further goals are judged as part of the last one.
+/// The most hints and goals that fit on the page. Any further goals are merged into the last one.
 const HINTS_MAX: usize = 8;
 const GOALS_MAX: usize = 6;
-/// The most requests from the lesson's script that a client's menu offers if the author names none.
+/// If the author gives a client no `offer`, its menu offers at most this many of its requests from the lesson's script.
 const REQUESTS_MAX: usize = 4;
 
-/// The lines of the file at which the check reports on a task.
+/// The lines of the Markdown file at which problems with a task's goal and solution are reported.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) struct TaskLines {
     goal: u32,
@@ -33,7 +33,7 @@ pub(super) struct TaskLines {
 }
 
 impl Assembly {
-    /// A task without a goal is free play from its chapter.
+    /// Adds a task section to the lesson. A task without a goal just lets the reader experiment from its starting chapter.
     pub(super) fn add_task(&mut self, pair: Pair<Section>, is_first: bool) {
         let section = pair.0;
         if !is_first {
@@ -65,7 +65,7 @@ impl Assembly {
         }
     }
 
-    /// The value of a key that may be repeated, in both languages.
+    /// Returns the `nth` value of a task setting that may be repeated, in both languages.
     fn task_text(&self, pair: Pair<Section>, key: &str, nth: usize) -> Text {
         self.text(pair, |it| {
             let setting = it.task.as_ref().and_then(|it| it.all(key).nth(nth));
@@ -93,7 +93,8 @@ impl Assembly {
             solution: pair.0.solution.text(),
             ..Task::default()
         };
-        // A script that cannot be read has its own errors, which each line of the task would only repeat.
+        // If the script cannot be parsed, its errors are reported elsewhere. Give up here, or each line of the task would repeat
+        // them.
         let own_actions = task.read_actions(&rest).ok()?;
         task.goals = self.read_goals(pair, keys, &task)?;
         task.faults_max = read_budget(keys, &mut self.problems);
@@ -119,7 +120,8 @@ impl Assembly {
         Some(task)
     }
 
-    /// A `label` names the `goal` lines since the previous label. Each goal after the last label stands alone.
+    /// Reads the goals of a task. A `label` line merges the `goal` lines since the previous label into one goal with that name.
+    /// Each `goal` line after the last label is a goal by itself.
     fn read_goals(
         &mut self,
         pair: Pair<Section>,
@@ -238,7 +240,7 @@ fn read_offers(keys: &Settings, task: &Task, problems: &mut Problems) -> Vec<Com
     offers
 }
 
-/// A client for which nothing is offered gets the requests that it sends in the rest of the lesson.
+/// For each client to which the author gave no `offer`, offers the requests that it sends in the rest of the lesson's script.
 fn add_requests(task: &mut Task, actions: &[Action]) {
     let written = task.offers.len();
     for action in actions {
@@ -306,7 +308,8 @@ pub(super) fn check(lesson: &Lesson, problems: &mut Problems) -> bool {
     true
 }
 
-/// The solution's requests for a znode of the goal. The sandbox's own request will do for any other.
+/// Returns the solution's requests that concern a znode of the goals but are in no menu, so that a learner could not send them.
+/// For any other znode, the menu's default request is good enough.
 fn requests_without_offer(task: &Task) -> Vec<String> {
     let claims = task.goals.iter().flat_map(|it| &it.claims);
     let goals: Vec<String> = claims.map(print::claim).collect();

@@ -29,7 +29,7 @@ impl Assembly {
         self.lesson.start = self
             .chapter_in(settings, "start")
             .map(|id| format!("beat:{id}"));
-        // Only the list reads this key, but a wrong value is reported here.
+        // Only the list of lessons uses this setting. It is read here just to report an invalid value.
         settings.is_on("listed", &mut self.problems);
         self.lesson.is_bare = settings.is_on("bare", &mut self.problems);
         self.lesson.corrected = settings.get("corrected").map(|it| it.value.clone());
@@ -62,7 +62,7 @@ impl Assembly {
         }
     }
 
-    /// The lines `KEY subject: text`, by their subjects.
+    /// Returns the subject and the text of each setting of the form `KEY subject: text`.
     fn named(&self, pair: Pair<Section>, key: &str) -> Vec<(String, Text)> {
         let names = self.both(pair, |it| {
             let all = it.settings.all(key);
@@ -96,7 +96,7 @@ impl Assembly {
             None => {}
         }
         for (id, name) in self.named(pair, "name") {
-            // A backup policy makes up the names of its backups, so the script need not contain them.
+            // Any other name is taken to be a backup. It need not occur in the script, because a backup policy generates names.
             let list = match &*id {
                 id if id.starts_with('/') => &mut self.guide.znodes,
                 id if clients.contains(id) => &mut self.guide.people,

@@ -21,7 +21,7 @@ pub(super) fn language(outline: &Outline, problems: &mut Problems) -> Lang {
     let words: String = sections
         .map(|it| it.heading.clone() + &plain(&it.prose))
         .collect();
-    // A Chinese text keeps many English terms, and its own words are short.
+    // One Chinese character in six is enough, because Chinese lessons contain many English terms and Chinese words are short.
     match words.chars().filter(|it| is_chinese(*it)).count() * 6 > words.chars().count() {
         true => Lang::Zh,
         false => Lang::En,

@@ -1,4 +1,4 @@
-//! Whether the run plays, how fast, and the plan of when its next steps are shown.
+//! The state of playback: whether it is running, its speed, and the plan (schedule) of when the next steps are shown.
 
 use zablab_view::Frame;
 
@@ -11,7 +11,7 @@ use crate::unit::Unit;
 pub(crate) struct Clock {
     is_playing: bool,
     speed: Speed,
-    /// The size of one step, if the reader has chosen it.
+    /// The unit by which the step buttons move, if the reader has chosen one.
     unit: Option<Unit>,
     /// The plan is kept during a pause, so that messages stay where they were last seen. A view with a stage needs no plan.
     plan: Option<Playback>,
@@ -45,7 +45,8 @@ impl Clock {
         self.speed = speed;
     }
 
-    /// The reader's choice, or else chapters in a lesson and messages in any other run.
+    /// Returns the unit of stepping that the reader has chosen. The default is chapters in a lesson, and messages in any other
+    /// run.
     pub(crate) fn unit(&self, run: &Run) -> Unit {
         self.unit.unwrap_or(match run.lesson() {
             Some(_) => Unit::Beat,
@@ -61,7 +62,7 @@ impl Clock {
         self.tour_end
     }
 
-    /// Returns the step at which the tour would have ended.
+    /// Ends the current tour (playback up to a given step), and returns the step at which it would have stopped.
     pub(crate) const fn end_tour(&mut self) -> Option<u64> {
         self.tour_end.take()
     }
@@ -74,7 +75,7 @@ impl Clock {
         self.plan = None;
     }
 
-    /// Plays on from the moment shown, with no end.
+    /// Starts playback from the current step, without a step at which to stop.
     pub(crate) fn play(&mut self, run: &mut Run, frame: &Frame) {
         if self.plan.is_none() {
             self.replan(run, frame);
@@ -91,8 +92,8 @@ impl Clock {
         (self.is_playing, self.tour_end) = (true, Some(end));
     }
 
-    /// Makes a new plan from the current step. Messages in flight keep their place from the old plan, or else take it from
-    /// simulated time.
+    /// Makes a new playback schedule from the current step. A message in flight keeps its position from the old schedule. If it
+    /// has none, its position is computed from simulated time.
     pub(crate) fn replan(&mut self, run: &mut Run, frame: &Frame) {
         let (at, old) = (run.at(), self.plan.take());
         let moment = run.branch_mut().timeline.seek(at);
@@ -119,13 +120,14 @@ impl Clock {
         self.plan.iter_mut().for_each(Playback::shown);
     }
 
-    /// Presentation time per wall time, in thousandths. A long tour goes faster than the speed that is set.
+    /// Presentation time per wall time, in thousandths. It exceeds the selected speed when a long tour to a chapter is sped up.
     pub(crate) fn pace(&self) -> u64 {
         let haste = self.plan.as_ref().map_or(1_000, Playback::haste);
         self.speed.per_mille() * haste / 1_000
     }
 
-    /// The wall time until something else is shown. `move_us` is the stage's own wait, which takes precedence.
+    /// The wall time until what is shown next changes. `move_us` is the remaining time of the stage's current move, which takes
+    /// precedence over the schedule of steps.
     pub(crate) fn wait_us(&self, move_us: Option<u64>) -> Option<u64> {
         let step_us = self.plan.as_ref().map(|it| it.wait_us().unwrap_or(0));
         let wait_us = move_us.or(step_us).filter(|_| self.is_playing)?;

@@ -1,12 +1,8 @@
 //! The positions of messages in flight during playback.
 //!
-//! A message moves linearly in presentation time:
+//! A message moves at constant speed in presentation time, from the step that sent it to the step in which it arrives. Until its
+//! arrival is planned, the flight is assumed to take 600 ms.
 //!
-//! ```text
-//!   place  1 ┤          ╭──── the step in which it arrives (planned, or assumed after 600 ms)
-//!            │      ╭───╯
-//!          0 ┼──────╯ the step that sent it
-//! ```
 //! If the plan changes the arrival time of a message that is already in flight, the message continues from where it is at a
 //! different speed. The front end therefore has to query positions only when the plan changes.
 //!
@@ -22,7 +18,7 @@ use super::FLIGHT_US;
 /// The progress of a message that travels at constant speed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Flight {
-    /// The time since it left, at most `whole_us`.
+    /// The time since the message left, at most `whole_us`.
     pub gone_us: u64,
     /// The duration of the whole flight, at least one microsecond.
     pub whole_us: u64,
@@ -90,7 +86,7 @@ struct Line {
     ends_us: Option<u64>,
 }
 
-/// The lines of all messages, by their ids.
+/// The paths of all messages in flight, by message id.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Flights {
     lines: BTreeMap<u64, Line>,

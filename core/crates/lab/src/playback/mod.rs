@@ -50,7 +50,7 @@ const GROUP_US: u64 = 600_000;
 const BACKGROUND_US: u64 = 20_000;
 /// The transfer time of one piece of a backup.
 const PIECE_US: u64 = 300_000;
-/// The longest that a tour to a chapter may take.
+/// The longest time that a tour (playback up to a chapter) may take. A longer one is sped up.
 const TOUR_US: u64 = 3_600_000;
 /// The delay before a user's command is shown.
 const COMMAND_US: u64 = 300_000;
@@ -79,8 +79,8 @@ pub struct Playback {
 }
 
 impl Playback {
-    /// Starts playback at the given world. `seen` returns the progress of each message in flight, in thousandths, so that none
-    /// of them jumps.
+    /// Starts playback from the given world. `seen` returns how far each message in flight has already been drawn, in
+    /// thousandths, so that it continues from there without a jump.
     fn start(world: &World, frame: &Frame, seen: impl Fn(Journey) -> u32) -> Self {
         // The clock starts above zero, so that messages in flight can have left in the past.
         let now_us = FLIGHT_US;
@@ -120,8 +120,8 @@ impl Playback {
         }
     }
 
-    /// Turns this into a tour to step `end`. Elections and background traffic pass quickly, the rest keeps its timing, and the
-    /// whole is sped up to take at most [`TOUR_US`].
+    /// Turns this playback into a tour, which stops at step `end`. Elections and background traffic pass quickly, and other steps
+    /// keep their timing. If necessary, the whole tour is then sped up to take at most [`TOUR_US`].
     fn tour(&mut self, end: u64, recording: &Recording) {
         self.tour = Some(1_000);
         let mut whole = self.clone();
@@ -159,8 +159,8 @@ impl Playback {
         }
     }
 
-    /// Confirms that the next step has been shown. Until then the step stays planned and its message waits at the destination,
-    /// because an open question may delay it.
+    /// Confirms that the next step has been shown. The caller may delay that, for example for an unanswered question. Until then,
+    /// the step stays planned and its message waits at the destination.
     pub fn shown(&mut self) {
         self.plan.pop_front();
         self.flights.pass(self.now_us);
@@ -226,7 +226,7 @@ impl Playback {
         self.last_at = step.at;
     }
 
-    /// Animates a transfer that the engine completes within one step.
+    /// Animates a backup transfer that the engine completes within one step.
     fn carry_at_once(&mut self, step: &Step, at_us: u64) {
         let id = backup_transfers::id(step.id.0);
         self.rests_us = at_us + FLIGHT_US;
@@ -310,11 +310,12 @@ pub enum Pass {
     Waiting,
     /// The next step is due, and `left_us` of the time is left over.
     Show { left_us: u64 },
-    /// Nothing will ever happen again by itself.
+    /// No further step will happen unless the user acts.
     Nothing,
 }
 
-/// Makes the next step of a world by following a recording. Past its end, the world runs on by itself.
+/// Simulates the next step of a world, performing the recording's commands where they are due. After the last command, the world
+/// just processes its own events.
 fn next_step(world: &mut World, recording: &Recording) -> Option<Step> {
     let next = recording.commands_before(world.steps());
     match recording.commands.get(next) {

@@ -6,7 +6,7 @@ use crate::unit::Direction;
 pub enum Speed {
     Quarter,
     Half,
-    /// A message flies for 600 ms.
+    /// The default speed, at which a message is in flight for 600 ms.
     #[default]
     Normal,
     Double,
@@ -34,7 +34,7 @@ impl Speed {
         }
     }
 
-    /// `0.25×` to `4×`.
+    /// The label of the speed, from `0.25×` to `4×`.
     pub const fn label(self) -> &'static str {
         match self {
             Self::Quarter => "0.25×",

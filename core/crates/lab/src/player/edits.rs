@@ -1,4 +1,4 @@
-//! Edits of the run: a command at the head extends the branch, and one in the past starts a new branch.
+//! Edits of the run: a command at the end of a branch extends that branch, and a command at an earlier step starts a new one.
 
 use zablab_sim::world::{Command, Step};
 use zablab_store::base::Text;
@@ -11,7 +11,7 @@ use crate::notice::NoticeKind;
 use crate::run::BranchState;
 
 impl Player {
-    /// Carries commands out at the moment shown, as one edit. A refusal becomes the notice.
+    /// Performs commands at the current step, as one undoable edit. If they are refused, a notice says why.
     pub(crate) fn perform(&mut self, commands: Vec<Command>) {
         if let Err((kind, why)) = self.try_perform(commands, true) {
             self.status.say(kind, why);
@@ -29,7 +29,8 @@ impl Player {
             .unwrap_or_default()
     }
 
-    /// Carries out all commands or none. Without `edit` they are undone together with the previous edit.
+    /// Performs either all commands or none. If `edit` is false, they get no undo entry of their own, and are undone together
+    /// with the previous edit.
     pub(crate) fn try_perform(
         &mut self,
         commands: Vec<Command>,
@@ -37,7 +38,7 @@ impl Player {
     ) -> Result<(), (NoticeKind, Text)> {
         let now = self.run.branch();
         let at_head = self.run.is_at_head() && now.rest.is_none();
-        // Steps that were only simulated ahead are replaced, so that they cause no new branch.
+        // Steps that were only simulated ahead, to find the next place to stop, may be overwritten without starting a new branch.
         let foreseen = now.foreseen.is_some_and(|from| self.run.at() >= from);
         let extends = at_head || foreseen;
         if !extends {
@@ -76,8 +77,8 @@ impl Player {
         Ok(())
     }
 
-    /// Adds a branch that was made elsewhere, and shows it at step `shown`. `message` makes the notice from the new branch
-    /// and the name of the old one.
+    /// Adds a finished branch, such as a what-if branch, and shows it at step `shown`. `message` builds the notice from the new
+    /// branch and the name of the previous one.
     pub(crate) fn adopt(
         &mut self,
         mut branch: BranchState,
@@ -106,7 +107,7 @@ impl Player {
         );
     }
 
-    /// Messages that are still in flight stay where they were seen.
+    /// Shows the given step after an edit. Messages that are still in flight keep their positions on screen.
     fn show_after_edit(&mut self, steps: u64) {
         if !self.clock.has_plan() {
             return self.jump(steps);

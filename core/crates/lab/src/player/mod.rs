@@ -1,7 +1,7 @@
-//! The shared core of the features: a run, the moment of it that is shown, and the state of playback.
+//! The shared core of the features: a run, the position in it that is shown, and the state of playback.
 //!
-//! A feature that only reads takes `&Run`. One that moves or edits the run takes `&mut Player`, which keeps the frame, the
-//! stage and the run beside it in step. The player knows nothing of actions, jobs, consoles or panels.
+//! A feature that only reads takes `&Run`. A feature that seeks in the run or edits it takes `&mut Player`, which keeps the
+//! frame, the stage and any side-by-side run up to date. The player does not depend on actions, jobs, consoles or panels.
 
 mod edits;
 mod stage;
@@ -36,12 +36,12 @@ pub(crate) struct Player {
     pub(crate) breakpoints: Breakpoints,
     pub(crate) status: Status,
     staging: Option<Staging>,
-    /// A view other than the story shows the stage.
+    /// Whether the stage (the animated picture) is wanted outside the story view, which always has one.
     wants_stage: bool,
 }
 
 impl Player {
-    /// Shows a branch at its start.
+    /// Creates a player that shows the start of a branch.
     pub(crate) fn new(main: BranchState) -> Self {
         let mut player = Self {
             run: Run::new(main),
@@ -70,7 +70,7 @@ impl Player {
             .follow(&self.run, Instant(self.screen.frame().now_us));
     }
 
-    /// Goes to a step, at most to the end of the branch. Playback goes on from there, unless the stage is shown.
+    /// Goes to a step, at most to the end of the branch. Running playback continues from there, but pauses if the stage is shown.
     pub(crate) fn jump(&mut self, steps: u64) {
         self.clock.forget_plan();
         self.show(steps.min(self.run.branch().timeline.len()));
@@ -87,7 +87,8 @@ impl Player {
         self.jump(steps);
     }
 
-    /// Makes the branch at least `steps` long. False if nothing more can happen, or an open question comes first.
+    /// Simulates until the branch has at least `steps` steps. Returns false if it cannot: no event is left, the step limit is
+    /// reached, or an unanswered question comes first.
     pub(crate) fn grow_to(&mut self, steps: u64) -> bool {
         if self.run.branch().rest.is_some() {
             return self.run.branch().timeline.len() >= steps;
@@ -130,7 +131,7 @@ impl Player {
         None
     }
 
-    /// Printing the script is too slow for every step, so it waits until playback pauses.
+    /// Updates the text of the run's script. That is too slow to do at every step, so it is skipped during playback.
     pub(crate) fn update_script(&mut self) {
         if !self.clock.is_playing() {
             self.screen.update_script(&self.run);
@@ -143,7 +144,8 @@ impl Player {
         self.read_lesson(before.as_ref(), library);
     }
 
-    /// Loads the run's lesson into the reader. The answers are kept if the lesson is the same as `before`.
+    /// Loads the texts and questions of the run's lesson into [`Reader`]. The answers are kept if the lesson is the same as
+    /// `before`.
     pub(crate) fn read_lesson(&mut self, before: Option<&Arc<Lesson>>, library: &Library) {
         let lesson = self.run.lesson().map(Arc::as_ref);
         if before.map(Arc::as_ref) != lesson {
@@ -155,7 +157,7 @@ impl Player {
         self.beside.read_lesson(lesson);
     }
 
-    /// Cuts the lesson's branch at its first open question, or makes it whole again.
+    /// Truncates the lesson's branch at its first unanswered question, or restores the whole branch if there is none.
     pub(crate) fn cut_at_question(&mut self) {
         if let Some(main) = self.reader.visible_branch(&self.run) {
             self.run.swap_branch(0, main);

@@ -1,4 +1,4 @@
-//! Keeps the stage in step with the run and with the reader's answers.
+//! Keeps the stage (the animated picture) consistent with the position in the run and with the reader's answers.
 
 use zablab_store::base::{ServerId, Text};
 use zablab_view::guarantee;
@@ -10,7 +10,7 @@ use crate::reader::{Given, ReaderPlace};
 use crate::staging::{StageInput, Staging};
 
 impl Player {
-    /// None in a view without a stage.
+    /// The state of the stage, or `None` in a view without one.
     pub(crate) const fn staging(&self) -> Option<&Staging> {
         self.staging.as_ref()
     }
@@ -19,7 +19,7 @@ impl Player {
         self.staging.as_mut()
     }
 
-    /// The stage, unless the run has jumped away from it.
+    /// The state of the stage, or `None` if it is out of date because the run has jumped to another step.
     pub(crate) fn current_staging(&self) -> Option<&Staging> {
         self.staging().filter(|it| !it.is_stale())
     }
@@ -28,7 +28,7 @@ impl Player {
         self.staging = None;
     }
 
-    /// Says whether a view other than the story shows the stage. True if that changes what is shown.
+    /// Sets whether the stage is shown outside the story view. Returns true if that changes what is shown.
     pub(crate) const fn want_stage(&mut self, wanted: bool) -> bool {
         std::mem::replace(&mut self.wants_stage, wanted) != wanted && !self.reader.is_story()
     }
@@ -43,7 +43,7 @@ impl Player {
             .map_or(Position::after(self.run.at()), Staging::position)
     }
 
-    /// The step up to which the moves play on, also while they are paused.
+    /// The step at which the stage's current playback will end. It is also set while that playback is paused.
     pub(crate) fn end_of_way(&self) -> Option<u64> {
         self.current_staging()?.end_of_way()
     }
@@ -60,7 +60,7 @@ impl Player {
         }
     }
 
-    /// Can the things on the stage be pressed? In a lesson the author's buttons take their place.
+    /// Whether the reader can click the objects on the stage. Some lessons offer the author's buttons instead.
     pub(crate) fn is_interactive(&self) -> bool {
         let (run, reader) = (&self.run, &self.reader);
         let has_buttons = reader
@@ -81,7 +81,8 @@ impl Player {
         }
     }
 
-    /// Prepares the moves from a position to step `end`. Returns the first and the last, or `None` if there are none.
+    /// Prepares the stage's moves from a position to step `end`. Returns the indices of the first and the last move, or `None` if
+    /// there are none.
     pub(crate) fn stage_way(&mut self, from: Position, end: u64) -> Option<(usize, usize)> {
         self.stage_at(from);
         let mut staging = self.staging.take()?;
@@ -98,7 +99,8 @@ impl Player {
         }
     }
 
-    /// Brings the stage to the moment that the run shows, after anything that may have changed either.
+    /// Brings the stage up to date with the run's position. It must be called after anything that may have changed either of
+    /// them.
     pub(crate) fn update_stage(&mut self) {
         if !self.needs_stage() {
             return self.forget_stage();
@@ -132,7 +134,7 @@ impl Player {
         let (run, reader, at) = (&self.run, &self.reader, self.position());
         let chapters = run.branch().timeline.recording().beats.iter();
         let mut ahead = chapters.filter(|it| run.shown() == 0 && Position::after(it.at_step) >= at);
-        // The answer to a question must not be shown on the way to it either.
+        // The next chapter's question counts too, so that the moves which lead to it do not reveal the answer.
         let open = ahead.next().and_then(|it| reader.open_question(&it.name));
         let explained = self
             .place()

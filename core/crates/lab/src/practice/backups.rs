@@ -1,4 +1,4 @@
-//! Which backups restore this moment? The vault holds full and incremental backups, and one of them may be lost.
+//! The practice question "Which backups restore this moment?". There are full and incremental backups, and one may be lost.
 
 use super::trial::{CaseRun, Ensemble, ScriptBuilder, ids};
 use super::{Answer, CaseQuestion, listed};
@@ -31,7 +31,7 @@ const SETS_OF_THREE: [Set; 5] = [
 ];
 const SETS_OF_FOUR: [Set; 5] = [&["B1"], &["B3"], &["B4"], &["B1", "B2"], &["B3", "B4"]];
 
-/// The client's session and the `create` come first, so the write that sets `/x` to n has this zxid.
+/// The zxid of the write that sets `/x` to `value`. It is offset by one, because the client's session is the first transaction.
 const fn zxid_of(value: u64) -> Zxid {
     Zxid::new(Epoch(1), value as u32 + 1)
 }
@@ -45,7 +45,7 @@ pub(super) fn question(level: u8, dice: &mut Dice) -> CaseQuestion {
     let loses_one = level == 3 && dice.chance(2, 5);
     let (mut setup, moments) = setup(backups, dice);
     let value = *dice.pick(match level {
-        // In a fork, B2 and B3 would serve equally well for a moment that both hold.
+        // If B2 and B3 have the same parent, ask for a write that only B3 has. Otherwise two answers would be right.
         3 if backups == FORK && !loses_one => &moments[2..3],
         3 => &moments[1..3],
         _ => &moments[..],
@@ -119,7 +119,7 @@ pub(super) fn question(level: u8, dice: &mut Dice) -> CaseQuestion {
     }
 }
 
-/// The script, and some values that `/x` has had: one in each backup, and then those that are in none.
+/// Returns the script, and values of `/x` to ask about: first one that each backup can restore, then those that none can.
 fn setup(backups: &[Backup], dice: &mut Dice) -> (ScriptBuilder, Vec<u64>) {
     let mut script = Ensemble::new(dice, 3, "").script;
     script.line("a create /x \"1\"");
@@ -157,7 +157,7 @@ fn setup(backups: &[Backup], dice: &mut Dice) -> (ScriptBuilder, Vec<u64>) {
     (script, [inside, outside].concat())
 }
 
-/// Lets the vault rehearse a restore that may use only these backups.
+/// Checks, without performing it, whether a restore to `moment` would succeed with only these backups.
 fn try_restore(world: &World, set: &[&str], moment: Zxid) -> Result<(), Text> {
     let name = set[set.len() - 1];
     if let Some(lost) = set.iter().find(|it| world.vault().get(it).is_none()) {

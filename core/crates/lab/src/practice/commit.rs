@@ -1,4 +1,4 @@
-//! May the leader commit? A proposal is on some disks, and their ACKs are on the way.
+//! The practice question "May the leader commit?". A proposal is on some disks, and their ACKs are in flight.
 
 use super::trial::{CaseRun, Ensemble, ScriptBuilder, ids};
 use super::{Answer, CaseQuestion, explained, listed, some_of, without};
@@ -52,7 +52,7 @@ pub(super) fn question(level: u8, dice: &mut Dice) -> CaseQuestion {
         outcome: wait.to_owned(),
         group: Group::Commit,
         show: "/x".to_owned(),
-        // The leader's count says how many ACKs are needed, which only the first level gives away.
+        // The leader's ACK counter shows how many ACKs are needed, so it is hidden above the first level.
         hides_counts: level > 1,
         situation: text!(
             "{leader} has proposed {write}. Any ACK that is on its way arrives now, and nothing else happens.",
@@ -67,7 +67,7 @@ pub(super) fn question(level: u8, dice: &mut Dice) -> CaseQuestion {
     }
 }
 
-/// The script, and the leader.
+/// Returns the script that sets up the situation, and the leader.
 fn setup(level: u8, dice: &mut Dice) -> (ScriptBuilder, ServerId) {
     let (count, observers) = *match level {
         1 => dice.pick(&[(3, 0), (5, 0)]),
@@ -91,7 +91,7 @@ fn setup(level: u8, dice: &mut Dice) -> (ScriptBuilder, ServerId) {
         let fault = match level {
             _ if server == leader => slow,
             1 => *dice.pick(&[slow, "crash # power", &cut]),
-            // A picture without counts has no links either, so a cut could not be seen.
+            // Above the first level, the picture hides the links along with the counters, so a cut link would be invisible.
             _ => *dice.pick(&[slow, slow, "crash # power"]),
         };
         script.each(fault, &[server]);

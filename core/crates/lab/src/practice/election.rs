@@ -1,4 +1,4 @@
-//! Who wins this election? Servers stop with different logs, and some of them start again together.
+//! The practice question "Who wins this election?". Servers stop with different logs, and some of them restart together.
 
 use super::trial::{CaseRun, Ensemble, ScriptBuilder};
 use super::{Answer, CaseQuestion, explained, listed, some_of, without};
@@ -70,7 +70,7 @@ pub(super) fn question(level: u8, dice: &mut Dice) -> CaseQuestion {
     }
 }
 
-/// The script, and the servers that it starts in its last lines.
+/// Returns the script that sets up the situation, and the servers that its last lines restart.
 fn setup(level: u8, dice: &mut Dice) -> (ScriptBuilder, Vec<ServerId>) {
     let count = match level {
         1 => 3,
@@ -86,7 +86,7 @@ fn setup(level: u8, dice: &mut Dice) -> (ScriptBuilder, Vec<ServerId>) {
     let has_second_epoch = level == 3 && dice.chance(3, 4);
     let mut running = voters.clone();
     for path in ["/a", "/b", "/c"] {
-        // With a second epoch, the old leader gets the longest log, which then loses.
+        // If a second epoch follows, the old leader alone logs the last write. It then has the longest log but an older epoch.
         let all_stop = has_second_epoch && path == "/c";
         let mut stopping = without(&running, &[leader]);
         stopping.retain(|_| all_stop || dice.chance(2, 5));
@@ -107,7 +107,7 @@ fn setup(level: u8, dice: &mut Dice) -> (ScriptBuilder, Vec<ServerId>) {
         true => half,
         false => dice.between(half + 1, half + 2),
     };
-    // The old leader has the longest log. Within one epoch it would win too often if it always came back.
+    // The old leader has the longest log. Without a second epoch it would always win, so it is often not restarted.
     let starting = match (has_second_epoch, dice.chance(1, 2)) {
         (true, true) => {
             let absent = some_of(dice, &followers, u64::from(count) - size);
@@ -120,7 +120,8 @@ fn setup(level: u8, dice: &mut Dice) -> (ScriptBuilder, Vec<ServerId>) {
     (script, starting)
 }
 
-/// Why the winner beats the chosen server, or, if it was chosen itself, the rival that looks strongest.
+/// Explains why the winner beats the server that the learner chose. If the learner chose the winner, the comparison is with the
+/// rival that has the highest zxid.
 fn comparison(trial: &CaseRun, winner: ServerId, rivals: &[ServerId], chosen: ServerId) -> Text {
     let votes = rivals.iter().map(|it| trial.first_vote(*it));
     let strongest = votes.max_by_key(|it| (it.zxid, it.leader));

@@ -1,8 +1,8 @@
-//! The kinds of practice questions, and the words that all cases of one share.
+//! The kinds of practice questions, and the texts that all generated questions (cases) of one kind share.
 
 use zablab_store::base::Text;
 
-/// What a case asks. The numbers select the random streams, so they must never change.
+/// The subject of a practice question. The discriminants select the random streams, so they must never change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Kind {
     /// Who wins this election?
@@ -20,7 +20,7 @@ pub enum Kind {
 }
 
 impl Kind {
-    /// In the order in which the page offers them.
+    /// All kinds, in the order in which the page offers them.
     pub const ALL: [Self; 6] = [
         Self::Election,
         Self::Commit,
@@ -30,7 +30,7 @@ impl Kind {
         Self::Backups,
     ];
 
-    /// Its word in links and in homework.
+    /// The name of the kind in links and in homework.
     pub const fn name(self) -> &'static str {
         match self {
             Self::Election => "election",
@@ -47,7 +47,7 @@ impl Kind {
         Self::ALL.into_iter().find(|it| it.name() == name)
     }
 
-    /// Its question in general words.
+    /// The question in general form, without the details of a particular case.
     pub fn title(self) -> Text {
         match self {
             Self::Election => text!("Who wins this election?", "这次选举谁当选？"),
@@ -62,7 +62,7 @@ impl Kind {
         }
     }
 
-    /// Where to look, without the answer.
+    /// A hint on what to look at, which does not reveal the answer.
     pub fn hint(self) -> Text {
         match self {
             Self::Election => text!(
@@ -92,7 +92,7 @@ impl Kind {
         }
     }
 
-    /// The id of the bundled lesson that teaches it.
+    /// The id of the bundled lesson that teaches this subject.
     pub const fn lesson_id(self) -> &'static str {
         match self {
             Self::Election => "election",

@@ -1,4 +1,4 @@
-//! A case written out as a lesson file and its translation.
+//! Writes a generated practice question as a Markdown lesson and its translation.
 
 use super::{Answer, CaseQuestion, Kind};
 use crate::lesson::{LessonFiles, escaped};
@@ -12,7 +12,7 @@ pub(super) fn files(kind: Kind, question: &CaseQuestion) -> LessonFiles {
 }
 
 fn file(kind: Kind, question: &CaseQuestion, lang: Lang) -> String {
-    // A translation holds only words.
+    // Scripts and claims go only into the English file, because a translation holds only text.
     let in_original = |text: String| match lang {
         Lang::En => text,
         Lang::Zh => String::new(),

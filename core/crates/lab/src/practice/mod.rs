@@ -30,10 +30,11 @@ pub use streak::Streak;
 use zablab_store::base::rng::Subject;
 use zablab_store::base::{Dice, ServerId, Text};
 
-/// Levels go from 1 to this.
+/// The number of difficulty levels, which count from 1.
 pub const LEVELS: u8 = 3;
 
-/// One question with its situation and its answers. It is displayed as its name, such as `election-2-4711`.
+/// One generated practice question, with its situation and answers. `Display` prints its kind, level and seed, as in
+/// `election-2-4711`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Case {
     kind: Kind,
@@ -49,11 +50,11 @@ pub struct Answer {
     pub text: Text,
     /// What the learner reads after choosing it.
     pub why: Text,
-    /// Whether it is what the engine did.
+    /// Whether this answer is what happened in the simulation.
     pub is_right: bool,
-    /// The server to press on the stage, if the answer is one.
+    /// If the answer is a server, that server, so that the learner can click it on the stage.
     pub server: Option<ServerId>,
-    /// Facts of the script language. They all hold in the end only if this answer is right.
+    /// Claims of the script language that all hold at the end of the run only if this answer is right.
     facts: Vec<String>,
 }
 
@@ -62,7 +63,7 @@ struct CaseQuestion {
     /// The script up to the question, and from there to the moment that answers it.
     setup: String,
     outcome: String,
-    /// It decides which parts of the protocol the stage shows message by message.
+    /// The lesson group, which decides which parts of the protocol the stage shows message by message.
     group: Group,
     /// What the picture highlights, as a lesson's `show` names it.
     show: String,
@@ -74,7 +75,7 @@ struct CaseQuestion {
 }
 
 impl Case {
-    /// Plays the case once. A level outside of 1 to [`LEVELS`] counts as the nearest one inside.
+    /// Generates a case and simulates it once to find the right answer. `level` is clamped to the range from 1 to [`LEVELS`].
     pub fn new(kind: Kind, level: u8, seed: u32) -> Self {
         let level = level.clamp(1, LEVELS);
         let stream = (kind as u64) << 8 | u64::from(level);
@@ -95,7 +96,7 @@ impl Case {
         }
     }
 
-    /// Returns a different case of the same kind. At the first level, another seed alone may give the same case again.
+    /// Returns a different case of the same kind. It tries further seeds as needed, because two seeds may give the same case.
     #[must_use]
     pub fn next(&self, level: u8, seed: u32) -> Self {
         (0..)
@@ -109,7 +110,7 @@ impl Case {
         self.kind
     }
 
-    /// From 1 to [`LEVELS`].
+    /// The difficulty, from 1 to [`LEVELS`].
     pub const fn level(&self) -> u8 {
         self.level
     }
@@ -129,7 +130,7 @@ impl Case {
         &self.question.summary
     }
 
-    /// In the order in which its lesson offers them. Exactly one is right.
+    /// The answers, in the order in which they are offered. Exactly one is right.
     pub fn answers(&self) -> &[Answer] {
         &self.question.answers
     }
@@ -140,7 +141,7 @@ impl Case {
         right.expect("the answers cover every outcome")
     }
 
-    /// The case in both languages. It asks at its first chapter, `question`, and explains at its second, `answer`.
+    /// The case as a lesson in both languages. Its first chapter, `question`, asks, and its second, `answer`, shows the outcome.
     pub fn lesson(&self) -> Lesson {
         let read = Lesson::read(markdown::files(self.kind, &self.question));
         read.expect("generated lessons are tested")
@@ -174,7 +175,7 @@ impl FromStr for Case {
 }
 
 impl Answer {
-    /// An answer that the run has yet to judge and to explain.
+    /// Creates an answer without a verdict or an explanation. Both are filled in after the simulation.
     fn new(text: Text, facts: impl IntoIterator<Item = String>) -> Self {
         Self {
             text,
@@ -186,7 +187,7 @@ impl Answer {
     }
 }
 
-/// The answers, with one reason for all of them.
+/// Gives all answers the same explanation, made of these sentences.
 fn explained(mut answers: Vec<Answer>, sentences: impl IntoIterator<Item = Text>) -> Vec<Answer> {
     let why = Text::joined(sentences, " ", "");
     for answer in &mut answers {

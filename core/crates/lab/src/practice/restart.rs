@@ -1,4 +1,4 @@
-//! What does this server hold after a restart? Its writes are in a snapshot, in its log, or not yet on its disk.
+//! The practice question "What is left after a restart?". A server's writes are in a snapshot, in its log, or not yet on disk.
 
 use super::trial::{CaseRun, Ensemble, ScriptBuilder};
 use super::{Answer, CaseQuestion, explained};
@@ -16,7 +16,8 @@ enum Damage {
     Record,
 }
 
-/// How many of the writes are in the snapshot, committed, and on disk. The server has written all of them.
+/// The situation of one case: how many of the server's writes are in its snapshot, committed, and on disk, and how it fails. The
+/// server has appended every write to its log, but may not have fsynced the last ones.
 struct RestartPlan {
     in_snapshot: usize,
     committed: usize,
@@ -25,7 +26,7 @@ struct RestartPlan {
     damage: Option<Damage>,
 }
 
-/// The client's session is the first transaction, so the n-th write is the one after it.
+/// The zxid of the n-th write. It is offset by one, because the client's session is the first transaction.
 const fn zxid_of(writes: usize) -> Zxid {
     Zxid::new(Epoch(1), writes as u32 + 1)
 }
@@ -57,7 +58,7 @@ pub(super) fn question(level: u8, dice: &mut Dice) -> CaseQuestion {
     outcome.each("restart #", &[server]);
     // No message of another server arrives within this time.
     trial.judge(&outcome, "run 1ms", &mut answers);
-    // The picture stops when the recovery ends, before the server looks for a leader.
+    // End the lesson's script as soon as the recovery is done, before the server looks for a leader.
     let right = answers.iter().filter(|it| it.is_right);
     right.for_each(|it| outcome.line(format!("until {}", it.facts[0])));
 
@@ -108,7 +109,7 @@ fn plan(level: u8, dice: &mut Dice) -> RestartPlan {
         3 => *dice.pick(&[None, Some(Damage::Snapshot), Some(Damage::Record)]),
         _ => None,
     };
-    // A damaged record needs one after it, or it could pass for the torn end of the log.
+    // A damaged record must be followed by another one, or recovery could take it for a torn write at the end of the log.
     let after_snapshot = if damage == Some(Damage::Record) { 2 } else { 0 };
     let loses_power = level == 1 || dice.chance(3, 4);
     let most = PATHS.len() as u64 - u64::from(!loses_power);
@@ -135,7 +136,7 @@ fn setup(plan: &RestartPlan, dice: &mut Dice) -> (ScriptBuilder, ServerId) {
         leader,
         followers,
     } = Ensemble::new(dice, 3, "");
-    // Only a leader that is cut off logs writes that stay uncommitted.
+    // A write that is on disk but uncommitted requires the server to be a leader that is cut off from its followers.
     let is_cut_off = plan.committed < plan.on_disk;
     let server = match is_cut_off {
         true => leader,

@@ -1,6 +1,6 @@
-//! The words with which people look for practice in the list of lessons.
+//! The search words for which the list of lessons suggests the practice questions.
 
-/// English words count from their fourth letter on, so that they are found while they are typed.
+/// Any prefix of at least four letters of these words matches too, so that results appear while the user is typing.
 const ENGLISH: [&str; 7] = [
     "practice",
     "practise",

@@ -1,4 +1,4 @@
-//! Right answers in a row, and the level that they earn.
+//! Counts a learner's consecutive right answers, which raise the difficulty level.
 
 use super::LEVELS;
 

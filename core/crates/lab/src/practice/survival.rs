@@ -1,4 +1,5 @@
-//! Does this write survive? It has reached some servers when the leader stops, and only some servers elect the next one.
+//! The practice question "Does this write survive?". The write has reached some servers when all of them stop, and only some
+//! restart to elect the next leader.
 
 use super::trial::{CaseRun, Ensemble, ScriptBuilder, ids};
 use super::{Answer, CaseQuestion, explained, listed, some_of, without};
@@ -7,12 +8,12 @@ use zablab_store::base::{Dice, ServerId, Text};
 
 const SLOW: &str = "disk # slow=100x";
 
-/// Who has the write, and what happens next.
+/// Which servers have the write, how they stop, and which of them restart.
 struct SurvivalPlan {
     on_disk: Vec<ServerId>,
-    /// These have written it and wait for a slow fsync.
+    /// The servers that have appended the write to their logs and are waiting for a slow fsync.
     unforced: Vec<ServerId>,
-    /// Only the processes of these end. The others lose power.
+    /// The servers whose process is killed, which keeps data that was not fsynced. All other servers lose power.
     killed: Vec<ServerId>,
     returning: Vec<ServerId>,
 }
@@ -98,7 +99,8 @@ fn plan(level: u8, dice: &mut Dice, ensemble: &Ensemble) -> SurvivalPlan {
         killed: Vec::new(),
         returning,
     };
-    // The servers that stay down decide nothing, so they get the write at random. One of the others decides.
+    // Servers that stay down cannot affect the answer, so they get the write at random. The answer depends on whether one of the
+    // restarting servers, `key`, keeps it.
     let absent = without(&ensemble.voters, &plan.returning);
     let surely = *dice.pick(&absent);
     for &server in &ensemble.voters {

@@ -1,4 +1,4 @@
-//! DIFF, TRUNC or SNAP? A server comes back with too little in its log, or with too much.
+//! The practice question "DIFF, TRUNC or SNAP?". A server rejoins with too few entries in its log, or with too many.
 
 use super::trial::{CaseRun, Ensemble, ScriptBuilder};
 use super::{Answer, CaseQuestion, explained};
@@ -10,8 +10,8 @@ use zablab_view::caption::Caption;
 
 /// The number of writes that a leader keeps in memory.
 const COMMIT_LOG: u64 = 4;
-/// The most writes in a log file. A server that has missed more cannot be served from the leader's disk either, a case that the
-/// picture would not show.
+/// The most writes in a log file. A server that must get a SNAP misses more than this. Otherwise the leader might send a DIFF
+/// from its log on disk, which the learner could not tell from the picture.
 const SNAP_COUNT: u64 = 8;
 
 pub(super) fn question(level: u8, dice: &mut Dice) -> CaseQuestion {
@@ -46,7 +46,8 @@ pub(super) fn question(level: u8, dice: &mut Dice) -> CaseQuestion {
         setup: setup.into_text(),
         outcome: wait,
         group: Group::Zab,
-        // The row of its last write is never joined with others, so the logs can be compared there.
+        // Highlighting the server's last write keeps that row from being folded together with others, so the logs can be compared
+        // there.
         show: format!("{server}, {end}"),
         hides_counts: false,
         situation: text!(

@@ -1,4 +1,4 @@
-//! The script of a case as it is written, and the run that answers its question.
+//! Builds the script of a practice question, and runs it to find the right answer.
 
 use std::sync::Arc;
 
@@ -51,7 +51,8 @@ impl Ensemble {
     pub(super) fn new(dice: &mut Dice, voters: u8, settings: &str) -> Self {
         let leader = ServerId(dice.between(u64::from(voters / 2 + 1), voters.into()) as u8);
         let voters: Vec<ServerId> = (1..=voters).map(ServerId).collect();
-        // The highest id would always lead, so those above the chosen one start later.
+        // The running server with the highest id wins the election, so servers with a higher id than the chosen leader start
+        // later.
         let late = &voters[leader.0.into()..];
         let mut first = format!("ensemble servers={} latency=2ms fsync=5ms", voters.len());
         if !late.is_empty() {
@@ -116,7 +117,7 @@ impl CaseRun {
         }
     }
 
-    /// Plays these lines, and then marks each answer whose facts all hold as right.
+    /// Runs `lines` and then `wait`. Afterwards, each answer whose facts all hold is marked as right.
     pub(super) fn judge(&mut self, lines: &ScriptBuilder, wait: &str, answers: &mut [Answer]) {
         self.script.0.push_str(&lines.0);
         self.script.line(wait);
@@ -137,13 +138,13 @@ impl CaseRun {
         self.runner.world()
     }
 
-    /// The memory of a server that runs.
+    /// The in-memory state of a running server.
     pub(super) fn process(&self, server: ServerId) -> &Peer {
         let process = self.world().host(server).process.as_ref();
         process.expect("the script has not stopped this server")
     }
 
-    /// The leader of an ensemble that is quiet.
+    /// The current leader. The script must already have waited for one to be elected.
     pub(super) fn leader(&self) -> ServerId {
         let mut running = self.world().hosts().iter().flat_map(|it| &it.process);
         let leader = running.find_map(|it| it.status().leader);

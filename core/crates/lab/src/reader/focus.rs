@@ -20,7 +20,8 @@ impl Reader {
         }
     }
 
-    /// A lesson is about its first write until the run passes the chapter after which another one takes over.
+    /// Returns the write that the lesson follows after `steps` steps. That is its first write, until the run passes the chapter
+    /// that a later write names in `after`.
     fn write_at(&self, run: &Run, steps: u64) -> Option<&Write> {
         let writes = &self.guide.as_ref()?.writes;
         let beats = &run.branch().timeline.recording().beats;
@@ -31,7 +32,7 @@ impl Reader {
         writes.iter().rfind(has_begun).or(writes.first())
     }
 
-    /// The commands that send the lesson's first write and those that go with it; `None` if it has no write.
+    /// The commands that send the lesson's first write and the writes that are marked `with` it, or `None` if it has no write.
     pub(crate) fn write_commands(&self, run: &Run) -> Option<Vec<Command>> {
         let lesson = self.guide.as_ref().filter(|it| it.has_write())?;
         let main = run.branches()[0].whole();
@@ -52,8 +53,8 @@ impl Reader {
         Some(writes.filter_map(asked).collect())
     }
 
-    /// The writes that the most recent chapter has pointed at, the most important one last. Between two chapters, those of
-    /// the next one take over as soon as its newest write exists. A branch of the reader's own has none.
+    /// Returns the writes that the most recent chapter highlights, the most important one last. Between two chapters, the next
+    /// chapter's writes are used as soon as the newest of them exists. The result is empty on a branch that the reader has made.
     fn pointed_at(&self, run: &Run, steps: u64) -> Vec<Zxid> {
         let Some(main) = run.branches().first().filter(|_| run.shown() == 0) else {
             return Vec::new();
@@ -85,7 +86,8 @@ impl Reader {
         }
     }
 
-    /// Resolves each znode that a chapter shows to the last write to it by then, which is known only from the run.
+    /// Resolves each znode path that a chapter highlights to the last write to that path before the chapter. The zxid of that
+    /// write is known only after the script has run.
     pub(super) fn point_at_znodes(&mut self, run: &Run) {
         let Some(main) = run.branches().first().map(|it| it.whole()) else {
             return;
@@ -120,7 +122,7 @@ impl Reader {
     }
 }
 
-/// The writes among the words of a spotlight, each once.
+/// Returns the zxids in a chapter's spotlight (its list of things to highlight), without duplicates.
 pub(crate) fn writes_in_spotlight(spotlight: &str) -> Vec<Zxid> {
     let mut all: Vec<Zxid> = Vec::new();
     for word in spotlight.split_whitespace() {

@@ -1,12 +1,8 @@
 //! The reader's progress in a lesson: the chapter, the answers, and the attempt at its task.
 //!
-//! ```text
-//!   the whole run   ├── your-write ── copies ── power-loss ── no-answer ── … ──┤   kept aside in BranchState::rest
-//!   what is shown   ├── your-write ── copies ── power-loss ?┤                      slider, events, script, time
-//!                                                           └── an answer, or "Skip" ──► the rest is back
-//! ```
-//! The lesson's branch is cut at the first question that is neither answered nor skipped. So no view has to hide anything:
-//! the steps that would give the answer away are not there.
+//! The lesson's branch is truncated at the first question that is neither answered nor skipped. The whole branch is kept in
+//! `BranchState::rest`, and comes back when the reader answers or skips. So no view has to hide anything, because the steps that
+//! would reveal the answer are not in the branch.
 
 mod focus;
 mod place;
@@ -42,13 +38,14 @@ pub enum Given {
 pub(crate) struct ReaderProgress {
     /// The responses, by the chapters of their questions.
     pub(crate) given: BTreeMap<String, Given>,
-    /// How many of the chapters that stop at this step the reader has left behind.
+    /// Several chapters can stop at the same step. This counts how many of those at the current step the reader has already
+    /// passed.
     pub(crate) chapters_turned: usize,
 }
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Reader {
-    /// The view is the story view, which asks the questions of every lesson.
+    /// Whether the story view is shown. That view asks the questions of every lesson.
     is_story: bool,
     /// The author's texts, by the names of their beats.
     chapters: BTreeMap<String, lesson::Beat>,
@@ -70,7 +67,7 @@ impl Reader {
         self.is_story = is_story;
     }
 
-    /// Takes over the texts and questions of the run's lesson. The answers stay.
+    /// Loads the texts and questions of the run's lesson. The reader's answers are kept.
     pub(crate) fn read_lesson(&mut self, run: &Run) {
         let lesson = run.lesson();
         let guide = lesson.and_then(|it| it.guide.clone());
@@ -81,8 +78,8 @@ impl Reader {
         self.progress.chapters_turned = 0;
     }
 
-    /// A lesson without a write of the reader's asks its questions in the story view only. This switches them on or off to
-    /// match the view, and returns false for any other lesson.
+    /// Switches the questions on or off to match the view, for a lesson that has no `write` block and therefore asks them only in
+    /// the story view. Returns false, and does nothing, for any other lesson.
     pub(crate) fn match_guide_to_view(&mut self, run: &Run) -> bool {
         let guide = run.lesson().and_then(|it| it.guide.as_ref());
         let Some(guide) = guide.filter(|it| !it.has_write()) else {
@@ -145,7 +142,7 @@ impl Reader {
             .find(|it| it.at == chapter && self.given(it).is_none())
     }
 
-    /// Keeps the first response to the question of a chapter.
+    /// Records the response to a chapter's question, unless it already has one.
     pub(crate) fn give(&mut self, chapter: String, given: Given) {
         self.progress.given.entry(chapter).or_insert(given);
     }
@@ -158,7 +155,7 @@ impl Reader {
         self.progress.given.clear();
     }
 
-    /// For each closed question its chapter, and whether the answer was right; `None` if it was skipped.
+    /// Returns the chapter of each answered or skipped question, with whether the answer was right, or `None` if it was skipped.
     pub(crate) fn results(&self) -> Vec<(&str, Option<bool>)> {
         let results = self.questions().filter_map(|question| {
             let right = match self.given(question)? {
@@ -170,7 +167,8 @@ impl Reader {
         results.collect()
     }
 
-    /// The lesson's branch cut at its first open question, or whole again. `None` if it needs no change.
+    /// Returns the lesson's branch truncated at its first unanswered question, or the whole branch if there is none. Returns
+    /// `None` if the run's branch is already in that state.
     pub(crate) fn visible_branch(&self, run: &Run) -> Option<Arc<BranchState>> {
         let main = run.branches().first()?;
         let whole = main.rest.as_ref().unwrap_or(main);
@@ -182,14 +180,16 @@ impl Reader {
         }
     }
 
-    /// Does the reader act on their own: in a branch of theirs, or where no lesson and no chapter leads on?
+    /// Whether the reader is free to experiment: on a branch that they have made, or past the last chapter of a run that has no
+    /// questions or writes to guide them.
     pub(crate) fn plays_freely(&self, run: &Run) -> bool {
         let branch = run.branch();
         let has_ended = branch.next_stop(Unit::Beat, run.at()).is_none();
         branch.source.is_none() || self.guide.is_none() && has_ended
     }
 
-    /// Is it an empty ensemble to play with: a bundled one, or one that [`crate::sandbox`] wrote?
+    /// Whether the run is a sandbox, an empty ensemble for experiments. It is either a bundled one or written by
+    /// [`crate::sandbox`].
     pub(crate) fn is_sandbox(&self, run: &Run) -> bool {
         let beats = &run.branches()[0].timeline.recording().beats;
         match run.lesson() {
@@ -198,7 +198,7 @@ impl Reader {
         }
     }
 
-    /// Does the way to the next chapter take one press for each move?
+    /// Whether the reader has to press the main button once for each move on the way to the next chapter.
     pub(crate) fn goes_by_moves(&self, run: &Run) -> bool {
         let mut beats = run.branch().timeline.recording().beats.iter();
         let next = beats.find(|it| it.at_step > run.at());

@@ -13,7 +13,7 @@ use crate::run::Run;
 pub(crate) struct ReaderPlace<'a> {
     pub(crate) run: &'a Run,
     pub(crate) reader: &'a Reader,
-    /// The stage is between two stops.
+    /// Whether the stage is still showing the moves that lead to a chapter or to another stopping point.
     pub(crate) is_on_the_way: bool,
 }
 
@@ -24,7 +24,8 @@ impl<'a> ReaderPlace<'a> {
         beats.filter(move |it| it.at_step == self.run.at())
     }
 
-    /// How many chapters of this step the reader has not turned to yet. Outside of a lesson the last one is shown at once.
+    /// How many chapters that stop at the current step come after the one that is shown. Outside the lesson's own branch this is
+    /// zero, because the last of them is shown at once.
     pub(crate) fn chapters_ahead(self) -> usize {
         let reached = self.reader.progress.chapters_turned + 1;
         match self.run.shows_authors_branch() && !self.is_on_the_way {
@@ -60,7 +61,7 @@ impl<'a> ReaderPlace<'a> {
             .find_map(|beat| self.reader.questions().find(|it| is_at(it, &beat.name)))
     }
 
-    /// Does a question wait for its answer here?
+    /// Whether an unanswered question is shown here.
     pub(crate) fn is_asking(self) -> bool {
         self.question()
             .is_some_and(|it| self.reader.given(it).is_none())

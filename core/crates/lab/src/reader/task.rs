@@ -1,6 +1,6 @@
-//! Whether the reader is in the lesson's task, and what its judge says.
+//! Whether the reader is in the lesson's task, and whether their attempt solves it.
 //!
-//! An attempt is a branch that leaves the lesson at the task's start, so it is saved and restored like any other.
+//! An attempt is a branch that forks from the lesson at the task's start, so it is saved and restored like any other branch.
 
 use zablab_sim::world::Command;
 

@@ -16,18 +16,18 @@ const NAME_MAX: usize = 60;
 /// A bookmark as it is listed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Bookmark {
-    /// For [`crate::Action::NameBookmark`] and [`crate::Action::RemoveBookmark`].
+    /// The id to pass to [`crate::Action::NameBookmark`] and [`crate::Action::RemoveBookmark`].
     pub id: usize,
     /// The number of steps before the bookmark.
     pub step: u64,
-    /// Its name, or the number of its step.
+    /// The label to show: the bookmark's name, or its step number if it has no name.
     pub text: Text,
     /// The name that it was given; empty without one.
     pub name: String,
 }
 
 impl Run {
-    /// The bookmarks that are seen on the branch that is shown, in the order of their steps.
+    /// The bookmarks that are visible on the current branch, in step order.
     pub(crate) fn visible_bookmarks(&self) -> Vec<Bookmark> {
         let reach = self.ancestors();
         let seen = |mark: &MarkedStep| {

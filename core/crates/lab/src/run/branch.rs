@@ -23,16 +23,16 @@ pub(crate) struct BranchState {
     pub(crate) parent: Option<String>,
     pub(crate) timeline: Timeline,
     pub(crate) index: BranchIndex,
-    /// The script that it was loaded from, until the user adds a command.
+    /// The script that the branch was loaded from. It becomes `None` when the user adds a command.
     pub(crate) source: Option<Arc<str>>,
-    /// The whole branch, while this one is cut at an open question.
+    /// The whole branch, if this one has been truncated at an unanswered question.
     pub(crate) rest: Option<Arc<BranchState>>,
-    /// The steps after this one were only played ahead in a search, so an edit may replace them.
+    /// The steps after this one were only simulated ahead to find a place to stop. An edit may overwrite them without forking.
     pub(crate) foreseen: Option<u64>,
 }
 
 impl BranchState {
-    /// The state of the writes at a world of this branch.
+    /// The state of all writes in `world`, which must be a state of this branch.
     pub(crate) fn writes<'a>(&'a self, world: &'a World) -> Writes<'a> {
         Writes::at(world, self.timeline.monitor(), &self.index.notes)
     }
@@ -52,12 +52,12 @@ impl BranchState {
         }
     }
 
-    /// Simulates the next event at the head.
+    /// Simulates the next event at the end of the branch. Returns false if there is none.
     pub(crate) fn step(&mut self) -> bool {
         self.step_until(Instant(u64::MAX))
     }
 
-    /// Simulates the next event at the head, if it is due by `limit`.
+    /// Simulates the next event at the end of the branch, if it is due by `limit`. Returns false otherwise.
     pub(crate) fn step_until(&mut self, limit: Instant) -> bool {
         let Some(step) = self.timeline.step_until(limit).cloned() else {
             return false;
@@ -66,7 +66,7 @@ impl BranchState {
         true
     }
 
-    /// Performs a user's command at the head.
+    /// Performs a user's command at the end of the branch.
     pub(crate) fn perform(&mut self, command: Command) -> Result<Step, Refusal> {
         let step = self.timeline.perform(command)?.clone();
         self.index.note(&step, &self.timeline);
@@ -101,7 +101,7 @@ impl BranchState {
         }
     }
 
-    /// The run as a script: its own text, or the recording.
+    /// The branch as a script: the text that it was loaded from if that is unchanged, or else one generated from its recording.
     pub(crate) fn script(&self) -> String {
         self.script_with_places().0
     }
@@ -136,7 +136,7 @@ impl BranchState {
         (print::program(&program), places)
     }
 
-    /// The whole run, also when a question still hides its rest.
+    /// The whole branch, including any steps that an unanswered question still hides.
     pub(crate) fn whole(&self) -> &Self {
         self.rest.as_deref().unwrap_or(self)
     }
@@ -161,12 +161,13 @@ impl BranchState {
         last.map(|last| last.at).unwrap_or_default()
     }
 
-    /// Were the first `steps` steps the same in both?
+    /// Whether this branch and `run` are identical in their first `steps` steps.
     pub(crate) fn agrees_with(&self, run: &Self, steps: u64) -> bool {
         self.index.traces.agrees_with(&run.index.traces, steps)
     }
 
-    /// Advances to match `steps` steps of another branch: by step count while both agree, and by time afterwards.
+    /// Simulates this branch until it has caught up with `steps` steps of `run`. While both are identical, that means the same
+    /// number of steps. Once they differ, it means the same simulated time.
     pub(crate) fn keep_up_with(&mut self, run: &Self, steps: u64, at: Option<Instant>) {
         let at = at.unwrap_or_else(|| run.time_after(steps));
         loop {
@@ -180,7 +181,7 @@ impl BranchState {
         }
     }
 
-    /// Has the reader done nothing yet in a branch of their own?
+    /// Whether this is a branch that the reader has started but not yet added a command to.
     pub(crate) fn is_untouched(&self) -> bool {
         let mut commands = self.timeline.recording().commands.iter();
         self.parent.is_some()

@@ -29,9 +29,9 @@ const TURNS: usize = 4;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct BranchIndex {
-    /// A few bytes for every step.
+    /// A summary of a few bytes for every step.
     pub(crate) traces: Traces,
-    /// What breakpoints look for.
+    /// The events at which breakpoints can stop, such as a new leader.
     pub(crate) milestones: Milestones,
     /// How servers recovered.
     pub(crate) recoveries: Recoveries,
@@ -41,10 +41,10 @@ pub(crate) struct BranchIndex {
     decisions: Vec<(u64, (ServerId, Decision))>,
     /// The lines of the source script, each with the step at which it has been executed.
     lines: Vec<(u64, u32)>,
-    /// Steps so far.
+    /// The number of steps so far.
     steps: u64,
     deaths: Vec<(u64, (ServerId, Text))>,
-    /// The step from which on each invariant has been checked.
+    /// For each invariant, the step at which it was first checked.
     invariants: [Option<u64>; 6],
     /// Snapshots and backups that were finished.
     copies: Vec<(u64, Copied)>,
@@ -55,7 +55,7 @@ pub(crate) struct BranchIndex {
 /// A snapshot or a backup.
 #[derive(Clone, Debug)]
 pub(crate) struct Copied {
-    /// The last transaction that it is sure to contain.
+    /// The last transaction that the copy is certain to contain.
     pub(crate) to: Zxid,
     pub(crate) server: ServerId,
     /// The name of the backup, or `None` for a snapshot.
@@ -156,7 +156,8 @@ impl BranchIndex {
         }
     }
 
-    /// The lines of its script, see [`super::BranchState::script_with_places`].
+    /// Each line of the branch's script with the step at which it has been executed; see
+    /// [`super::BranchState::script_with_places`].
     pub(crate) fn lines(&self) -> &[(u64, u32)] {
         &self.lines
     }
@@ -182,7 +183,7 @@ impl BranchIndex {
         deaths.filter_map(move |(at, (died, _))| (*died == server).then_some(*at))
     }
 
-    /// The server that died in the last of `steps` steps, and how many times it has died by then.
+    /// If a server crashed in the last of the first `steps` steps, returns that server and how often it has crashed by then.
     pub(crate) fn death_at(&self, steps: u64) -> Option<(ServerId, u32)> {
         let (_, (server, _)) = self.deaths.iter().find(|(at, _)| *at == steps)?;
         let before = self.deaths_of(*server).take_while(|at| *at <= steps);

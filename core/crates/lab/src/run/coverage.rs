@@ -10,8 +10,7 @@ use zablab_store::model::Zxid;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Coverage {
     copies: Vec<Span>,
-    /// Servers that an operator gave the files of a backup, with the number of steps after which they had
-    /// them.
+    /// Each time that an operator copied a backup onto a server: the step count, the server and the name of the backup.
     put: Vec<(u64, ServerId, Arc<str>)>,
 }
 

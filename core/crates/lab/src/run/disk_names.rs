@@ -1,7 +1,8 @@
-//! Finds the disks of a script that were dropped under other names than it uses.
+//! Finds the imported disks that a script loads, even if they were imported under other names than the script uses.
 //!
-//! A disk is named by its path, which depends on what was dropped with it: `s1` from one archive is `zk.tar.gz/s1`
-//! beside another. A script that was written for the one name must also run with the other.
+//! A disk is named by its path, which depends on what else was imported with it. The same disk is called `s1` if its archive is
+//! imported alone, and `zk.tar.gz/s1` together with another archive. A script that was written for one name must also run with
+//! the other.
 
 use std::sync::Arc;
 
@@ -9,7 +10,8 @@ use zablab_script::scenario::ast::Action;
 use zablab_script::scenario::{Images, Program};
 use zablab_store::storage::Image;
 
-/// Adds each name that the program loads and no disk has, if a digest or the end of one path says which disk is meant.
+/// Adds an alias for each disk name that the program loads but no disk has. The disk is identified by the `sha256` in the `load`
+/// line, or else by the end of its path. An ambiguous name gets no alias.
 pub(crate) fn with_aliases(mut images: Images, program: &Program) -> Images {
     for action in program.actions() {
         let Action::Load { dir, sha256, .. } = action else {

@@ -10,11 +10,11 @@ use zablab_view::caption;
 /// One line of the list of events.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EventLine {
-    /// The index of the step, which is visible after `step + 1` steps.
+    /// The index of the step. To show that step, seek to `step + 1`.
     pub step: u64,
     /// The simulated time, in microseconds.
     pub at_us: u64,
-    /// The actor, such as `S2` or `a`. It is empty for the world.
+    /// The server or client that acts, such as `S2` or `a`. It is empty for an event of the simulated world itself.
     pub who: String,
     /// What happened.
     pub text: Text,

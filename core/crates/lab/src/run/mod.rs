@@ -1,8 +1,8 @@
 //! A run: its branches, the position that is shown, and the edits that can be undone.
 //!
-//! `Run` holds what an undo brings back, and nothing that can be derived from that. It calls no feature: a feature keeps
-//! its own state in its own struct and reads the run through `&Run`. [`crate::Lab`] owns both, and updates the features
-//! after the run has changed.
+//! `Run` holds the state that an undo restores, and nothing that can be derived from that state. It does not depend on any
+//! feature. Each feature keeps its state in its own struct and reads the run through `&Run`. [`crate::Lab`] owns the run and the
+//! features, and updates the features after the run has changed.
 
 mod bookmarks;
 mod branch;
@@ -40,7 +40,7 @@ pub(crate) use self::undo::RunState;
 /// The most branches that a run keeps.
 const BRANCHES_MAX: usize = 32;
 
-/// Identifies the moment that is shown. A panel need not ask again while it stays the same.
+/// Identifies the position that is shown. While it stays the same, a panel can reuse the result of its last query.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Shown {
     /// The number of edits so far.
@@ -58,7 +58,7 @@ pub(crate) struct MarkedStep {
     pub(crate) name: String,
 }
 
-/// There is always at least one branch, and exactly one is shown.
+/// A simulation with all its branches. There is always at least one branch, and exactly one is shown.
 #[derive(Clone, Debug)]
 pub(crate) struct Run {
     lesson: Option<Arc<Lesson>>,
@@ -97,7 +97,7 @@ impl Run {
         self.edition
     }
 
-    /// Counts an edit of something that is saved with the run but kept elsewhere.
+    /// Marks the run as edited, for a change to data that is saved with the run but stored elsewhere, such as the breakpoints.
     pub(crate) const fn next_edition(&mut self) {
         self.edition += 1;
     }
@@ -175,7 +175,7 @@ impl Run {
         self.switch_to(self.branches.len() - 1);
     }
 
-    /// Replaces the shown branch by one in which more has been done.
+    /// Replaces the shown branch with a changed version of it, such as one with further commands. This counts as an edit.
     pub(crate) fn extend_branch(&mut self, branch: BranchState) {
         self.branches[self.shown] = Arc::new(branch);
         self.edition += 1;
@@ -188,8 +188,8 @@ impl Run {
         }
     }
 
-    /// Deletes a branch unless it is the last one; its children become children of its parent. When it was the shown
-    /// one, its parent is shown, and the result is the step to seek there.
+    /// Deletes a branch unless it is the only one. Its children become children of its parent. If the deleted branch was shown,
+    /// its parent is shown instead, and the result is the step that the caller should seek to.
     pub(crate) fn delete_branch(&mut self, index: usize) -> Option<u64> {
         if index >= self.branches.len() || self.branches.len() == 1 {
             return None;
@@ -222,7 +222,7 @@ impl Run {
         &self.bookmarks
     }
 
-    /// A change of the bookmarks is saved with the run, but it cannot be undone.
+    /// Returns the bookmarks for editing. A change to them is saved with the run, but cannot be undone.
     pub(crate) const fn edit_bookmarks(&mut self) -> &mut Vec<MarkedStep> {
         self.edition += 1;
         &mut self.bookmarks
@@ -253,7 +253,7 @@ impl Run {
         Some(self.lesson().filter(|it| !it.is_bundled())?.files())
     }
 
-    /// Is the lesson's own branch shown, and none that the reader made?
+    /// Whether the lesson's own branch is shown, as opposed to one that the reader has made.
     pub(crate) fn shows_authors_branch(&self) -> bool {
         self.lesson.is_some() && self.branch().source.is_some()
     }

@@ -1,8 +1,8 @@
-//! Records the recoveries of servers, to compare what the leader sent with what an operator restored.
+//! Records how each server recovered, so that a synchronization by the leader can be compared with a restore by an operator.
 //!
-//! A recovery begins when a process starts and ends when it serves. Those that only caught up by a few transactions are listed
-//! too, so that bytes and time can be compared. A server that got its files while nobody served ends an outage when it serves,
-//! even if nothing was lost.
+//! A recovery begins when a process starts, and ends when it serves clients. Even a recovery that fetched only a few transactions
+//! is listed, so that bytes and time can be compared. If a server's files were restored while no server was serving, the end of
+//! its recovery also counts as the end of an outage, even if no write was lost.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -23,15 +23,16 @@ const TOLD: usize = 12;
 pub(crate) struct Recoveries {
     done: Vec<(u64, RecoveryView)>,
     open: BTreeMap<ServerId, OpenRecovery>,
-    /// What an operator put on a disk since the server died.
+    /// The files that an operator has put on each server's disk since that server crashed.
     by_hand: BTreeMap<ServerId, ByHand>,
-    /// The step and time at which each outage ended, that is, at which a server served that got its files while nobody served.
+    /// The step and time at which each outage ended. That is when a server starts serving whose files were restored while no
+    /// server was serving.
     outages: Vec<(u64, Instant)>,
     /// The servers that have crashed and not restarted. The first start of a server is not a recovery.
     dead: BTreeSet<ServerId>,
 }
 
-/// What an operator put on a disk.
+/// Files that an operator restored onto a disk.
 #[derive(Clone, Debug)]
 struct ByHand {
     means: Means,
@@ -44,7 +45,7 @@ struct ByHand {
 #[derive(Clone, Debug)]
 struct OpenRecovery {
     since: Instant,
-    /// What an operator put there.
+    /// How an operator restored the server's disk, if that happened.
     by_hand: Option<Means>,
     /// No server was serving when the files were copied.
     outage: bool,

@@ -17,7 +17,7 @@ pub(crate) struct ScriptRun {
     runner: Runner,
     index: BranchIndex,
     script: Arc<str>,
-    /// Shown at the end, unless a claim has failed.
+    /// A notice to show when the script has finished, unless one of its `expect` claims has failed.
     note: Option<Box<Notice>>,
 }
 
@@ -29,14 +29,14 @@ pub(crate) struct ScriptRun {
 pub(crate) enum Slice {
     /// There is more to do.
     More(ScriptRun),
-    /// The script is at its end; the notice names a claim that does not hold.
+    /// The script has finished. The notice reports a failed `expect` claim, or else is the one passed to `set_note`.
     Done(BranchState, Option<Notice>),
     /// A line cannot be carried out.
     Failed(ScriptError),
 }
 
 impl ScriptRun {
-    /// A script at its first line, with the disks that it may load.
+    /// Parses a script and prepares to run it. `images` are the disks that it may load.
     pub(crate) fn start(script: &str, images: Images) -> Result<Self, ScriptError> {
         let program = Arc::new(parse(script)?);
         let images = with_aliases(images, &program);

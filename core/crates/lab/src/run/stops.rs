@@ -12,10 +12,12 @@ use crate::unit::Unit;
 /// The run is quiet when no server and no write has changed its state for this long. It is longer than the session timeout of
 /// the reader's clients, so that an expiry counts as a consequence.
 const QUIET: Duration = Duration::from_s(12);
-/// A run that is not quiet by then never will be: a recipe, a backup policy or a refused client keeps it busy.
+/// The search for a quiet point gives up after this much time. A client recipe, a backup policy or a client that keeps being
+/// refused can keep a run busy forever.
 const HORIZON: Duration = Duration::from_s(45);
 const STEPS_MAX: u64 = 4_000;
-/// Messages that follow each other this closely still belong to the last change. A slow link takes 500 ms.
+/// A message that follows the previous activity within this time still counts as part of it. The time covers the delay of a slow
+/// link, 500 ms.
 const ECHO: Duration = Duration::from_ms(600);
 
 impl BranchState {
@@ -62,12 +64,12 @@ impl BranchState {
     fn next_instant(&self, at: u64) -> Option<u64> {
         let now = self.timeline.index(at)?.at;
         let end = self.instant(at + 1).end;
-        // The last instant may not be over.
+        // At the end of the branch, further events may still be due at the same simulated time.
         let goes_on = end == self.timeline.len() && self.timeline.next_at() == Some(now);
         (!goes_on).then_some(end)
     }
 
-    /// The steps of the instant that `at` steps end in.
+    /// Returns the range of steps that happen at the same simulated time as the last of the first `at` steps.
     pub(crate) fn instant(&self, at: u64) -> Range<u64> {
         let briefs = self.timeline.briefs();
         let Some(last) = briefs.get(at.saturating_sub(1)) else {
@@ -88,7 +90,8 @@ impl BranchState {
         news.into_iter().flatten().min()
     }
 
-    /// Returns the step from which on the run is quiet, searching from `at`. A copy of the run is simulated ahead to find it.
+    /// Returns the step after which the run is quiet, searching from `at`. A copy of the run is simulated ahead to find that
+    /// step.
     pub(crate) fn quiet_after(&self, at: u64) -> Option<u64> {
         let (mut ahead, begin) = (self.clone(), self.time_after(at));
         let (mut end, mut changed, mut heard) = (at, begin, begin);

@@ -19,7 +19,7 @@ struct Trace {
     size: Unit,
     /// The type of the delivered message: its index in [`words`] plus one, or 0 if there is none.
     word: u8,
-    /// Something that clients notice, see [`is_news`].
+    /// Whether clients can notice this step; see [`is_news`].
     news: bool,
 }
 
@@ -113,7 +113,7 @@ impl Traces {
         trace.map_or(Unit::Micro, |trace| trace.size)
     }
 
-    /// Is a step more than background traffic?
+    /// Whether a step is more than background traffic, such as a heartbeat.
     pub(crate) fn is_message(&self, step: u64) -> bool {
         let trace = self.steps.get(step as usize);
         trace.is_some_and(|trace| trace.size >= Unit::Message)

@@ -20,14 +20,14 @@ pub(crate) struct RunState {
     pub(crate) branches: Vec<Arc<BranchState>>,
     pub(crate) shown: usize,
     pub(crate) at: u64,
-    /// Set only when the state belongs to another run. Within one run, an undo leaves the bookmarks alone.
+    /// Set only when the edit replaced the whole run. Undoing an edit within one run leaves the bookmarks unchanged.
     pub(crate) bookmarks: Option<Vec<MarkedStep>>,
 }
 
 /// The name of an edit, and the state that undoing or redoing it restores.
 type UndoEntry = (Text, RunState);
 
-/// In both lists the nearest edit is the last.
+/// The undo stack and the redo stack. In each, the last entry is the next one to be applied.
 #[derive(Clone, Debug, Default)]
 pub(super) struct UndoHistory {
     undo: Vec<UndoEntry>,
@@ -61,7 +61,7 @@ impl Run {
         self.restore(state);
     }
 
-    /// Takes on a state without recording an edit. The caller seeks to `state.at` afterwards.
+    /// Replaces the run's state without recording an undo entry. The caller seeks to `state.at` afterwards.
     pub(crate) fn restore(&mut self, state: RunState) {
         self.lesson = state.lesson;
         self.branches = state.branches;

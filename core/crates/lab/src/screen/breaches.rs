@@ -11,7 +11,7 @@ use zablab_view::{Text, breach, guarantee};
 
 use crate::run::{EventLine, events};
 
-/// The most witness steps that are listed. The last ones are kept, because they are the most relevant.
+/// The most steps that are listed as proof of a violation. The last ones are kept, because they are the most relevant.
 const WITNESSES: usize = 12;
 
 /// A violated property.
@@ -27,7 +27,7 @@ pub struct Breach {
     pub title: Text,
     /// What is wrong.
     pub what: Text,
-    /// The assumption that did not hold; none means that the engine itself is wrong.
+    /// The assumption about faults that the run has broken. `None` means that none was broken, so the engine itself has a bug.
     pub why: Option<Text>,
     /// The number of steps after which a disk was damaged, if that is the cause.
     pub cause_at: Option<u64>,
@@ -39,8 +39,8 @@ pub struct Breach {
     pub witness: Vec<EventLine>,
 }
 
-/// The violations at the current step: those of I1 to I6 first, and then in time order. Witnesses are found by replay, so they
-/// are looked up only when the set of violations changes.
+/// The violations at the current step: those of the invariants I1 to I6 first, and then in time order. The steps that prove them
+/// are found by replay, so they are looked up only when the set of violations changes.
 #[derive(Clone, Debug, Default)]
 pub(super) struct BreachCache {
     key: Vec<(Property, StepId)>,

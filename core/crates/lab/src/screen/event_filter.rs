@@ -1,13 +1,8 @@
 //! Filters the events of a run by kind and by words in their captions.
 //!
-//! ```text
-//!        floor            below      at          above            len
-//!   0 ─────┼─────────────────┼────────┼─────────────┼──────────────┼
-//!          │ not looked at   │ found  │ ahead       │ not looked at │
-//! ```
-//! The search goes from the current step towards the start, and then towards the end of the recording, until each list is full.
-//! It runs in slices (see [`crate::Lab::work`]), so that a rare event far away is found too. Stepping forward examines only the
-//! new step. Only the lines that are shown are kept.
+//! The search goes from the current step towards the start of the run, and then towards the end of the recording, until the lists
+//! of past and of future events are full. It runs in slices (see [`crate::Lab::work`]), so that it can reach a rare event far
+//! away without blocking. Stepping forward examines only the new step. Only the lines that are shown are kept.
 
 use std::collections::VecDeque;
 
@@ -35,13 +30,13 @@ pub struct EventFilter {
 }
 
 impl EventFilter {
-    /// Does every event pass?
+    /// Whether the filter lets every event through.
     pub fn is_open(&self) -> bool {
         self.kind == EventKind::All && self.text.trim().is_empty()
     }
 }
 
-/// Kind of event, as a reader would ask for it.
+/// The kinds of events by which the list can be filtered.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum EventKind {
     /// Every step.
@@ -51,9 +46,9 @@ pub enum EventKind {
     NoSmallTalk,
     /// Turning points, which are the notable steps of the timeline.
     Turning,
-    /// A message arrived, or reached nobody.
+    /// A message arrived or was dropped.
     Message,
-    /// Something was written, forced, cut or lost on a disk.
+    /// Data on a disk was written, fsynced, truncated or lost.
     Disk,
     /// Election, discovery and synchronisation.
     Election,
@@ -108,10 +103,10 @@ impl EventKind {
     }
 }
 
-/// What a filter lets through, around the moment that is shown.
+/// The events that match a filter, before and after the current step.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct EventPage {
-    /// Up to the moment shown, oldest first.
+    /// The matching events up to the current step, oldest first.
     pub past: Vec<EventLine>,
     /// Recorded events after the current step, oldest first. Empty without a filter.
     pub ahead: Vec<EventLine>,
@@ -124,7 +119,7 @@ pub struct EventPage {
 pub(super) struct EventSearch {
     filter: EventFilter,
     words: Vec<String>,
-    /// The edition of the run that is being searched.
+    /// The run's edit counter when the search began. If it changes, the search starts again.
     edition: u64,
     found: VecDeque<EventLine>,
     ahead: VecDeque<EventLine>,

@@ -1,11 +1,11 @@
-//! The state of the invariants I1 to I6, in words. The view calls each a `InvariantView`.
+//! Describes the state of the invariants I1 to I6 as an [`InvariantView`] each.
 
 use zablab_sim::check::{Verdict, Verdicts};
 use zablab_sim::world::World;
 use zablab_view::frame::{Broken, InvariantView};
 use zablab_view::{breach, guarantee};
 
-/// `applied` says which of them had been checked by that moment.
+/// Builds the view of each invariant. `applied` says which invariants have been checked by the current step.
 pub(super) fn invariants(
     verdicts: &Verdicts,
     applied: [bool; 6],

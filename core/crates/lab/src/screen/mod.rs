@@ -29,11 +29,11 @@ const EVENTS: usize = 40;
 
 /// The writes that a frame highlights.
 pub(crate) struct Focus {
-    /// The lesson's write that is in the foreground.
+    /// The write that the lesson currently follows.
     pub(crate) current: Option<Follow>,
     /// All writes that the lesson names.
     pub(crate) named: Vec<Follow>,
-    /// The writes that the chapter points at, the most important one last.
+    /// The writes that the current chapter highlights, the most important one last.
     pub(crate) pointed_at: Vec<Zxid>,
 }
 
@@ -48,7 +48,7 @@ pub(crate) struct Screen {
     search: Option<EventSearch>,
     breaches: BreachCache,
     script: Arc<str>,
-    /// For lines of the script, the step from which on each has been carried out.
+    /// Line numbers of the script, each with the step at which that line has been executed.
     script_lines: Vec<(u64, u32)>,
 }
 
@@ -125,7 +125,7 @@ impl Screen {
         run.world().map(ledger).unwrap_or_default()
     }
 
-    /// Empty while a question is open, because a violation would give the answer away.
+    /// The violated properties. The list is empty while a question is unanswered, because a violation could reveal the answer.
     pub(crate) fn breaches(&self, run: &Run) -> Arc<[Breach]> {
         match run.branch().rest {
             Some(_) => Arc::default(),
@@ -133,7 +133,8 @@ impl Screen {
         }
     }
 
-    /// I1 to I6. While a question is open, a violated one counts as not yet checked.
+    /// The invariants I1 to I6. While a question is unanswered, a violated one is reported as not yet checked, to hide the
+    /// answer.
     pub(crate) fn invariants(&self, run: &Run) -> Vec<InvariantView> {
         let mut all = self.frame.lamps.clone();
         if run.branch().rest.is_some() {
@@ -164,7 +165,7 @@ impl Screen {
         self.events.iter().cloned().collect()
     }
 
-    /// Makes the next [`Self::show`] rebuild the list, because it belongs to another run.
+    /// Makes the next [`Self::show`] rebuild the list of events, after the run has been replaced.
     pub(crate) fn forget_events(&mut self) {
         self.events.clear();
     }

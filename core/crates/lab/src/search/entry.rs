@@ -5,7 +5,7 @@ use super::words::plain;
 use crate::gallery::{Card, Group};
 use zablab_store::base::Text;
 
-/// The weight of a match in the title, the term, the search words and the first paragraph.
+/// The weights of a match in the lesson's title, in its `term` setting, in its `words` setting and in its first paragraph.
 const WEIGHTS: [u32; 4] = [14, 18, 14, 6];
 /// Each match in the chapters has weight one, up to this many matches.
 const MENTIONS_MAX: usize = 8;
@@ -13,9 +13,10 @@ const MENTIONS_MAX: usize = 8;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct LessonWords {
     pub(super) id: String,
-    /// A factor of the score. A course explains a subject, while a defect only touches it.
+    /// A factor of the lesson's score. Course lessons get a higher one, because they explain a subject, while a lesson about a
+    /// defect only touches on it.
     pub(super) preference: u32,
-    /// In the order of [`WEIGHTS`].
+    /// The normalized text of each field, in the order of [`WEIGHTS`].
     fields: [String; 4],
     chapters: String,
 }
@@ -47,7 +48,8 @@ impl LessonWords {
         }
     }
 
-    /// Zero if the lesson has none of these forms of a term. In each field the best form counts.
+    /// Scores the lesson for one search term, given all forms of that term. In each field, only the best form counts. The score
+    /// is zero if no form occurs.
     pub(super) fn weight(&self, forms: &[Form]) -> u32 {
         let best = |text: &str, most: usize| {
             let weight = |form: &Form| form.weight * form.places(text).take(most).count() as u32;
@@ -59,8 +61,8 @@ impl LessonWords {
     }
 }
 
-/// Appends what a reader sees of the chapters. Parsing the Markdown of all lessons would keep the page waiting, and the
-/// bundled ones are regular enough to be read line by line.
+/// Appends the visible text of a lesson's chapters to `prose`. It scans line by line, because parsing the Markdown of all lessons
+/// would block the page, and the bundled lessons are regular enough for that.
 fn add_prose(file: &str, prose: &mut String) {
     let mut fence = None;
     for line in file.lines().skip_while(|it| !it.starts_with("## ")) {
@@ -73,7 +75,7 @@ fn add_prose(file: &str, prose: &mut String) {
             (Some("lesson" | "task" | "write" | "zab"), _) => continue,
             _ => line,
         };
-        // The proof of an answer, the id of a chapter and the address of a link are not shown.
+        // Skip the text that readers do not see: the `expect` claim of an answer, the id of a chapter, and the address of a link.
         for (open, close) in [("`expect ", '`'), ("{#", '}'), ("](", ')')] {
             while let Some((before, after)) = rest.split_once(open) {
                 prose.extend([before, " "]);

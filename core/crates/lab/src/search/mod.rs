@@ -29,30 +29,30 @@ use zablab_store::base::Order;
 /// The words of the listed lessons.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Index {
-    /// In the order of the list, which decides between equally good hits.
+    /// The lessons in the order of the gallery, which breaks ties between equal scores.
     entries: Vec<LessonWords>,
 }
 
 /// The answer to a query.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Found {
-    /// The best one comes first.
+    /// The matching lessons, best first.
     pub hits: Vec<Hit>,
-    /// The parts of the query, as they were typed, that neither a lesson nor the glossary has.
+    /// The words of the query, as they were typed, that occur neither in a lesson nor in the glossary.
     pub unknown: Vec<String>,
-    /// The entries that the query names, at most three.
+    /// The glossary entries for terms in the query, at most three.
     pub glossary: Vec<&'static glossary::Term>,
     forms: Vec<Form>,
-    /// Each part of the query stands in some lesson, and not only in the glossary.
+    /// Whether every word of the query occurs in some lesson. A match in the glossary alone does not count.
     is_complete: bool,
 }
 
 /// A lesson that was found.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Hit {
-    /// The id of its card.
+    /// The id of the lesson.
     pub id: String,
-    /// How many terms of the query it has. Two Chinese characters count as one term.
+    /// How many terms of the query occur in the lesson. Two Chinese characters count as one term.
     pub matched: u32,
     score: u32,
 }
@@ -81,13 +81,13 @@ impl Index {
         }
     }
 
-    /// Has it no lesson, as when a host sent its error page?
+    /// Whether the index has no lessons, for example because the web server sent an error page instead of `all.txt`.
     pub const fn is_empty(&self) -> bool {
         self.entries.is_empty()
     }
 
-    /// Ranks the lessons by how many terms of the query they have, then by where these stand and how rare they are.
-    /// A lesson with less than half as many terms as the best one is left out.
+    /// Ranks the lessons by how many terms of the query they contain, then by the fields that match and by how rare the terms
+    /// are. A lesson with fewer than half as many terms as the best one is left out.
     pub fn find(&self, query: &str) -> Found {
         let query = Query::read(query);
         let mut totals: Vec<(PartSet, u32)> = vec![(0, 0); self.entries.len()];
@@ -123,19 +123,20 @@ impl Index {
 }
 
 impl Found {
-    /// Was nothing searched for, because the query is empty or has only filler words?
+    /// Whether the query was empty or had only stop words.
     pub const fn is_blank(&self) -> bool {
         self.forms.is_empty()
     }
 
-    /// The bytes of a text that match the query, in order and without overlap.
+    /// Returns the byte ranges of a text that match the query, in order and without overlap.
     pub fn marks(&self, text: &str) -> Vec<Range<usize>> {
         let (mut plain, mut places) = (String::from(" "), Vec::new());
         words::each(text, |word, place| {
             places.push((plain.len(), place));
             plain.extend([word, " "]);
         });
-        // A full-width letter is longer in the text than in the word, so characters are counted.
+        // A full-width letter takes more bytes in the original text than after normalization, so offsets are mapped by counting
+        // characters.
         let in_text = |at: usize| {
             let (start, place) = &places[places.partition_point(|(start, _)| *start <= at) - 1];
             let before = plain[*start..at].chars().count();

@@ -6,7 +6,7 @@ use super::{Index, synonyms};
 use crate::gallery::Card;
 use zablab_store::base::Text;
 
-/// What is searched for. An [`Index`] also reads the chapters, and ranks its hits.
+/// A query that can be tested against single cards. Use an [`Index`] to search the chapters too, and to rank the results.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Search {
     typed: String,
@@ -22,12 +22,12 @@ impl Search {
         }
     }
 
-    /// Is nothing searched for, or nothing but filler words?
+    /// Whether the query is empty or has only stop words.
     pub const fn is_empty(&self) -> bool {
         self.is_empty
     }
 
-    /// What else was searched for, or what is to be known about it; empty when there is nothing to say.
+    /// A note on the query for the user, such as the synonyms that are also searched for. It is empty if there is nothing to add.
     pub fn also(&self) -> Text {
         let mut others: Vec<&str> = Vec::new();
         for word in plain(&self.typed).split_whitespace() {
@@ -60,7 +60,7 @@ impl Search {
 }
 
 impl Card {
-    /// Does it speak, in either language, of all that is searched for?
+    /// Whether the card contains every term of the query, in either language.
     pub fn is_about(&self, search: &Search) -> bool {
         let entries = vec![LessonWords::new(self, &[])];
         let found = Index { entries }.find(&search.typed);

@@ -1,4 +1,4 @@
-//! What was typed, as the terms to look for.
+//! Parses a typed query into the terms to search for.
 
 use std::cmp::Reverse;
 use std::ops::Range;
@@ -8,9 +8,9 @@ use super::words::{self, is_chinese, stem};
 use crate::glossary::{self, TERMS};
 use zablab_store::base::{Lang, Order};
 
-/// The rest of a longer query is not read.
+/// The most characters of a query that are read. The rest is ignored.
 const CHARACTERS_MAX: usize = 120;
-/// Every term costs one pass over all lessons.
+/// The most terms in a query. The limit is needed because each term costs one pass over all lessons.
 pub(super) const TERMS_MAX: usize = 40;
 const GLOSSARY_MAX: usize = 3;
 
@@ -21,21 +21,21 @@ const UNFINISHED: u32 = 2;
 /// The weight of a word that nearly every lesson is about.
 const COMMON: u32 = 1;
 
-/// A set of parts of the query. A word has two bits and a Chinese character one, because Chinese pairs overlap and
-/// must not count twice.
+/// A bit set of the parts of a query, used to count how much of it a lesson matches. A Latin word has two bits and a Chinese
+/// character has one. Chinese is searched as overlapping pairs, and the bits keep a shared character from counting twice.
 pub(super) type PartSet = u64;
 
 #[derive(Debug, Default)]
 pub(super) struct Query<'a> {
     text: &'a str,
-    /// The place in the text of each bit of [`PartSet`].
+    /// For each bit of a [`PartSet`], its byte range in the query.
     parts: Vec<Range<usize>>,
     pub(super) terms: Vec<QueryTerm>,
 }
 
 #[derive(Debug)]
 pub(super) struct QueryTerm {
-    /// The parts that a lesson has if it has any of the forms.
+    /// The parts of the query that count as matched if a lesson contains any of the forms.
     pub(super) parts: PartSet,
     pub(super) forms: Vec<Form>,
 }
@@ -43,15 +43,15 @@ pub(super) struct QueryTerm {
 /// One form in which a term can occur in a lesson.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Form {
-    /// It begins with a blank unless it is Chinese, so that there is no "old" in "holder".
+    /// The string to search for. Unless it is Chinese, it begins with a space, so that "old" does not match inside "holder".
     needle: String,
-    /// Must the needle's last word be the stem of the word that is found, and not only its beginning?
+    /// Whether the needle's last word must equal the stem of the word that is found. If false, a prefix of that word is enough.
     is_whole: bool,
     pub(super) weight: u32,
 }
 
 impl Form {
-    /// `words` are plain, with one blank between them.
+    /// `words` must be normalized by [`words::plain`] and trimmed, with single spaces between them.
     fn new(words: &str, weight: u32) -> Self {
         let (before, last) = words.split_at(words.rfind(' ').map_or(0, |at| at + 1));
         let blank = if words.starts_with(is_chinese) {
@@ -135,9 +135,10 @@ impl<'a> Query<'a> {
         }
     }
 
-    /// Chinese has no blanks, so every pair of characters is a term, and so is every word that has synonyms.
+    /// Adds the terms for a run of Chinese characters. Chinese has no spaces between words, so every adjacent pair of characters
+    /// is a term, and so is every word that has synonyms.
     fn add_chinese(&mut self, run: &str, start: usize) {
-        // The characters since the last filler word, each with its place in the run and its part.
+        // The characters since the last stop word, each with its byte range in `run` and its bit in the `PartSet`.
         let mut signs: Vec<(Range<usize>, PartSet)> = Vec::new();
         let mut at = 0;
         while let Some(first) = run[at..].chars().next() {
@@ -181,7 +182,7 @@ impl<'a> Query<'a> {
                     self.add(own | other, vec![Form::new(pair, weight)]);
                 }
             }
-            // A character between words that do not count is a word of its own.
+            // If both neighbours of a character are ignored words, the character is searched for by itself.
             if *own != 0 && part(at.checked_sub(1)) | part(Some(at + 1)) == 0 {
                 self.add(*own, vec![Form::new(&run[place.clone()], UNFINISHED)]);
             }
@@ -206,7 +207,8 @@ impl<'a> Query<'a> {
         }
     }
 
-    /// The entries whose word stands in the query, the longest word first, and the parts that they explain.
+    /// Returns the glossary entries whose term occurs in the query, longest term first, and the parts of the query that they
+    /// cover.
     pub(super) fn glossary(&self) -> (Vec<&'static glossary::Term>, PartSet) {
         let typed = words::plain(self.text);
         let (mut named, mut explained) = (Vec::new(), 0);
@@ -234,7 +236,7 @@ impl<'a> Query<'a> {
         (entries.collect(), explained)
     }
 
-    /// The words that have none of these parts. Chinese characters in a row are one word.
+    /// Returns the typed words that are not covered by the parts in `known`. Adjacent Chinese characters count as one word.
     pub(super) fn typed_except(&self, known: PartSet) -> Vec<String> {
         let searched = self.terms.iter().fold(0, |all, it| all | it.parts);
         let mut places: Vec<Range<usize>> = Vec::new();

@@ -1,7 +1,8 @@
 //! Synonyms for the words of the lessons, and stop words.
 
-/// Each line has the words that the lessons use, and after a `;` words that only readers type. Any word of a line also finds
-/// those before the `;`. Translations need no line, because every lesson is searched in both languages.
+/// One group of synonyms per line. The words before the `;` occur in the lessons, and those after it are only typed by readers.
+/// Searching for any word of a line also finds the words before the `;`. Translations need no line, because every lesson is
+/// searched in both languages.
 const SYNONYMS: &str = "\
 crash,dies,loses power,宕机,断电,崩溃;fail,die,died,dying,dead,kill,down,outage,挂了,挂掉,挂,死机,掉电,故障
 lost,loss,丢失,丢;lose,missing,disappear,vanish,gone,不见了,没了,消失
@@ -41,14 +42,14 @@ which,who,why,will,with,work,works,would,you,your,\
 为什么,为何,什么,怎么办,怎么样,怎么,怎样,如何,会不会,是不是,能不能,有没有,是否,可以,如果,需要,应该,哪些,哪个,哪里,多少,时候,\
 之后,以后,一下,一个,请问,发生,进行,实现,意思,作用,介绍";
 
-/// Nearly every lesson is about them. They can break a tie, but a lesson without them is no worse a hit.
+/// Words that nearly every lesson is about. A match can break a tie, but does not count as a matched term.
 const COMMON: &str = "\
 zookeeper,zk,server,servers,node,nodes,cluster,ensemble,data,after,before,process,protocol,algorithm,mechanism,\
 服务器,节点,集群,数据,原理,机制,过程,流程,步骤,协议,算法,问题,方法,方案";
 
-/// Characters that only join Chinese words.
+/// Chinese characters that are only grammatical particles or pronouns.
 const JOINERS: &str = "的了吗呢吧啊是和与或我你它被把都就也";
-/// Characters that join words, but can also be part of one, as 会 is of 会话.
+/// Chinese characters that can be particles but also part of a word, as 会 ("will") is part of 会话 ("session").
 const PARTICLES: &str = "在有会能要还后时中里用做";
 
 /// How much a typed word says about the subject.
@@ -78,7 +79,7 @@ pub(super) fn stands_alone(sign: char) -> bool {
     JOINERS.contains(sign)
 }
 
-/// The longest word of these lists with which a Chinese text begins.
+/// Returns the longest synonym, stop word or common word with which a Chinese text begins.
 pub(super) fn known_at(text: &str) -> Option<&'static str> {
     let all = [SYNONYMS, FILLERS, COMMON].into_iter();
     let words = all.flat_map(|it| it.split([',', ';', '\n']));
@@ -86,7 +87,7 @@ pub(super) fn known_at(text: &str) -> Option<&'static str> {
     here.max_by_key(|it| it.len())
 }
 
-/// Returns the words that the lessons use for the word that `is_it` recognises.
+/// Finds the first line of [`SYNONYMS`] with a word that matches `is_it`, and returns the words that the lessons use for it.
 pub(super) fn of(is_it: impl Fn(&str) -> bool) -> impl Iterator<Item = &'static str> {
     let line = SYNONYMS.lines().find(|it| it.split([',', ';']).any(&is_it));
     let said = line.and_then(|it| it.split(';').next());

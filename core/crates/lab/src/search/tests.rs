@@ -1,4 +1,4 @@
-//! The search of the bundled lessons, and of three small ones whose words are known.
+//! Tests of the search, on the bundled lessons and on three small lessons with known words.
 
 use super::*;
 use crate::Lab;

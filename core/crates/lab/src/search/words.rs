@@ -29,7 +29,7 @@ pub(super) fn each(text: &str, mut take: impl FnMut(&str, Range<usize>)) {
     }
 }
 
-/// The words of a text with a blank before and after each, which is the form in which they are searched.
+/// Normalizes a text for searching: its words, with a space before and after each.
 pub(super) fn plain(text: &str) -> String {
     let mut plain = String::from(" ");
     each(text, |word, _| plain.extend([word, " "]));
@@ -40,7 +40,8 @@ pub(super) const fn is_chinese(sign: char) -> bool {
     matches!(sign, '\u{3400}'..='\u{9fff}')
 }
 
-/// No lesson has such letters, but a word with them is reported as a whole.
+/// Whether a character is an accented or non-Latin letter. No lesson contains these, but treating them as letters lets an unknown
+/// word be reported in one piece.
 const fn is_accented(sign: char) -> bool {
     matches!(sign, '\u{c0}'..='\u{1fff}' | '\u{3041}'..='\u{30ff}' | '\u{ac00}'..='\u{d7a3}')
 }
@@ -56,7 +57,7 @@ fn narrow(sign: char) -> char {
 
 /// The beginning that the forms of an English word have in common: `elect` for elects, elected and elections.
 pub(super) fn stem(word: &str) -> &str {
-    // Each ending comes with the number of letters that must be left without it.
+    // Each suffix is paired with the number of letters that must remain for it to be removed.
     const STEPS: [&[(&str, usize)]; 3] = [
         &[("ies", 3), ("ied", 3), ("ss", usize::MAX), ("s", 3)],
         &[

@@ -21,8 +21,8 @@ pub(crate) fn shared(player: &Player) -> Shared {
     }
 }
 
-/// The fragment of a link that begins at a scenario's first chapter, or at step 0 of another script. It is empty
-/// where the scenario opens there by itself. A teacher's lesson begins as it was written, whatever has been tried in it.
+/// The URL fragment of a link to a scenario's first chapter, or to step 0 of any other script. It is empty if the scenario opens
+/// there by default. It is also empty for a teacher's lesson, because such a link always opens the unchanged lesson.
 pub(crate) fn fragment_from_beginning(player: &Player) -> String {
     if player.run.teachers_files().is_some() {
         return String::new();
@@ -43,8 +43,8 @@ pub(crate) fn fragment_from_beginning(player: &Player) -> String {
     }
 }
 
-/// The moment at which a link begins, and the chapters after it, each by the name that `at` takes. Those behind an
-/// open question are among them.
+/// The anchors (values for a link's `at`) of the link's starting position and of all later chapters, including those that an
+/// unanswered question still hides.
 pub(crate) fn moments_from(player: &Player, library: &Library, is_beginning: bool) -> Vec<String> {
     let branch = match is_beginning && player.run.teachers_files().is_some() {
         true => &player.run.branches()[0],
@@ -71,7 +71,8 @@ pub(crate) fn anchor(player: &Player) -> Anchor {
         return Anchor::Part(at, part);
     }
     let here = player.place().chapters_reached();
-    // Only in a teacher's lesson is each of several chapters at one step a stop of its own.
+    // If several chapters stop at this step, the link names the one that is shown in a teacher's lesson, and the first one
+    // otherwise.
     if let Some(beat) = player
         .run
         .teachers_files()
@@ -91,7 +92,7 @@ pub(crate) fn anchor(player: &Player) -> Anchor {
     }
 }
 
-/// The upper half of the digest at the moment shown.
+/// The upper 32 bits of the world's digest at the current step, with which a link detects that its replay went differently.
 pub(crate) fn digest(run: &Run) -> u32 {
     run.world().map_or(0, |world| (world.digest() >> 32) as u32)
 }

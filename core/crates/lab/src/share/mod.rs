@@ -1,4 +1,4 @@
-//! Taking a run elsewhere: as a link, or as text that survives a reload.
+//! Exports a run: as a link, or as text that the page stores to survive a reload.
 
 pub(crate) mod links;
 pub(crate) mod saved_run;

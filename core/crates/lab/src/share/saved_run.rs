@@ -43,7 +43,7 @@ pub(crate) struct SavedRun {
     pub(crate) state: RunState,
     pub(crate) breakpoints: Vec<Condition>,
     pub(crate) reader: ReaderProgress,
-    /// Branches that are still to run.
+    /// The branches whose scripts have not been run yet.
     pub(crate) left: VecDeque<SavedBranch>,
 }
 
@@ -121,7 +121,7 @@ fn written(player: &Player, branches: &[Arc<BranchState>], shown: usize) -> Stri
 }
 
 impl LessonFiles {
-    /// The lines that stand for these files in [`crate::Lab::saved`].
+    /// Encodes these files as they appear in the text of [`crate::Lab::saved`].
     pub fn saved(&self) -> String {
         let file = |key: &str, text: &str| format!("{key} {}\n{text}", text.split('\n').count());
         let lesson = file("lesson", &self.lesson);
@@ -133,7 +133,7 @@ impl LessonFiles {
 }
 
 impl Lesson {
-    /// Is this text of [`crate::Lab::saved`] a run in the lesson as it is now?
+    /// Whether `saved`, a text from [`crate::Lab::saved`], is a run of the current version of this lesson.
     pub fn has_saved_run(&self, saved: &str) -> bool {
         match self.id.as_ref() {
             Some(id) => saved.starts_with(&format!("{HEAD}\nscenario {id}\n")),

@@ -25,21 +25,21 @@ use crate::run::Run;
 
 pub(crate) use self::timer::{AFTER_MOTION_MS, reading_ms};
 
-/// A line counts as already read if it occurred within this many moves.
+/// A move's caption counts as already read if a similar one occurred within this many preceding moves.
 const REMEMBERED: usize = 200;
 
-/// Where a reader is among the moves.
+/// The reader's position among the moves (the animated groups of steps).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct MoveProgress {
-    /// The moves since the first chapter.
+    /// The number of moves since the first chapter.
     pub count: usize,
-    /// The moves that have been shown of the way to the next chapter; none at a chapter.
+    /// How many of the moves that lead to the next chapter have been shown. It is zero at a chapter.
     pub done: usize,
-    /// All moves of that way.
+    /// The total number of moves from the previous chapter to the next.
     pub of: usize,
     /// How long this move is shown during playback.
     pub hold_ms: Option<u32>,
-    /// There is a move before this one.
+    /// Whether there is a move before this one.
     pub can_go_back: bool,
 }
 
@@ -47,11 +47,11 @@ pub struct MoveProgress {
 pub(crate) struct StageInput<'a> {
     pub(crate) run: &'a Run,
     pub(crate) reader: &'a Reader,
-    /// It is played ahead as far as the moves need it.
+    /// The side-by-side run. It is mutable because it is simulated ahead as far as the moves require.
     pub(crate) beside: &'a mut SideBySide,
 }
 
-/// The moves of the shown branch, and the place among them. It exists only while a view shows the stage.
+/// The moves of the current branch, and which of them is shown. This exists only while a view shows the stage.
 #[derive(Clone, Debug)]
 pub(crate) struct Staging {
     turns: Arc<Turns>,
@@ -59,14 +59,15 @@ pub(crate) struct Staging {
     /// The run has jumped elsewhere, so `at` is out of date.
     is_stale: bool,
     timer: Timer,
-    /// The move up to which playback goes on by itself.
+    /// The index of the move at which automatic playback ends.
     way_end: Option<usize>,
     shot: Option<Arc<Shot>>,
     other_shot: Option<Arc<Shot>>,
 }
 
 impl Staging {
-    /// A stage at rest at a position. If no move ends there, one is split. The moves of `old` are reused if they still fit.
+    /// Creates a stage that shows a position without animation. If no move ends at that position, the move that contains it is
+    /// split. The moves of `old` are reused if they are still valid.
     pub(crate) fn at(input: &mut StageInput, old: Option<Self>, position: Position) -> Self {
         let (turns, at) = Turns::around(input, old.map(|it| it.turns), position);
         Self {
@@ -88,7 +89,7 @@ impl Staging {
         self.is_stale = true;
     }
 
-    /// Does it still show the moment that the run is at?
+    /// Whether the stage still shows the run's current position.
     pub(crate) fn is_current(&self, run: &Run, beside: &SideBySide) -> bool {
         !self.is_stale && self.turns.is_of(run, beside) && self.position().steps == run.at()
     }
@@ -97,12 +98,13 @@ impl Staging {
         self.turns.all[self.at].position
     }
 
-    /// Is a move's line shown instead of a chapter's text? That of the last move to a chapter is, until its time is over.
+    /// Whether a move's caption is shown instead of a chapter's text. This includes the last move before a chapter, until its
+    /// reading time is over.
     pub(crate) fn is_on_the_way(&self) -> bool {
         self.way_end.is_some() || !self.turns.is_stop(self.at)
     }
 
-    /// The step up to which playback goes on, also while it is paused.
+    /// The step at which automatic playback will end. It is also set while that playback is paused.
     pub(crate) fn end_of_way(&self) -> Option<u64> {
         Some(self.turns.all[self.way_end?].position.steps)
     }
@@ -119,7 +121,8 @@ impl Staging {
         self.other_shot.clone()
     }
 
-    /// An unchanged shot keeps its `Arc`, so that a page lays it out only once.
+    /// Rebuilds the shots (the data for drawing the current move). An unchanged shot keeps its `Arc`, so that the page can skip
+    /// laying it out again.
     pub(crate) fn refresh_shots(&mut self, overlay: Overlay) {
         let (shot, other) = self.turns.shots(self.at, overlay);
         for (kept, new) in [(&mut self.shot, Some(shot)), (&mut self.other_shot, other)] {
@@ -172,22 +175,23 @@ impl Staging {
         self.at.checked_sub(1)
     }
 
-    /// `None` at the end of the stretch that is staged.
+    /// The index of the next move, or `None` at the end of the range of steps for which moves have been prepared.
     pub(crate) fn next_move(&self) -> Option<usize> {
         Some(self.at + 1).filter(|it| *it < self.turns.all.len())
     }
 
-    /// Does another stretch of the run come before the staged one?
+    /// Whether the run has earlier steps than the range for which moves have been prepared.
     pub(crate) fn continues_earlier(&self) -> bool {
         self.turns.continues_earlier
     }
 
-    /// The next move and the last one of the way, if any are left.
+    /// The indices of the next and of the last move of automatic playback, or `None` if no move is left.
     pub(crate) fn rest_of_way(&self) -> Option<(usize, usize)> {
         Some((self.at + 1, self.way_end.filter(|end| *end > self.at)?))
     }
 
-    /// Makes a move end at step `end`. Returns the first and the last move of the way there, unless it is empty.
+    /// Splits the moves so that one of them ends at step `end`. Returns the indices of the first and the last move from the
+    /// current position to that step, or `None` if there are none.
     pub(crate) fn prepare_way(
         &mut self,
         input: &mut StageInput,
@@ -214,7 +218,7 @@ impl Staging {
         (self.timer, self.way_end) = (Timer::default(), None);
     }
 
-    /// Shows a move from its first instant. With `skims`, a line that was shown recently gets no reading time.
+    /// Starts showing the move with index `at`. With `skims`, a caption that was shown recently gets no reading time.
     pub(crate) fn begin_move(
         &mut self,
         at: usize,
@@ -240,7 +244,7 @@ impl Staging {
     }
 }
 
-/// Do two lines differ only in their numbers?
+/// Whether two captions differ only in their digits.
 fn is_alike(one: &Text, other: &Text) -> bool {
     let is_kept = |c: &char| !c.is_ascii_digit();
     one.en

@@ -15,7 +15,8 @@ use crate::lesson::guide::Guide;
 use crate::reader::writes_in_spotlight;
 
 impl StageInput<'_> {
-    /// The story for this run, or for the one beside it.
+    /// Returns the stage's settings (what to name, highlight and show) for the timeline of the main run or of the side-by-side
+    /// run.
     pub(super) fn stage_story(&self, timeline: &Timeline) -> Story {
         let mut story = Story {
             shows_vault: self.reader.is_sandbox(self.run),
@@ -44,7 +45,7 @@ impl StageInput<'_> {
             let authored = self.reader.chapter(&chapter.name).into_iter();
             let mut questions = self.reader.questions();
             let asked = questions.find(|it| it.at == chapter.name);
-            // The chapter after a question shows its answer.
+            // The previous chapter's question counts too, because this chapter shows its answer.
             let stems = [asked, std::mem::replace(&mut asked_before, asked)];
             let paths = authored
                 .flat_map(|it| [&it.spotlight, &it.caption.en])
@@ -65,7 +66,7 @@ impl StageInput<'_> {
         (story.shows_epochs, story.shows_snapshots) =
             (texts.contains("epoch"), texts.contains("snapshot"));
         story.shows_trees = texts.contains(" tree");
-        // One of two runs may have a second epoch, and both must format their zxids alike.
+        // Epochs are never hidden beside a second run. One of the two may reach a second epoch, and both must format zxids alike.
         story.hides_epoch = lesson.is_some()
             && !self.beside.is_shown()
             && !story.shows_epochs
@@ -78,7 +79,7 @@ impl StageInput<'_> {
         let group = if is_of_backups {
             Some(Group::Backup)
         } else {
-            // In these courses the texts decide what is shown, as in a teacher's lesson.
+            // These two courses have no fixed focus. As in a teacher's lesson, the words in their texts decide what is shown.
             self.reader
                 .group()
                 .filter(|it| !matches!(it, Group::Zab | Group::Persistence))
@@ -96,15 +97,15 @@ impl StageInput<'_> {
         );
         focus.elections = !is_of_data && !matches!(group, Some(Group::Sync | Group::Museum));
         focus.catch_ups = !is_of_data && group != Some(Group::Start);
-        // Elsewhere a restart only brings a server back, and how it recovers would be a digression.
+        // Recovery is shown in detail only in lessons about it. In other lessons a restart merely brings a server back.
         focus.recoveries = story.shows_snapshots
             || texts.contains("replay")
             || matches!(group, Some(Group::Disks | Group::Sandbox) | None)
                 && self.reader.group() != Some(Group::Zab)
             || texts.contains("checksum");
         focus.preparations = group == Some(Group::Reads);
-        // A lesson on files and backups shows protocol messages only for the writes that it points at, or for the phases that
-        // it mentions.
+        // A lesson on files or backups shows protocol messages only for the writes that it highlights, and for the phases that
+        // its texts mention.
         if lesson.is_none() && (is_of_backups || self.reader.group() == Some(Group::Persistence)) {
             focus.writes = Some(zxids);
             focus.elections &= texts.contains("vote");
@@ -112,14 +113,15 @@ impl StageInput<'_> {
             focus.catch_ups &= words.any(|it| matches!(it, "diff" | "trunc" | "snap"));
             focus.recoveries &= !is_of_backups || texts.contains("replay");
         }
-        // A learner must be able to step in between the moves of any write, and of any election.
+        // In a task, all writes and elections are shown move by move, so that the learner can inject a fault between any two
+        // moves.
         if self.reader.is_in_task(self.run) {
             (focus.writes, focus.elections) = (None, true);
         }
         story
     }
 
-    /// The words of a chapter's `show`, without those for znodes.
+    /// Returns the items of a chapter's `show` setting, except znode paths.
     fn things_shown_at(&self, chapter: &Chapter) -> Vec<String> {
         let authored = self.reader.chapter(&chapter.name).into_iter();
         let words = authored.flat_map(|it| it.spotlight.split_whitespace());
@@ -127,8 +129,8 @@ impl StageInput<'_> {
         things.map(str::to_owned).collect()
     }
 
-    /// Picks the server whose files are listed: the one whose log or epoch file a chapter shows (a snapshot is drawn anyway).
-    /// Otherwise, if the texts mention files, it is the first server that loses a whole file.
+    /// Picks the server whose files the stage lists. That is the server whose log or epoch file a chapter highlights (snapshots
+    /// are drawn anyway). Failing that, if the texts mention files, it is the first server that loses a whole file.
     #[inline(never)]
     fn server_with_files(&self, speaks_of_files: bool) -> Option<ServerId> {
         let timeline = &self.run.branches().first()?.whole().timeline;
@@ -160,7 +162,8 @@ impl StageInput<'_> {
         named.or_else(|| speaks_of_files.then(|| losses.next()?.command.server())?)
     }
 
-    /// The writes that chapters point at. Each is highlighted on the way to its chapter, and until another takes over.
+    /// Returns the writes that chapters name in `show`. Each is highlighted during the moves that lead to its chapter, and stays
+    /// highlighted until a later chapter names other writes.
     fn pointed_at(&self, timeline: &Timeline) -> Vec<NamedWrite> {
         let (mut writes, mut way_begins): (Vec<NamedWrite>, u64) = (Vec::new(), 0);
         for chapter in &timeline.recording().beats {
@@ -204,7 +207,8 @@ fn paths_in(text: &str) -> Vec<Arc<str>> {
         .collect()
 }
 
-/// A lesson is about its first write until it turns to another after some chapter.
+/// Returns the writes of the lesson's `write` blocks, each with the steps during which it is highlighted. The first is
+/// highlighted from the start, until the run passes the chapter that a later write names in `after`.
 fn named(lesson: &Guide, timeline: &Timeline) -> Vec<NamedWrite> {
     let chapters = &timeline.recording().beats;
     let begins = |after: &str| {

@@ -1,4 +1,4 @@
-//! The time within one move: first its animation, then the time to read its line.
+//! The timing of one move on the stage: first its animation, then the time to read its caption.
 
 use zablab_store::base::Text;
 
@@ -12,7 +12,7 @@ pub(crate) const AFTER_MOTION_MS: u32 = 400;
 pub(crate) struct Timer {
     passed_us: u64,
     motion_ms: u32,
-    /// When the next move begins, if playback goes on.
+    /// The time from the start of this move until the next one begins, during automatic playback.
     hold_ms: u32,
 }
 
@@ -33,7 +33,7 @@ impl Timer {
         self.passed_ms() < self.motion_ms
     }
 
-    /// How far the animation is; none at rest.
+    /// The elapsed time of the animation, or `None` once it has ended.
     pub(crate) fn motion_ms(&self) -> Option<u32> {
         self.is_moving().then(|| self.passed_ms())
     }
@@ -54,7 +54,8 @@ impl Timer {
         }
     }
 
-    /// True when the move is over: after its reading time if it `holds`, or else after its animation.
+    /// Advances the timer, and returns true if the move is over. With `holds`, a move lasts until its reading time is over.
+    /// Otherwise it ends with its animation.
     pub(super) fn pass(&mut self, time_us: u64, holds: bool) -> bool {
         self.passed_us += time_us;
         self.passed_ms() >= if holds { self.hold_ms } else { self.motion_ms }
@@ -65,7 +66,7 @@ impl Timer {
     }
 }
 
-/// The time for the slower of the two readers, so that it does not depend on the page's language.
+/// The time to read a caption in English or in Chinese, whichever is longer, so that the timing is the same in both languages.
 pub(crate) fn reading_ms(line: &Text) -> u32 {
     let words = |text: &str| {
         text.split(|c: char| c.is_whitespace() || c > '\u{2e7f}')

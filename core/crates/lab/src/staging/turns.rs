@@ -1,7 +1,8 @@
-//! Merges the moves of a run and of the run beside it into one sequence of turns.
+//! Merges the moves of the main run and of the side-by-side run into one sequence of turns. A turn animates one move of either
+//! run, or one of each.
 //!
-//! Both runs stop at the same chapters. Between two of them, what happens in both is shown in both at once. Where they
-//! differ, one stands still while the other moves, and the move that happened earlier comes first.
+//! Both runs stop at the same chapters. Between two chapters, a move that occurs in both runs is shown in both at once. Where the
+//! runs differ, one stands still while the other moves, and the move that happened earlier comes first.
 
 use std::ops::Range;
 use std::sync::Arc;
@@ -15,7 +16,7 @@ use crate::beside::SideBySide;
 use crate::lesson::Lesson;
 use crate::run::Run;
 
-/// A long run is staged in stretches of this many steps, so that no key press has to wait for all of it.
+/// The moves of a long run are prepared in stretches of this many steps, so that a key press never waits for the whole run.
 const STRETCH: u64 = 20_000;
 /// How many moves ahead are searched for one that both runs have.
 const LOOK_AHEAD: usize = 8;
@@ -26,7 +27,7 @@ pub(super) struct Turns {
     source: TurnsKey,
     stage: Stage,
     other: Option<Stage>,
-    /// The steps at which a move ends: chapters, and wherever the reader has stood without one.
+    /// The steps at which a move must end: the chapters, and any other step at which the reader has paused.
     stops: Vec<u64>,
     /// All turns. The first one is the start, before any move.
     pub(super) all: Vec<Turn>,
@@ -34,7 +35,7 @@ pub(super) struct Turns {
     pub(super) continues_earlier: bool,
 }
 
-/// What the turns were made from.
+/// The inputs from which the turns were built, to detect when they are out of date.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct TurnsKey {
     lesson: Option<Arc<Lesson>>,
@@ -47,7 +48,7 @@ struct TurnsKey {
 /// One move of either run, or one of each, shown at the same time.
 #[derive(Clone, Debug)]
 pub(super) struct Turn {
-    /// The moves so far in the run, and in the one beside it.
+    /// The number of moves so far in the main run and in the side-by-side run.
     moves: (usize, usize),
     pub(super) position: Position,
     pub(super) line: Text,
@@ -66,7 +67,8 @@ impl TurnsKey {
 }
 
 impl Turns {
-    /// Returns turns that include one at this position, and its index. `kept` is reused if it still fits.
+    /// Returns a sequence of turns of which one ends at this position, and the index of that turn. `kept` is reused if it is
+    /// still valid.
     pub(super) fn around(
         input: &mut StageInput,
         kept: Option<Arc<Self>>,
@@ -77,7 +79,7 @@ impl Turns {
             stretch(input.run, position.steps),
         );
         let mut stops = Vec::new();
-        // A run that has grown keeps the moves that the reader has seen.
+        // When the reader's branch has grown, keep the earlier boundaries, so that moves already seen are not regrouped.
         if let Some(kept) = kept
             .as_ref()
             .filter(|it| source.branch > 0 || it.source.branch == 0)
@@ -159,7 +161,7 @@ impl Turns {
         position.part == 0 && self.stops.contains(&position.steps)
     }
 
-    /// What the stages show in a turn. A run that does not move in it stands still.
+    /// Returns what the stages of both runs show in a turn. A run that has no move in this turn gets a still picture.
     pub(super) fn shots(&self, at: usize, overlay: Overlay) -> (Shot, Option<Shot>) {
         let (before, now) = (self.all[at.saturating_sub(1)].moves, self.all[at].moves);
         let shot = |stage: &Stage, before: usize, now: usize, overlay: Overlay| match before == now
@@ -265,7 +267,8 @@ impl Turns {
     }
 }
 
-/// Decides for each run whether its next move is shown now. One run waits for the other to catch up to a common move.
+/// Decides for each run whether its next move is shown in this turn. If one run's next move also comes up soon in the other, it
+/// waits, so that both show that move together.
 fn who_moves(own: &[Move], others: &[Move], is_own_earlier: bool) -> (bool, bool) {
     let distance = |it: &Move, ahead: &[Move]| {
         ahead
@@ -281,7 +284,7 @@ fn who_moves(own: &[Move], others: &[Move], is_own_earlier: bool) -> (bool, bool
     }
 }
 
-/// Where two runs go different ways, the line says which one it is about.
+/// Returns the caption of a turn. Where the two runs differ, it begins with the name of the run that it describes.
 fn line(lines: (Option<&Text>, Option<&Text>), names: Option<&[Text; 2]>) -> Text {
     let (name, line) = match (lines, names) {
         ((Some(own), other), Some([name, _])) if other != Some(own) => (name, own),
@@ -299,7 +302,8 @@ fn line(lines: (Option<&Text>, Option<&Text>), names: Option<&[Text; 2]>) -> Tex
     text!("({name}) {line}", "（{name}）{line}"; name, line)
 }
 
-/// The stretch that holds a step. Stretches are counted from the first chapter, where a story begins.
+/// Returns the range of at most [`STRETCH`] steps that contains a step. These ranges are aligned to the first chapter, where a
+/// story begins.
 fn stretch(run: &Run, steps: u64) -> Range<u64> {
     let timeline = &run.branch().whole().timeline;
     let first = timeline

@@ -12,7 +12,7 @@ use crate::run::Run;
 /// The most znodes that a sentence names.
 const NAMED: usize = 3;
 
-/// Nothing unless the newest command is a backup or a restore, and that has succeeded.
+/// Describes the result of the most recent command if it is a successful backup or restore, and returns `None` otherwise.
 pub(super) fn backup_outcome(run: &Run) -> Option<Consequence> {
     let (step, Command::Vault(order)) = run.last_command()? else {
         return None;
@@ -80,13 +80,13 @@ fn restored(order: &RestoreOrder, before: &World, now: &World) -> Option<(Text, 
     ))
 }
 
-/// The tree of the running server that has applied most.
+/// The data tree of the running server with the highest applied zxid.
 fn newest_tree(world: &World) -> Option<&DataTree> {
     let peers = world.hosts().iter().filter_map(|it| it.process.as_ref());
     Some(&peers.max_by_key(|it| it.status().applied)?.db().tree)
 }
 
-/// Collects the znodes below `path` that `other` lacks. What lies below one of them is not named.
+/// Collects the znodes below `path` that are in `tree` but not in `other`. The descendants of a missing znode are not listed.
 fn missing(tree: &DataTree, other: Option<&DataTree>, path: &str, found: &mut Vec<String>) {
     for name in tree.iter_children(path) {
         let child = format!("{}/{name}", path.trim_end_matches('/'));

@@ -1,4 +1,4 @@
-//! The buttons on the servers, in a run of the reader's own.
+//! The buttons on the servers, such as "Cut power", while the reader is free to experiment.
 
 use std::sync::Arc;
 
@@ -14,7 +14,7 @@ use crate::tools::{Tool, ToolButton};
 pub(super) fn tool_buttons(player: &Player) -> Vec<ToolButton> {
     let frame = player.screen.frame();
     let chosen = player.reader.guide().map(|lesson| &lesson.tools[..]);
-    // In a task everything else is in the menus.
+    // A task shows only the power button, because its other commands are in the menus.
     let tools = chosen
         .filter(|tools| !tools.is_empty() && !player.reader.is_in_task(&player.run))
         .unwrap_or(&[Tool::Power]);
@@ -74,7 +74,7 @@ fn button(player: &Player, tool: Tool, row: &ServerRow, frame: &Frame) -> Option
     })
 }
 
-/// The server and its clients on one side, everybody else on the other.
+/// Returns a partition with the server and its clients on one side, and all other servers and clients on the other.
 fn isolation(frame: &Frame, server: ServerId) -> Command {
     let servers = frame.servers.iter();
     let servers = servers.map(|row| (Endpoint::Server(row.id), row.id == server));

@@ -1,6 +1,6 @@
-//! Summarizes in one line what the reader's own fault or write did to the followed write.
+//! Summarizes in one line what the reader's own fault or write did to the write that the lesson follows.
 //!
-//! The engine's state decides which line it is.
+//! The summary is chosen from the state of the simulation, and not written by the lesson's author.
 
 use zablab_sim::world::Command;
 use zablab_view::frame::{ClientOutcome, FollowedView, Frame, OutcomeView, Phase, Power};
@@ -44,7 +44,7 @@ pub(crate) fn consequence(player: &Player) -> Option<Consequence> {
         .or_else(|| after_fault(player, frame))
 }
 
-/// What the reader was told, if the last command was a read.
+/// Describes the value that the server returned, if the last command was a read.
 fn read_outcome(player: &Player, frame: &Frame) -> Option<Consequence> {
     let (_, Command::Invoke { client, .. }) = player.run.last_command()? else {
         return None;
@@ -61,7 +61,7 @@ fn read_outcome(player: &Player, frame: &Frame) -> Option<Consequence> {
     })
 }
 
-/// States whether the ensemble serves, followed by the line of the last move.
+/// Describes the state after a fault: whether the ensemble serves, followed by the caption of the last move.
 fn after_fault(player: &Player, frame: &Frame) -> Option<Consequence> {
     let (_, command) = player
         .run
@@ -96,13 +96,15 @@ fn after_fault(player: &Player, frame: &Frame) -> Option<Consequence> {
     })
 }
 
-/// On an interactive stage, a safe write is worth a sentence only right after it was sent.
+/// Whether the state of the write is worth reporting. On an interactive stage, a safely committed write is reported only right
+/// after it was sent.
 fn is_news(player: &Player, write: &FollowedView) -> bool {
     let has_written = matches!(player.run.last_command(), Some((_, Command::Invoke { request, .. })) if request.is_write());
     !player.is_interactive() || has_written || write.fate != Fate::Kept
 }
 
-/// The challenge is won: a write is lost although its client got an OK. The assumption that broke says how.
+/// Reports that the reader has lost a write for which a client got an OK, which is the challenge of some lessons. The explanation
+/// names the assumption about faults that was broken.
 fn lost_an_answered_write(player: &Player) -> Option<Consequence> {
     let (writes, mut logs) = (
         player.run.branch().writes(player.run.world()?),
@@ -215,7 +217,7 @@ fn said(frame: &Frame, write: &FollowedView) -> Consequence {
     }
 }
 
-/// How many servers could elect a leader now.
+/// The number of voters that are up, and so could take part in an election.
 fn electors(frame: &Frame) -> usize {
     let voters = frame.servers.iter().filter(|row| !row.observer);
     voters.filter(|row| row.power == Power::Up).count()

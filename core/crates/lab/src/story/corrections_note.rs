@@ -1,4 +1,4 @@
-//! The one sentence that tells a lesson's reader that the simulated ZooKeeper is not a release.
+//! The note which tells a lesson's reader that the simulation includes ZabLab's bug fixes, which no ZooKeeper release has.
 
 use zablab_sim::protocol::Profile;
 use zablab_store::base::Text;
@@ -6,8 +6,8 @@ use zablab_store::base::Text;
 use crate::group::Group;
 use crate::player::Player;
 
-/// None if the run follows a release, or if two runs stand side by side under names of their own. The first course
-/// has none either, because its readers have not heard of releases and their defects yet.
+/// Returns the note, or `None` if the run simulates a real release or has a labelled second run beside it. The beginners' course
+/// gets no note either, because its readers have not learned about releases and their defects yet.
 pub(super) fn corrections_note(player: &Player) -> Option<Text> {
     let is_corrected = player.screen.frame().ensemble.profile == Profile::Zablab.name();
     (is_corrected && !player.beside.is_shown() && player.reader.group() != Some(Group::Start)).then(

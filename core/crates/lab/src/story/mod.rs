@@ -1,7 +1,7 @@
-//! The text of the story view at the moment shown: its chapters, one paragraph or question, and what can be done next.
+//! The text of the story view at the current step: its chapters, one paragraph or question, and what can be done next.
 //!
-//! It works for any run. At a chapter the text is the author's, between two chapters it is the line of the move, and
-//! otherwise it is the engine's caption.
+//! The story view works for any run. At a chapter it shows the author's text, between two chapters the caption of the current
+//! move, and otherwise the engine's caption of the step.
 
 mod backup_outcome;
 mod buttons;
@@ -30,11 +30,11 @@ pub(crate) use self::consequence::consequence;
 /// A chapter: a named moment of the script.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Chapter {
-    /// Its name in the script. Empty while a question hides it.
+    /// The chapter's name in the script. It is empty while the chapter lies behind an unanswered question.
     pub id: String,
-    /// Its title. Empty while a question hides it.
+    /// The chapter's title. It is empty while the chapter lies behind an unanswered question.
     pub name: Text,
-    /// Its step. `None` while a question hides it.
+    /// The chapter's step. It is `None` while the chapter lies behind an unanswered question.
     pub step: Option<u64>,
 }
 
@@ -45,37 +45,39 @@ pub struct StoryView {
     pub title: Text,
     /// All chapters, hidden ones included.
     pub chapters: Vec<Chapter>,
-    /// The chapter that is shown, or that was passed last; from 1, 0 before the first.
+    /// The number of the chapter that is shown or was passed last, counted from 1. It is 0 before the first chapter.
     pub number: usize,
-    /// The run is exactly at that chapter.
+    /// Whether the run is exactly at the chapter `number`, and not between two chapters.
     pub here: bool,
-    /// Where the reader is among the moves, in a view that tells a story.
+    /// The reader's position among the moves of the stage.
     pub moves: MoveProgress,
-    /// The reader has done something in this branch.
+    /// Whether the current branch was made by the reader, and not loaded from a script.
     pub own: bool,
     /// The text to show.
     pub text: Text,
     /// The text with its formatting, at a chapter of a lesson.
     pub prose: Prose,
-    /// It is the last chapter of a lesson that has a task, is part of a course or is a teacher's, and no question is open.
+    /// Whether this is the last chapter, with no unanswered question, of a lesson that has a task, belongs to a course, or comes
+    /// from a teacher's file.
     pub is_end: bool,
     /// What the main button says; empty for "Continue".
     pub next: Text,
     /// What the reader can do to servers, in free play.
     pub tool_buttons: Vec<ToolButton>,
-    /// The main button sends a write, in a sandbox where a server serves.
+    /// Whether the main button sends a write. It does so in a sandbox while a server is serving.
     pub writes: bool,
-    /// The things on the stage can be pressed, so no such buttons are needed.
+    /// Whether the reader can click the objects on the stage, which makes `tool_buttons` unnecessary.
     pub has_hands: bool,
     /// The lesson follows a write, whose client is called "you".
     pub lesson: bool,
-    /// The reader is in free play: in a branch of their own, or past the last chapter of a run without a guide.
+    /// Whether the reader is free to experiment: on a branch that they have made, or past the last chapter of a run that has no
+    /// questions or writes to guide them.
     pub plays: bool,
-    /// What to try, in a run of the reader's own in which nothing has been done yet.
+    /// A suggestion of what to try, shown on a branch of the reader's own until they give their first command.
     pub turn: Option<Text>,
     /// Hints for the lesson's task, shown on request.
     pub hints: Vec<Text>,
-    /// The write may be sent: the reader plays freely and has not done so.
+    /// Whether the reader can send the lesson's write: they are free to experiment and have not sent it yet.
     pub sends: bool,
     /// How many questions the lesson asks.
     pub questions: usize,
@@ -89,13 +91,13 @@ pub struct StoryView {
     pub task: Option<Text>,
     /// The chapter at which the challenge starts, if that is an earlier one.
     pub back_to: Option<Text>,
-    /// Whether the corrected run stands beside this one, where there is one.
+    /// Whether the corrected run is shown beside this one, or `None` if the lesson has no corrected run.
     pub compares: Option<bool>,
     /// At the last chapter, the lesson that follows.
     pub then: Option<Card>,
-    /// The course that begins with that lesson, if this one ends another.
+    /// If the lesson in `then` is the first of another course, that course.
     pub next_course: Option<Group>,
-    /// It is the last chapter of a bundled lesson that no other follows.
+    /// Whether this is the last chapter of a bundled lesson that has no next lesson.
     pub leads_to_list: bool,
     /// At the last chapter, a note that the run had ZabLab's corrections, which no release has.
     pub corrections_note: Option<Text>,
@@ -110,11 +112,11 @@ pub struct ChapterCaption {
     pub name: Text,
     /// What is to be seen there.
     pub caption: Text,
-    /// What to look at, with the author's word for each.
+    /// The things to highlight, each with the name by which the author referred to it.
     pub spotlight: Vec<(String, Target)>,
-    /// Its number among the beats, from 1.
+    /// The number of the chapter, counted from 1.
     pub number: usize,
-    /// How many there are.
+    /// The total number of chapters.
     pub of: usize,
 }
 
@@ -139,7 +141,8 @@ pub(crate) fn title(player: &Player) -> Text {
     )
 }
 
-/// Is a lesson of a course or of a teacher shown? It keeps its formatted texts in every view, also without a `write` block.
+/// Whether the lesson belongs to a built-in course or was loaded from a teacher's file. Such a lesson shows its formatted texts
+/// in every view, even without a `write` block.
 pub(crate) fn is_course_or_teachers(player: &Player) -> bool {
     player.run.teachers_files().is_some() || player.reader.group().is_some_and(Group::is_course)
 }
@@ -160,7 +163,7 @@ pub(crate) fn story_view(player: &Player, library: &Library) -> StoryView {
         false => Chapter::default(),
     };
     let chapters: Vec<Chapter> = beats.iter().map(chapter).collect();
-    // A chapter is reached only when the line of the last move to it has been read.
+    // A chapter counts as reached only after the reading time of the last move that leads to it.
     let is_passed =
         |beat: &&Beat| beat.at_step <= player.run.at() && Some(beat.at_step) != player.end_of_way();
     let number = beats.iter().filter(is_passed).count();
@@ -266,7 +269,7 @@ pub(crate) fn story_view(player: &Player, library: &Library) -> StoryView {
     }
 }
 
-/// The name of the chapter from which the reader plays, unless it is the last one.
+/// The name of the chapter at which the reader's free play starts, or `None` if that is the last chapter.
 fn play_begins(player: &Player, beats: &[Beat]) -> Option<Text> {
     let (last, before) = beats.split_last()?;
     let from = match &player.reader.guide()?.from {
@@ -283,13 +286,14 @@ fn has_sent(player: &Player) -> bool {
     write.is_some_and(|write| write.answer != zablab_view::frame::ClientOutcome::NotSent)
 }
 
-/// The engine's own sentences, at most two.
+/// The engine's caption of the current step, shortened to at most two sentences.
 fn said_by_engine(player: &Player) -> Text {
     let said = player.screen.frame().caption.shortened(2);
     Text::joined(said.cloned(), " ", "")
 }
 
-/// The author's caption is shown only at its chapter, and only on the author's branch, for which it was written.
+/// Returns the author's caption for the current chapter. There is none between chapters, and none on another branch than the
+/// author's, where the caption might be untrue.
 pub(crate) fn authored_caption(player: &Player) -> Option<ChapterCaption> {
     let beats = &player.run.branch().timeline.recording().beats;
     let at = beats

@@ -1,4 +1,5 @@
-//! The menus of a task: those of the sandbox, cut down to what is allowed and possible, and the lines that only tasks have.
+//! The menus within a task. They are the sandbox's menus, reduced to what the task allows and what is possible, plus some entries
+//! that only tasks have.
 
 use zablab_script::scenario::print;
 use zablab_sim::world::{Command, DiskFault, End, Endpoint, Host, World};
@@ -14,7 +15,7 @@ use crate::lesson::task::{Task, words};
 
 /// A submenu is inlined as long as the menu stays within this many rows.
 const ROWS_MAX: usize = 6;
-/// What a server's menu can hold, apart from repairs and faults of its disk.
+/// The verbs of the commands in a server's menu, apart from repairs and disk faults.
 const SERVER_VERBS: [&str; 9] = [
     "crash",
     "pause",
@@ -28,7 +29,7 @@ const SERVER_VERBS: [&str; 9] = [
 ];
 
 impl Task {
-    /// Whether the target is worth pressing. No command is tried, so this is cheap enough to call for every move.
+    /// Whether the target may have a menu in this task. No command is tried, so this is cheap enough to call for every move.
     pub(super) fn has_menu(&self, target: &Target, world: &World) -> bool {
         let any = |verbs: &[&str]| verbs.iter().any(|it| self.allowed.has(it));
         let has_offer = |of: fn(&Command) -> bool| self.offers.iter().any(of);
@@ -46,7 +47,8 @@ impl Task {
                     || has_offer(|it| it.client().is_some())
             }
             Target::Link(..) => any(&["cut", "slow", "lose"]),
-            // An author who offers requests has chosen their values.
+            // If the author offers specific requests, the generic ones on a znode are left out, because they would write other
+            // values.
             Target::Znode(..) => any(&["set", "delete"]) && !has_offer(|it| it.client().is_some()),
             Target::Vault => any(&["backup", "restore", "vault"]),
             Target::Backup(_) => any(&["backup", "restore", "copy", "admin-restore", "vault"]),
@@ -55,7 +57,7 @@ impl Task {
     }
 }
 
-/// The moment at which a menu is opened.
+/// The state of the task at the step at which a menu is opened.
 pub(super) struct MenuContext<'a> {
     pub(super) task: &'a Task,
     pub(super) world: &'a World,
@@ -64,7 +66,8 @@ pub(super) struct MenuContext<'a> {
 }
 
 impl MenuContext<'_> {
-    /// `general` is the sandbox's menu of the target, made without asking what is possible.
+    /// Builds the task's menu for a target. `general` is the sandbox's menu for that target, before any check of which entries
+    /// are possible.
     pub(super) fn menu(&self, target: &Target, mut general: Menu) -> Menu {
         let mut more = general.rows.pop_if(|it| it.id == "more");
         if matches!(target, Target::Backup(_)) {
@@ -73,7 +76,7 @@ impl MenuContext<'_> {
                 .extend(leaves(more.take().into_iter().collect()));
         }
         let own = self.own_rows(target);
-        // An author who offers a client's requests has no use for the sandbox's `create /key1`.
+        // If the author offers specific requests for a client, they replace the sandbox's generic read and write.
         if own.iter().any(|it| it.id.starts_with("offer")) {
             general
                 .rows
@@ -88,7 +91,7 @@ impl MenuContext<'_> {
         let (first, last): (Vec<_>, Vec<_>) =
             own.into_iter().partition(|it| it.id.starts_with("offer"));
         let mut rows = self.kept(first.into_iter().chain(general.rows).chain(last));
-        // The page "More" holds variants of the usual commands, so it adds only the verbs that have no line yet.
+        // The "More" submenu mostly holds variants of the usual commands, so it keeps only the verbs that have no entry yet.
         let known = self.verbs(&rows);
         let rest = self.kept(leaves(more.into_iter().collect()));
         let is_new = |it: &MenuRow| {
@@ -123,7 +126,7 @@ impl MenuContext<'_> {
     }
 
     fn keep(&self, mut row: MenuRow) -> Option<MenuRow> {
-        // An offered request shows the user's data, in which a word may only look like the id of a backup.
+        // Backup ids are replaced with display names, except in a request, whose data may contain the same word by coincidence.
         if !matches!(
             row.press,
             Press::Does(Operation::Do(Command::Invoke { .. }))
@@ -149,7 +152,8 @@ impl MenuContext<'_> {
             .is_some_and(|it| self.world.host(it).is_up());
         let is_spent = self.task.faults_max.is_some_and(|it| self.faults >= it);
         row.effect = match dry_run(self.world, &commands) {
-            // These need a stopped server, and the learner must see that they exist before stopping one.
+            // Wiping a disk and restoring files need a stopped server. They are listed as disabled, so that the learner can
+            // discover them.
             Err(_) if matches!(command, Command::Wipe(_) | Command::Copy { .. }) && is_up => {
                 text!("Stop the server first.", "要先让它停机。")
             }
@@ -281,7 +285,8 @@ impl MenuContext<'_> {
         rows
     }
 
-    /// Clients that are not named stay with the other servers.
+    /// Returns a partition that separates `apart` from all other servers. Clients that are not in `apart` stay with those
+    /// servers.
     fn partition(&self, apart: Vec<Endpoint>) -> Command {
         let servers = self.world.hosts().iter().map(|it| Endpoint::Server(it.id));
         let others = servers.filter(|it| !apart.contains(it)).collect();

@@ -15,7 +15,7 @@ pub use crate::lesson::task::rules::is_fault;
 pub(crate) use session::Session;
 pub use session::{ActionView, GoalView, TaskView};
 
-/// The released name of [`AttemptOutcome`].
+/// The earlier name of [`AttemptOutcome`], kept for compatibility.
 pub type Outcome = AttemptOutcome;
 
 /// What a learner does in a task, apart from acting on the stage and letting time pass.
@@ -27,7 +27,7 @@ pub enum TaskAction {
     Restart,
     /// Replaces the attempt by the author's solution.
     ShowSolution {
-        /// It is played from its start. Otherwise it waits there to be stepped through.
+        /// Plays the solution from its start. Without this, the run waits at the start for the learner to step through it.
         watch: bool,
     },
 }

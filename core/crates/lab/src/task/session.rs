@@ -1,4 +1,4 @@
-//! The learner's attempt while it is shown: what the judge made of it, and what the page says about it.
+//! The state of the learner's current attempt at a task: the result of checking it, and the data that the page shows.
 
 use std::sync::Arc;
 
@@ -18,21 +18,21 @@ use crate::lesson::task::{Goal, attempt, words};
 /// A task as it stands at the moment shown.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct TaskView {
-    /// Its heading without the word "Task".
+    /// The task's heading, without the leading word "Task".
     pub title: Text,
     /// What the author asks for.
     pub prose: Prose,
-    /// All must hold at one moment.
+    /// The goals, which must all hold at the same step.
     pub goals: Vec<GoalView>,
     /// What the learner has done so far.
     pub actions: Vec<ActionView>,
     /// How many of those actions are faults.
     pub faults: u32,
-    /// The budget of faults, if there is one.
+    /// The most faults that the learner may use, if there is a limit.
     pub faults_max: Option<u32>,
     /// Nothing has been done, and no time has passed.
     pub is_at_start: bool,
-    /// The last thing that happened is a request, which no server has received.
+    /// The last step was a client's request, and it has not reached a server yet.
     pub is_request_waiting: bool,
     /// Nothing more happens unless the learner acts.
     pub is_quiet: bool,
@@ -40,11 +40,11 @@ pub struct TaskView {
     pub is_solved: bool,
     /// Why a solution works. It may be empty.
     pub explanation: Text,
-    /// To be shown one by one, on request.
+    /// The hints, which are revealed one by one on request.
     pub hints: Vec<Text>,
     /// The lesson has a solution to show.
     pub has_solution: bool,
-    /// The actions are that solution's, not the learner's.
+    /// Whether `actions` are those of the author's solution instead of the learner's.
     pub shows_solution: bool,
     /// Why this attempt cannot count: it is too long, or it was edited outside of the task.
     pub problem: Option<Text>,
@@ -53,9 +53,9 @@ pub struct TaskView {
 /// One goal of a task.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct GoalView {
-    /// The author's words for it, or else the engine's.
+    /// The author's label for the goal, or else a generated one.
     pub label: Text,
-    /// It is true at the moment shown.
+    /// Whether the goal holds at the current step.
     pub holds: bool,
 }
 
@@ -64,11 +64,11 @@ pub struct GoalView {
 pub struct ActionView {
     /// A few words, such as `Cut S2–S3`.
     pub label: Text,
-    /// It counts against the budget.
+    /// Whether the action counts against the task's limit on faults.
     pub is_fault: bool,
 }
 
-/// The judge of the lesson that is shown, with its last result.
+/// The [`Judge`] of the current lesson's task, with the cached result of the last attempt that it checked.
 #[derive(Clone, Debug)]
 pub(crate) struct Session {
     judge: Judge,
@@ -98,7 +98,8 @@ impl Session {
         Arc::ptr_eq(self.judge.task(), task)
     }
 
-    /// Judges a run, and the minute after it, unless that has been done. Returns the step at which the task is solved.
+    /// Checks the goals over a run and over one further minute of waiting, unless the result is cached. Returns the step at which
+    /// the task is solved.
     pub(crate) fn judge_run(&mut self, timeline: &Timeline) -> Option<u64> {
         let run = Some((timeline.len(), timeline.world().digest()));
         if self.judged != run {
@@ -124,7 +125,8 @@ impl Session {
         commands.filter(|it| is_fault(&it.command)).count() as u32
     }
 
-    /// Each action with the step before it. A client that was made for a request is part of that action.
+    /// Returns the learner's commands, each with the number of steps before it. Creating a client in order to send a request
+    /// counts as part of that request.
     pub(crate) fn actions<'a>(&self, timeline: &'a Timeline, at: u64) -> Vec<(u64, &'a Command)> {
         let (mut actions, mut new_client) = (Vec::new(), None);
         for done in self.commands(timeline, at) {
@@ -170,7 +172,7 @@ impl Session {
         self.shows_solution = shows;
     }
 
-    /// What the learner has done in the first `at` steps. The author's solution is no attempt.
+    /// What the learner has done in the first `at` steps, or `None` while the author's solution is shown.
     pub(crate) fn attempt(&self, timeline: &Timeline, at: u64) -> Option<Attempt> {
         (!self.shows_solution).then(|| Attempt::of(timeline, self.judge.start()..at))
     }

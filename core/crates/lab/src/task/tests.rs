@@ -12,7 +12,7 @@ use crate::{Action, Command, CrashKind, Lab, ServerId};
 const KEYS: &str = "goal: leader 2\nfaults: at most 1\nallow: crash, create";
 const SOLUTION: &str = "crash 3 power";
 
-/// The first key is on line 14.
+/// Builds a lesson with these task settings and this solution. The first setting is on line 14.
 fn lesson(keys: &str, solution: &str) -> Lesson {
     let lesson = format!(
         "# T\n```zab\nensemble servers=3 latency=2ms fsync=5ms\nuntil quiet\nclient a server=1\nuntil quiet\n```\n\
@@ -41,7 +41,7 @@ fn crash(lab: &mut Lab, server: u8) {
     });
 }
 
-/// The ids of a server's menu; one that cannot be pressed is in brackets.
+/// Lists the ids of the entries in a server's menu. Disabled entries are in brackets.
 fn menu(lab: &mut Lab, server: u8) -> String {
     let menu = lab
         .menu(&Target::Server(ServerId(server)))

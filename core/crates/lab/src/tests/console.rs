@@ -1,4 +1,4 @@
-//! Lines entered at the prompt of a client, and what it prints then.
+//! Tests of the console: lines that are entered at a client's prompt, and the output for them.
 
 use super::*;
 

@@ -1,4 +1,4 @@
-//! Undo, redo, and what is kept over a reload.
+//! Tests of undo and redo, and of what survives a reload.
 
 use super::*;
 

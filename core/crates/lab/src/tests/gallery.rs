@@ -13,7 +13,7 @@ use zablab_store::base::Gather;
 use zablab_view::frame::{Frame, Zx};
 use zablab_view::{Target, Text};
 
-/// The length limits of a summary in the gallery.
+/// The length limits of a summary in the gallery: English words, then Chinese characters.
 const LINE_MAX: [usize; 2] = [22, 42];
 
 /// Returns what is wrong with a text.
@@ -83,7 +83,7 @@ pub(crate) fn unveiled(id: &str) -> Lab {
         .iter()
         .any(|chapter| chapter.step.is_none())
     {
-        // A question hides the rest.
+        // An unanswered question hides the later chapters, so go to it and skip it.
         lab.dispatch(Action::Seek(u64::MAX));
         lab.dispatch(Action::Give(Given::Skipped));
     }
@@ -106,13 +106,13 @@ fn every_beat_is_told_in_both_languages_and_tells_what_is_there() {
         let authored = scenario.beats();
         let moments = told(id);
         let sandbox = Lab::open(Some(id)).group() == Some(Group::Sandbox);
-        // A lesson points by the marks in its texts.
+        // A guided lesson, recognised here by its button labels, points at things through the marks in its texts.
         let is_lesson = authored.values().any(|beat| !beat.next.is_empty());
         if !sandbox && !(4..=9).contains(&moments.len()) {
             wrong.push(format!("{id}: {} beats", moments.len()));
         }
         let mut steps: Vec<u64> = moments.iter().map(|(_, _, frame)| frame.step).collect();
-        // The last chapter may only sum up.
+        // The last chapter may be a summary at the same step as the one before it.
         steps.pop();
         if !steps.is_sorted_by(|a, b| a < b) {
             wrong.push(format!("{id}: two beats at one step"));
@@ -142,7 +142,8 @@ fn every_beat_is_told_in_both_languages_and_tells_what_is_there() {
             if same[0] != same[1] {
                 here.push(format!("the languages cite different things: {same:?}"));
             }
-            // Only the stage keeps messages, and a path is found as its last write.
+            // Message names are resolved only on the stage, so they are not counted here. A znode path resolves to the last write
+            // to it.
             let is_message =
                 |it: &str| Packet::WORDS.contains(&&*it.to_lowercase()) || it == "CONNECT";
             let words = authored[&name].spotlight.split_whitespace();
@@ -246,7 +247,7 @@ fn each_correction_has_a_lesson_beside_the_run_without_it() {
     }
     let all = Switch::ALL.iter().copied();
     let others: Vec<Switch> = all.filter(|switch| !shown.contains(switch)).collect();
-    // These run in a release as it is, with a corrected run of their own.
+    // These scenarios simulate an unmodified release, and each has a separate scenario for its corrected run.
     let pairs = [
         Switch::TruncDropsSnapshots,
         Switch::ReattachChild,

@@ -139,7 +139,7 @@ fn every_built_in_scenario_runs_keeps_its_claims_and_opens_at_its_moment() {
         let lab = Lab::open(Some(&id));
         assert_eq!(lab.notice(), None, "{id}");
         assert!(!title.en.is_empty() && !title.zh.is_empty(), "{id}");
-        // Servers that wait to be started have done nothing at the first chapter.
+        // If the script starts the servers only later, the first chapter is legitimately at step 0.
         let waits = lab
             .frame()
             .servers

@@ -30,7 +30,7 @@ fn a_message_flies_for_600_ms_and_never_back() {
     assert!(seen.last().is_some_and(|p| *p > 950));
 }
 
-/// Where every message on the wire is.
+/// Returns the id and the progress of every message in flight.
 fn places(lab: &Lab) -> Vec<(u64, u32)> {
     let frame = lab.frame();
     let ids = frame.messages.iter().map(|m| m.id);

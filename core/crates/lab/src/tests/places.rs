@@ -1,4 +1,4 @@
-//! Names of moments, bookmarks, and two branches side by side.
+//! Tests of anchors, bookmarks, and the comparison of two branches.
 
 use super::*;
 use crate::Anchor;
@@ -125,7 +125,7 @@ fn bookmarks_are_named_found_kept_and_shared_by_branches() {
     finish(&mut again);
     assert_eq!(again.bookmarks(), lab.bookmarks());
     assert_eq!(again.transport().branches, lab.transport().branches);
-    // Another run has none; undo brings them back.
+    // Opening another run clears the bookmarks, and undoing that brings them back.
     again.dispatch(Action::Open("happy-path".to_owned()));
     finish(&mut again);
     assert!(again.bookmarks().is_empty());
@@ -212,7 +212,7 @@ fn branches_are_compared_from_the_first_step_that_differs() {
 fn the_first_difference_is_read_from_the_steps_not_from_the_fork() {
     let mut lab = at_end(SCRIPT);
     let end = lab.transport().total;
-    // The same is done on two branches that leave main at the same place: they are one run.
+    // Two branches that fork at the same step and get the same command are identical.
     for _ in 0..2 {
         lab.dispatch(Action::SwitchBranch(0));
         lab.dispatch(Action::Seek(end - 30));
@@ -224,7 +224,7 @@ fn the_first_difference_is_read_from_the_steps_not_from_the_fork() {
     assert_eq!(lab.compare(1, 2).expect("three branches").differs, None);
     let c = lab.compare(0, 2).expect("three branches");
     assert_eq!(c.differs, Some(end - 30));
-    // A branch that only goes on longer differs where the other one ends.
+    // If one branch is a prefix of the other, they differ at the end of the shorter one.
     let long = lab.transport().total;
     lab.dispatch(Action::Step(5));
     assert_eq!(lab.compare(1, 2).expect("three").differs, Some(long));
@@ -235,7 +235,7 @@ fn the_first_difference_is_read_from_the_steps_not_from_the_fork() {
             .iter()
             .all(|row| row.events[0].is_none())
     );
-    // A command that has no effect on anything is a difference all the same.
+    // A command counts as a difference even if it has no effect.
     lab.dispatch(Action::SwitchBranch(1));
     lab.dispatch(Action::Seek(long));
     lab.dispatch(Action::Perform(Command::Heal(None)));

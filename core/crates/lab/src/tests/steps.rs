@@ -16,7 +16,7 @@ fn step(lab: &mut Lab, unit: Unit, direction: Direction) -> u64 {
     lab.frame().step
 }
 
-/// Every stop of a unit from the start, inside of what is recorded.
+/// Returns the steps at which a unit stops, from the start to the end of the recorded run.
 fn stops(lab: &mut Lab, unit: Unit, most: usize) -> Vec<u64> {
     lab.dispatch(Action::Seek(0));
     let total = lab.transport().total;
@@ -184,7 +184,7 @@ fn playback_and_steps_stop_at_a_breakpoint() {
     play(&mut lab, 5_000);
     assert_eq!((lab.frame().step, lab.is_playing()), (at, false));
     assert!(lab.notice().is_some_and(|n| n.text.en.contains("e1·2")));
-    // It can be passed, and it is kept as text.
+    // Playback can continue past the breakpoint, and the breakpoint is saved with the run.
     lab.dispatch(Action::Play);
     assert!(lab.is_playing());
     let kept = lab.saved().expect("a breakpoint is worth keeping");

@@ -94,7 +94,7 @@ fn an_invariant_that_turns_red_pauses_and_its_witnesses_lead_to_their_steps() {
     assert_eq!(lab.events().last().map(|e| &e.text), Some(&first.text));
     assert!(!red(&lab));
     assert!(lab.breaches().iter().all(|breach| breach.lamp.is_none()));
-    // From there on it can be passed.
+    // After stopping at the violation, playback can continue past it.
     lab.dispatch(Action::Seek(at));
     play(&mut lab, 5);
     assert!(lab.frame().step > at);

@@ -23,7 +23,7 @@ use zablab_view::frame::{Cell, CellState, Frame, InLog, OutcomeView, ServerRow};
 use zablab_view::ledger::Fate;
 use zablab_view::writes::WriteId;
 
-/// What the newest write of each znode made of it.
+/// For each znode, the zxid of the newest write to it, and whether that write deleted it.
 type Newest = BTreeMap<String, (Zxid, bool)>;
 
 /// The znodes that a transaction touches, each with whether it is deleted.
@@ -60,7 +60,7 @@ fn logged(disk: &impl ReadFiles) -> BTreeMap<Zxid, TxnBody> {
     found
 }
 
-/// Does the data show that this write was the last one there, or that it deleted the znode?
+/// Whether the tree reflects this write: it created or last changed the znode, or it deleted the znode and that is absent.
 fn shows(tree: &DataTree, path: &str, (zxid, deletes): (Zxid, bool)) -> bool {
     match tree.node(path) {
         Some(node) => !deletes && [node.stat.czxid, node.stat.mzxid].contains(&zxid),
@@ -71,7 +71,7 @@ fn shows(tree: &DataTree, path: &str, (zxid, deletes): (Zxid, bool)) -> bool {
 struct Chapter<'a> {
     world: &'a World,
     frame: &'a Frame,
-    /// The transactions of the columns, with what they did.
+    /// The transaction of each log column in the frame, by zxid.
     bodies: BTreeMap<Zxid, TxnBody>,
     wrong: Vec<String>,
 }

@@ -99,7 +99,7 @@ fn a_lost_message_of_the_past_starts_a_branch_that_keeps_the_later_commands() {
         let title = format!("{} ", word.to_ascii_uppercase());
         assert!(branch.title.en.starts_with(&title), "{}", branch.title.en);
         assert!(branch.title.en.ends_with(" lost"), "{}", branch.title.en);
-        // What is shown is the step in which it was lost, and it is that message.
+        // The lab shows the step in which the chosen message was lost.
         let step = lab
             .run()
             .branch()
@@ -127,7 +127,7 @@ fn a_lost_message_of_the_past_starts_a_branch_that_keeps_the_later_commands() {
                 "{word}: {line}"
             );
         }
-        // The branch lasts as long as the old one, and its script makes it again.
+        // The new branch ends at the same time as the old one, and running its script reproduces it.
         lab.dispatch(Action::Seek(u64::MAX));
         assert_eq!(lab.frame().now_us, end.now_us);
         assert_eq!(lab.frame().digest, digest_of_script(&lab), "{word}");
@@ -161,7 +161,7 @@ fn what_is_no_longer_possible_is_left_out_and_named() {
     let is_crash = |done: &&Recorded| matches!(*done.command, Command::Crash { .. });
     let found = recorded.iter().find(is_crash);
     let at_step = found.expect("the script has one").at_step;
-    // S2 is dead already when the script kills it.
+    // S2 has already crashed by the time that the script kills it.
     lab.dispatch(Action::WhatIf(Change::Done {
         after: at_step - 1,
         command: crash(2, CrashKind::Process),
@@ -179,7 +179,7 @@ fn what_is_no_longer_possible_is_left_out_and_named() {
         notice.zh
     );
     assert!(commands(&lab).iter().any(|l| l == "restart 2"));
-    // Without the crash, the restart has nothing to start.
+    // Without the crash, the server is still up, so the later restart is refused.
     lab.dispatch(Action::SwitchBranch(0));
     lab.dispatch(Action::WhatIf(Change::Without(at_step)));
     finish(&mut lab);
@@ -221,7 +221,7 @@ fn what_cannot_be_is_told_and_changes_nothing() {
 
 #[test]
 fn an_unchanged_future_is_done_again_step_by_step() {
-    // A rule that matches no message makes the branch differ from the old one by that step alone.
+    // A fault that never triggers adds only its own step, and leaves the rest of the branch unchanged.
     let mut lab = at_end(LONG);
     let end = lab.frame();
     let never = Command::CrashAt {

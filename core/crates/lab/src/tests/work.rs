@@ -1,4 +1,4 @@
-//! Long work comes in slices, and a bad script changes nothing.
+//! Tests that long jobs run in slices, and that an invalid script changes nothing.
 
 use super::*;
 
@@ -7,7 +7,7 @@ fn line(more: usize) -> u32 {
     u32::try_from(SCRIPT.lines().count() + more).expect("a short script")
 }
 
-/// Enough steps for many slices.
+/// A script with enough steps to need many slices.
 fn long_script() -> String {
     format!("{SCRIPT}run 60s\n")
 }

@@ -1,5 +1,4 @@
-//! What is marked on the slider: named moments, deaths, the first violated invariant, bookmarks, and where breakpoints
-//! are hit.
+//! The marks on the timeline slider: chapters, crashes, the first violation of an invariant, bookmarks, and breakpoint hits.
 
 use zablab_store::base::{Order, Text};
 
@@ -7,10 +6,10 @@ use super::{Mark, MarkKind};
 use crate::anchor::Anchor;
 use crate::player::Player;
 
-/// The most breakpoint flags that are drawn. Beyond that, one flag stands for its neighbours too.
+/// The most breakpoint hits that are marked. If there are more, neighbouring hits share one mark.
 const FLAGS: u64 = 240;
 
-/// Every mark, ascending.
+/// Returns all marks in step order.
 pub(super) fn marks(player: &Player) -> Vec<Mark> {
     let branch = player.run.branch();
     let beats = branch.timeline.recording().beats.iter().map(|beat| Mark {
@@ -44,7 +43,7 @@ pub(super) fn marks(player: &Player) -> Vec<Mark> {
     marks
 }
 
-/// One flag for each small part of the run.
+/// Divides the run into [`FLAGS`] equal parts, and returns a mark for the first breakpoint hit in each.
 fn thin_flags(player: &Player) -> Vec<Mark> {
     let total = player.run.branch().timeline.len().max(1);
     let mut last = None;
@@ -57,7 +56,7 @@ fn thin_flags(player: &Player) -> Vec<Mark> {
     flags.collect()
 }
 
-/// A mark that no link can name.
+/// Creates a mark without an anchor, so no link can refer to it.
 fn mark(step: u64, kind: MarkKind, name: Text) -> Mark {
     Mark {
         step,

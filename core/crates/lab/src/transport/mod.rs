@@ -1,4 +1,4 @@
-//! What the controls of a run show: where it is, how long it is, what is marked, which branches exist.
+//! The data for the playback controls and the timeline: the current step, the length of the run, its marks and its branches.
 
 mod marks;
 mod scale;
@@ -34,14 +34,14 @@ pub struct Transport {
     pub scale: Scale,
     pub playing: bool,
     pub speed: Speed,
-    /// How far one step goes.
+    /// The unit by which the step buttons move.
     pub unit: Unit,
     /// The number of other events at the current instant.
     pub concurrent: u32,
     /// The number of breakpoints that are set.
     pub breakpoints: u32,
-    /// The first step of this branch that differs from the one it is compared with; shown after
-    /// `differs + 1` steps.
+    /// The index of the first step in which this branch differs from the one that it is compared with. To show that step, seek to
+    /// `differs + 1`.
     pub differs: Option<u64>,
     /// The branches that are compared.
     pub compared: Option<(usize, usize)>,
@@ -128,7 +128,7 @@ pub(crate) fn transport(player: &Player, compared: &ComparedBranches) -> Transpo
     }
 }
 
-/// The first marks that a link can name: chapters and crashes.
+/// Returns the chapters and crashes that the user can jump to, up to the first [`OFFERED`] of them.
 pub(crate) fn places(player: &Player) -> Vec<Offer> {
     let offer = |mark: Mark| {
         Some(Offer {

@@ -1,13 +1,13 @@
-//! Where the steps of a run lie on the timeline.
+//! Maps the steps of a run to positions on the timeline slider.
 //!
-//! Steps are evenly spaced. But a long wait can have more steps than all chapters together, and would crowd them into a
-//! corner. So a stretch without a chapter that has most of the steps gets a fifth of the line. After the last chapter it
-//! gets half, because that is where a reader goes on with the run.
+//! Steps are normally evenly spaced. But a long wait can have more steps than all chapters together, and would squeeze the
+//! chapters into a corner. So if a range without a chapter holds more than half of the steps, it gets only a fifth of the slider.
+//! If that range comes after the last chapter it gets half, because the reader continues the run there.
 
-/// Fewer chapters than these do not crowd.
+/// With fewer chapters than this, no range is shortened, because they have enough room anyway.
 const CHAPTERS_MIN: usize = 3;
 
-/// The places of steps on a line of any length.
+/// A mapping between steps and positions on a slider of any length.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Scale {
     total: u64,

@@ -29,7 +29,7 @@ use zablab_view::followed::Follow;
 /// The values of `free.N.fate`.
 const FATES: [&str; 5] = ["lost", "answered", "unanswered", "stuck", "open"];
 
-/// What is wrong with the two files of a lesson folder.
+/// Checks a lesson folder, given the contents of its `scenario.zab` and `scenario.toml`, and returns all mistakes.
 pub fn check_lesson(script: &str, texts: &str) -> Vec<Flaw> {
     let mut found = Check::default();
     let (program, entries) = match super::read(script, texts) {
@@ -55,12 +55,12 @@ struct Check {
     flaws: Vec<Flaw>,
 }
 
-/// Why a line was added to the script.
+/// Why a claim of a question was inserted into the script for checking. Each variant holds the TOML key of the claim.
 #[derive(Clone)]
 enum AddedClaim {
     /// The claim proves the marked answer, so it must hold.
     Truth(String),
-    /// The claim would make a wrong answer right, so it must fail.
+    /// The claim states what a wrong answer predicts, so it must fail.
     Refuted(String),
 }
 
@@ -298,7 +298,7 @@ impl Check {
         }
     }
 
-    /// Plays the script with the claims that make answers right and wrong.
+    /// Runs the script with the claims of the answers inserted, and checks that right answers hold and wrong ones fail.
     fn run(&mut self, entries: &Entries, script: &str) {
         let mut added: BTreeMap<String, Vec<(String, AddedClaim)>> = BTreeMap::new();
         for number in 1.. {

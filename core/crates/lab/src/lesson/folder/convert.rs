@@ -69,7 +69,7 @@ impl<'a> ScriptParts<'a> {
     }
 }
 
-/// One of the two files.
+/// Writes the Markdown file for one language.
 struct Writer<'a> {
     entries: &'a Entries,
     lang: Lang,
@@ -77,7 +77,7 @@ struct Writer<'a> {
 }
 
 impl Writer<'_> {
-    /// The words of a key on one line, without the marks that Markdown lessons do not need.
+    /// Returns the text of a key on one line, without the `{term}` and `[S1]` marks, which Markdown lessons do not need.
     fn text(&self, key: &str) -> String {
         let order = self.lang.pick("en zh", "zh en").split(' ');
         let mut versions = order.filter_map(|lang| self.entries.get(&format!("{key}.{lang}")));
@@ -107,7 +107,7 @@ impl Writer<'_> {
             .collect()
     }
 
-    /// `question.1`, `question.2` and so on.
+    /// Returns the keys of the numbered tables with this name, such as `question.1` and `question.2`, in order.
     fn numbered(&self, table: &str) -> Vec<String> {
         let names = self.names_in(table).into_iter();
         let numbers: BTreeSet<u32> = names.filter_map(|it| it.parse().ok()).collect();
@@ -119,7 +119,8 @@ impl Writer<'_> {
             .extend((!text.is_empty()).then(|| escaped(text)));
     }
 
-    /// Keys without a value are left out, and so is a block without any, unless it makes its section a task.
+    /// Writes a settings block, leaving out keys without a value. An empty block is omitted, except for a `task` block, which is
+    /// what marks its section as a task.
     fn settings<K: AsRef<str>>(&mut self, kind: &str, all: impl IntoIterator<Item = (K, String)>) {
         let set = all.into_iter().filter(|(_, value)| !value.is_empty());
         let lines: String = set
@@ -176,7 +177,7 @@ impl Writer<'_> {
         for (table, key) in [("people", "name"), ("backups", "name"), ("values", "value")] {
             for id in self.names_in(table) {
                 all.push(match self.text(&format!("{table}.{id}")) {
-                    // An empty name meant the reader.
+                    // In the folder format, a client with an empty name stands for the reader.
                     name if name.is_empty() && table == "people" && self.lang == Lang::En => {
                         ("you".to_owned(), id.to_owned())
                     }

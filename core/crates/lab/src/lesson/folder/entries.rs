@@ -16,7 +16,7 @@ use zablab_store::base::Text;
 pub(super) struct Entries(BTreeMap<String, String>);
 
 impl Entries {
-    /// An error has its line and the parser's message.
+    /// Parses a TOML file. An error consists of the line number and the parser's message.
     pub(super) fn read(text: &str) -> Result<Self, (usize, String)> {
         let text = text.trim_start_matches('\u{feff}');
         let table = DeTable::parse(text).map_err(|error| {

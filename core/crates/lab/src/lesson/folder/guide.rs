@@ -7,7 +7,7 @@ use crate::tools::Tool;
 use zablab_store::base::Text;
 use zablab_view::followed::Follow;
 
-/// None if it has neither a write nor a question.
+/// Reads the writes, questions and names of a lesson. Returns `None` if it has neither a write nor a question.
 pub(super) fn guide(entries: &Entries) -> Option<Guide> {
     let client = entries.get("write.client").unwrap_or_default();
     let write = |key: String| {

@@ -1,8 +1,7 @@
 //! The valid keys of a lesson's TOML file, so that a misspelt key is reported instead of ignored.
 //!
-//! ```text
-//!   @ en or zh      # a number from 1      ? a letter, a to d      * a name of the script: a beat, a client
-//! ```
+//! In the key patterns, `@` stands for `en` or `zh`, `#` for a number from 1, `?` for a letter from a to d, and `*` for a name in
+//! the script, such as that of a beat or a client.
 
 use super::entries::Entries;
 use crate::group::Group;
@@ -45,7 +44,7 @@ pub(super) fn flaws(entries: &Entries, mut found: impl FnMut(&str, &str)) {
     }
 }
 
-/// Does a lesson have such a key?
+/// Whether a key matches one of the patterns in [`KEYS`].
 fn is_known(key: &str) -> bool {
     KEYS.split_whitespace().any(|pattern| fits(pattern, key))
 }

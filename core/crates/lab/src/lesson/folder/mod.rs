@@ -1,5 +1,5 @@
-//! A lesson in the earlier form: a folder with `scenario.zab` and `scenario.toml`. It can be checked, and converted to
-//! Markdown, which is what the page shows.
+//! The older lesson format: a folder with `scenario.zab` and `scenario.toml`. Such a folder can be checked and converted to
+//! Markdown. The page opens only the Markdown format.
 
 mod check;
 mod convert;

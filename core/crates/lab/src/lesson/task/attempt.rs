@@ -18,7 +18,7 @@ use zablab_sim::history::classify::is_background_message;
 use zablab_sim::world::{Cause, Command, End, Step};
 use zablab_store::base::{ClientId, Text};
 
-/// A request that takes more steps than this to reach its server is left on its way.
+/// How many steps are searched for the arrival of a request at its server. A slower request is left in flight.
 const ARRIVAL_STEPS: u64 = 16;
 
 /// The commands of an attempt and the waits between them. A [`Judge`](super::judge::Judge) determines their result.
@@ -74,7 +74,7 @@ pub(crate) fn actions(timeline: &Timeline, steps: Range<u64>) -> Vec<Action> {
         if recorded.at_step > done {
             actions.push(Action::Step(recorded.at_step - done));
         }
-        // A script can let the clock run on between two events, which a learner cannot.
+        // A script can advance the clock between two events, which a learner cannot do. Such a command needs an explicit `at`.
         let before = recorded.at_step.checked_sub(1);
         let before = before.and_then(|it| timeline.index(it));
         if before.is_none_or(|it| it.at < recorded.at) {
@@ -92,7 +92,7 @@ pub(crate) fn actions(timeline: &Timeline, steps: Range<u64>) -> Vec<Action> {
     actions
 }
 
-/// Returns the client that sent a request in the last of the first `steps` steps.
+/// If the last of the first `steps` steps is a client's request, returns that client.
 pub(crate) fn requester(timeline: &Timeline, steps: u64) -> Option<ClientId> {
     let recording = timeline.recording();
     let last = recording.commands[..recording.commands_before(steps)].last()?;
@@ -104,7 +104,8 @@ pub(crate) fn requester(timeline: &Timeline, steps: u64) -> Option<ClientId> {
     }
 }
 
-/// The steps after which that request has reached a server, if it does soon. Before then the stage has nothing to show of it.
+/// If a request was sent in the last of the first `steps` steps, returns the step count at which it has reached its server. Until
+/// then the stage has nothing to show for it. Returns `None` if it does not arrive soon.
 pub(crate) fn request_arrival(timeline: &Timeline, steps: u64) -> Option<u64> {
     let from = End::Client(requester(timeline, steps)?);
     let is_it = |step: &Step| matches!(&step.cause, Cause::Delivered(it) if it.from == from && !is_background_message(&it.payload));

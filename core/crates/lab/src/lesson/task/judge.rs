@@ -17,9 +17,9 @@ use super::attempt::Attempt;
 use super::rules::is_fault;
 use crate::lesson::Lesson;
 
-/// The most steps of an attempt. Heartbeats alone take a quarter of an hour of simulated time to fill them.
+/// The most steps of an attempt. With only heartbeats, that is about a quarter of an hour of simulated time.
 pub const ATTEMPT_STEPS_MAX: u64 = 20_000;
-/// How many seconds to wait for a goal that comes true by itself. The longest session timeout is 40 seconds.
+/// How many simulated seconds to wait for a goal to come true by itself. This covers the longest session timeout, 40 seconds.
 const WAIT_S: u64 = 60;
 
 /// The run of a lesson at the start of its task. It can judge any number of attempts.
@@ -34,11 +34,11 @@ pub struct Judge {
 pub struct AttemptOutcome {
     /// All goals held at one moment.
     pub is_solved: bool,
-    /// The faults up to that moment, or all of them.
+    /// The number of faults used until the task was solved, or in the whole attempt if it was not.
     pub faults: u32,
 }
 
-/// When the goals held in one replay. It ends with the first moment at which all did.
+/// Which goals held at each step of one replay, up to the first step at which all of them did.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct GoalHistory {
     /// Each step at which the set of satisfied goals changed, with that set.
@@ -58,7 +58,7 @@ impl GoalHistory {
 pub(crate) struct JudgedRun {
     pub(crate) timeline: Timeline,
     pub(crate) goals: GoalHistory,
-    /// Why it could not go on, unless the task had been solved by then.
+    /// The reason why the replay had to stop early, unless the task was already solved by then.
     pub(crate) problem: Option<Text>,
 }
 
@@ -66,7 +66,7 @@ pub(crate) struct JudgedRun {
 struct GoalWatcher {
     task: Arc<Task>,
     book: Book,
-    /// Nothing is judged before the task starts.
+    /// `None` until the task starts, because goals are not checked before that.
     history: Option<GoalHistory>,
 }
 
@@ -133,8 +133,8 @@ impl Judge {
         if let Progress::Failed(error) = first.advance(u64::MAX) {
             return Err(error.problem.text());
         }
-        // A branch in the page starts at the instant of its last step, while the script may have let the clock run on. The
-        // recording ends at that instant, so the judge replays the recording instead of the script.
+        // The learner's branch starts at the time of the last step before the task, but the script may have advanced the clock
+        // beyond that. The recording ends at the right time, so the judge replays the recording instead of the script.
         let program = recorded(first.timeline());
         options.steps_max = first.timeline().len() + ATTEMPT_STEPS_MAX;
         let ensemble = Program::of([Action::Ensemble(program.config())]);
@@ -199,7 +199,7 @@ impl Judge {
         ))
     }
 
-    /// Does the goal come true for a learner who only waits?
+    /// Whether the goals come true even if the learner does nothing but wait.
     pub(crate) fn is_solved_by_waiting(&self) -> bool {
         self.play(Vec::new(), true).goals.solved_at.is_some()
     }
@@ -209,7 +209,8 @@ impl Judge {
         actions.map_err(|it| text!("Action {line}: {what}", "第 {line} 行操作：{what}"; line = it.at.line, what = it.problem.text()))
     }
 
-    /// With `waits`, time passes after the last action, to see whether the goal then comes by itself.
+    /// Replays actions from the start of the task. With `waits`, time passes after the last action, to see whether the goals then
+    /// come true by themselves.
     pub(crate) fn play(&self, actions: Vec<Action>, waits: bool) -> JudgedRun {
         let Self {
             mut runner,

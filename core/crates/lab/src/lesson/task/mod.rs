@@ -24,28 +24,28 @@ use rules::Allowed;
 /// The task of a lesson, as its author wrote it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Task {
-    /// Its heading without the word "Task".
+    /// The task's heading, without the leading word "Task".
     pub(crate) title: Text,
     pub(crate) prose: Prose,
     /// The id of the chapter at which it starts.
     pub(crate) from: String,
     /// The lesson's script up to that chapter.
     pub(crate) preamble: String,
-    /// All must hold at one moment.
+    /// The goals, which must all hold at the same step.
     pub(crate) goals: Vec<Goal>,
     pub(crate) faults_max: Option<u32>,
     pub(crate) allowed: Allowed,
-    /// Commands that get a line in a menu, beside those that every menu has.
+    /// The commands that this task adds to the menus, on top of the standard entries.
     pub(crate) offers: Vec<Command>,
     pub(crate) hints: Vec<Text>,
     /// Why a solution works. It may be empty.
     pub(crate) explanation: Text,
-    /// Lines of a script; empty if the lesson is shared without them.
+    /// The author's solution as script lines. It is empty if there is none, or if it was removed for homework.
     pub(crate) solution: String,
     pub(crate) varies: bool,
 }
 
-/// One line of the list that the learner ticks off.
+/// One item in the learner's checklist of goals.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Goal {
     pub(crate) label: Text,
@@ -53,12 +53,12 @@ pub(crate) struct Goal {
 }
 
 impl Task {
-    /// Its heading without the word "Task".
+    /// The task's heading, without the leading word "Task".
     pub const fn title(&self) -> &Text {
         &self.title
     }
 
-    /// The budget of faults, if there is one.
+    /// The most faults that the learner may use, if there is a limit.
     pub const fn faults_max(&self) -> Option<u32> {
         self.faults_max
     }

@@ -12,12 +12,12 @@ fn faults() -> impl Iterator<Item = &'static Fault> {
     FAULTS.iter().filter(|it| it.class.is_fault())
 }
 
-/// The verbs of `allow`. A task without that key allows all.
+/// The command verbs that a task's `allow` setting lists. `None` means that there is no such setting, and all are allowed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Allowed(Option<Vec<String>>);
 
 impl Allowed {
-    /// Reads a list such as `crash, cut, disk lying`. The second result says what is wrong with the words that were left out.
+    /// Parses a list such as `crash, cut, disk lying`. Unknown words are skipped, and a message for each is returned too.
     pub(crate) fn read(list: &str) -> (Self, Vec<Text>) {
         let (mut verbs, mut problems) = (Vec::new(), Vec::new());
         for item in list.to_lowercase().split([',', '，', '、']) {
@@ -48,12 +48,13 @@ impl Allowed {
         faults().any(|it| self.has(it.name) || self.has(it.verb()))
     }
 
-    /// Did the author name this very verb?
+    /// Whether the author listed this verb explicitly, as opposed to allowing everything.
     pub(crate) fn names(&self, verb: &str) -> bool {
         self.0.is_some() && self.has(verb)
     }
 
-    /// Whatever repairs a fault is always allowed, and so is a new client, which can do only what the others can.
+    /// Whether the task allows a command. Repairs are always allowed. So is creating a client, because its requests are subject
+    /// to the same rules as those of the other clients.
     pub(crate) fn permits(&self, command: &Command) -> bool {
         let verb = verb(command);
         match command {
@@ -86,7 +87,7 @@ fn unknown(word: &str) -> Option<Text> {
     })
 }
 
-/// The word of the script language for a command, and for a disk also the fault: `crash`, `create`, `disk lying`.
+/// Returns the script verb of a command, such as `crash` or `create`. For a disk fault it includes the kind, as in `disk lying`.
 pub(crate) fn verb(command: &Command) -> String {
     if let Some(declared) = command.as_fault() {
         return declared.fault.name.to_owned();

@@ -1,4 +1,5 @@
-//! Short labels for a task's goals and for the learner's actions. What has none here is shown as its line of script.
+//! Short labels for a task's goals and for the learner's actions. A goal or action without a label here is shown as its script
+//! line.
 
 use zablab_script::scenario::ast::{Claim, Fact, On, ReplyOutcome, Target};
 use zablab_script::scenario::print;
@@ -86,7 +87,7 @@ pub(crate) fn person(client: &str, guide: &Guide) -> Option<Text> {
     })
 }
 
-/// A text of the engine with the names that backups have in the picture, in place of their ids.
+/// Replaces the backup ids in a text from the engine with the display names that the lesson gives them.
 pub(crate) fn with_backup_names(text: &Text, guide: &Guide) -> Text {
     let rename = |lang: Lang| {
         let is_in_id = |it: char| it.is_ascii_alphanumeric() || matches!(it, '-' | '_');

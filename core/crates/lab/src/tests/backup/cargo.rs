@@ -37,13 +37,13 @@ fn every_byte_of_a_backup_is_seen_on_its_way_and_no_other() {
     assert!(all.len() > 1, "{all:?}");
     for cargo in &all {
         assert_eq!((cargo.course, cargo.server), (Course::ToVault, ServerId(2)));
-        // At 16 KiB a second.
+        // The backup is copied at 16 KiB per second.
         let lasts_us = (cargo.bytes * 1_000_000 / (16 << 10)).max(1_000);
         assert_eq!(cargo.due_us - cargo.sent_us, lasts_us, "{cargo:?}");
         assert!(cargo.title.zh.contains("b1"), "{cargo:?}");
     }
     let bytes: u64 = all.iter().map(|cargo| cargo.bytes).sum();
-    // The epoch files, a digit each, come with the last one.
+    // The epoch files, one digit each, are copied along with the last piece, and are not counted here.
     let vault = at_end(&script).vault();
     let files = vault.backups[0].files.iter();
     let files = files.filter(|(name, _)| !name.ends_with("Epoch"));
@@ -167,7 +167,7 @@ fn the_ruler_has_each_backup_from_its_begin_to_its_end_and_the_gap_behind_it() {
     let gap = t.gap.expect("the second write is in no backup");
     assert!(whole.to < gap.from && gap.count == 1, "{gap:?}");
     assert_eq!(gap.to, t.total);
-    // At the first backup there is none yet.
+    // Right after the first backup, no write is missing from it, so there is no gap.
     lab.dispatch(Action::Seek(whole.to));
     assert_eq!(lab.transport().gap, None);
     assert_eq!(lab.transport().covers, t.covers);

@@ -26,7 +26,7 @@ fn drilled(lab: &mut Lab, plan: Plan) -> DrillView {
     lab.drill().expect("the moment is the same")
 }
 
-/// The files of backups on some servers.
+/// A plan that copies the named backup onto each of the given servers.
 pub(super) fn files(to: &[(u8, &str)], all_stop: bool) -> Plan {
     let to = to
         .iter()
@@ -131,7 +131,7 @@ fn a_drill_after_a_disaster_tells_what_comes_back_and_what_does_not() {
         .iter()
         .map(|o| (o.variation, o.lost, o.back, o.still))
         .collect();
-    // Without S1 the two empty ones elect an empty tree, and S1 follows them.
+    // If S1 starts late, the two wiped servers elect a leader with an empty tree, and S1 then follows that leader.
     let late = |id| Variation::Late(ServerId(id));
     assert_eq!(
         told,

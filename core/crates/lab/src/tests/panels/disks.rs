@@ -1,4 +1,5 @@
-//! The data of the disk panel. Every byte is named, and the predicted recovery is the one that happens.
+//! Tests of the disk panel's data: every byte of a file belongs to a labelled field, and the predicted recovery is the one that
+//! happens.
 
 use super::*;
 use zablab_sim::world::host::DownReason;

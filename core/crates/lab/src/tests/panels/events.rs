@@ -9,7 +9,7 @@ fn filter(kind: EventKind, text: &str) -> Action {
     })
 }
 
-/// The steps of a page, past and ahead.
+/// The step numbers of a page's past events and of its future events.
 fn steps(page: &EventPage) -> (Vec<u64>, Vec<u64>) {
     let of = |lines: &[EventLine]| lines.iter().map(|line| line.step).collect();
     (of(&page.past), of(&page.ahead))

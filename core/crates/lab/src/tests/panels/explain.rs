@@ -233,7 +233,7 @@ fn a_deed_writes_the_line_that_it_promised() {
                 .is_none_or(|n| matches!(n.kind, NoticeKind::Done | NoticeKind::Branched));
             assert!(fine, "{}: {notice:?}", offer.id);
             assert!(lab.transport().branches.len() == 2, "{}", offer.id);
-            // A new client is watched until it is connected; the script is written when that ends.
+            // Connecting a new client starts playback, and the script is updated only once playback pauses.
             lab.dispatch(Action::Pause);
             let script = lab.script();
             for line in offer.line.lines() {
@@ -300,7 +300,8 @@ fn a_cache_that_grows_step_by_step_is_the_one_that_is_searched_anew() {
         let (slow, fast) = (slow.explain(&target), fast.explain(&target));
         let (slow, fast) = (slow.expect("it is there"), fast.expect("it is there"));
         let near = |found: &Inspection| Inspection {
-            // Started earlier, it looks further back.
+            // The search that began at an earlier step has covered more history, so `searched_from` is left out of the
+            // comparison.
             searched_from: 0,
             ..found.clone()
         };

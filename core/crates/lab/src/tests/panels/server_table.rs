@@ -35,7 +35,7 @@ fn what_was_cut_away_stays_as_a_ghost_until_something_else_happened() {
     assert!(shown.len() > 1, "longer than one step: {shown:?}");
     let last = frames.last().expect("a run has an end");
     assert!(last.servers.iter().all(|row| ghosts(row) == 0));
-    // The same moment looks the same, however it is reached.
+    // Seeking to a step gives the same frame as stepping to it.
     let step = shown[shown.len() / 2];
     lab.dispatch(Action::Seek(0));
     lab.dispatch(Action::Seek(step));
@@ -366,7 +366,7 @@ fn what_a_power_loss_took_is_told_until_the_server_starts() {
             .map(|row| row.disk.lost)
             .collect::<Vec<_>>()
     };
-    // S1 lost it a step before S2.
+    // S1 lost the write one step before S2 did.
     let both = at_beat(&mut lab, "power-loss");
     assert_eq!(lost(&both), [114, 114, 0]);
     assert_eq!(lost(&at_beat(&mut lab, "without-it")), [0, 0, 0]);

@@ -96,7 +96,7 @@ fn a_tree_has_a_row_per_node_in_order_with_what_the_server_knows_of_it() {
     assert_eq!((data.text.as_str(), data.hex), ("00 ff", true));
     assert_eq!((x.version, x.level, x.children, x.open), (1, 2, 1, true));
     assert!(view.rows[6].data.is_none(), "no data and empty data differ");
-    // The server's own nodes are folded until somebody unfolds them.
+    // The built-in `/zookeeper` subtree is collapsed until the user expands it.
     assert!(!view.rows[7].open && view.rows[7].children == 2);
     let toggled = BTreeSet::from(["/zookeeper".to_owned(), "/x".to_owned()]);
     let view = lab.tree(S2, &toggled).expect("it is up");
@@ -305,7 +305,7 @@ fn confirmed_writes_are_kept_and_say_where_they_are() {
         assert_eq!((row.told, row.durable, row.voters), (Some(S3), 3, 3));
         assert_eq!(row.applied, [S1, S2, S3]);
     }
-    // Going back, the ledger is what it was then.
+    // After seeking back, the ledger shows the state at that earlier step.
     lab.dispatch(Action::SeekBeat("apart".into()));
     let view = lab.ledger();
     let z = row(&view, "create /z");
@@ -367,7 +367,7 @@ fn a_promise_that_was_not_on_disk_is_at_risk_and_then_lost() {
 
 #[test]
 fn a_write_of_unknown_outcome_says_what_became_of_it() {
-    // The leader dies when a quorum holds the write; the next one brings it back.
+    // The leader crashes when a quorum has logged the write, and the next leader commits it.
     let mut lab = Lab::open(Some("leader-power-loss"));
     lab.dispatch(Action::SeekBeat("silence".into()));
     let found = |view: &LedgerView| {
@@ -384,7 +384,7 @@ fn a_write_of_unknown_outcome_says_what_became_of_it() {
     );
     assert_eq!(at_last, (None, at_first.1.clone(), Fate::Kept));
 
-    // An isolated leader's tail is cut away.
+    // The uncommitted end of an isolated leader's log is truncated.
     let mut lab = Lab::open(Some("minority-partition"));
     lab.dispatch(Action::Seek(u64::MAX));
     let view = lab.ledger();
@@ -400,7 +400,7 @@ fn a_write_of_unknown_outcome_says_what_became_of_it() {
             .all(|slot| slot.state == CellState::Missing)
     );
 
-    // A follower that reaches no leader passes nothing on.
+    // A follower that cannot reach the leader never forwards the request.
     let mut lab = at_end(
         "zablab 1\nensemble servers=3 seed=7\nuntil leader within=5s\nclient a server=1\nrun 200ms\n\
          partition 1,a 2,3\na create /n\nrun 10s\n",
@@ -482,7 +482,7 @@ until quiet within=5s
 
 #[test]
 fn a_write_that_a_backup_brought_back_is_there_again_and_what_it_replaced_is_lost() {
-    // One machine stands for two servers in turn, and each gave the number 2 to a write.
+    // A restore makes the server reuse zxids, so two different writes have the counter 2.
     for (id, fate) in [
         ("admin-restore-corrected", Fate::Kept),
         ("admin-restore-shipped", Fate::AtRisk),

@@ -8,7 +8,7 @@ use zablab_view::space_time::{
 
 const EVERYTHING: std::ops::Range<u64> = 0..u64::MAX;
 
-/// A window, asked for until it is complete.
+/// Queries a window of the diagram repeatedly, until all its tiles are built.
 fn window(lab: &mut Lab, cells: std::ops::Range<u64>) -> SpaceTime {
     let branch = lab.transport().branch;
     for _ in 0..10_000 {

@@ -1,4 +1,4 @@
-//! Four-letter words, asked of the servers of a run.
+//! Tests of ZooKeeper's four-letter commands on the servers of a run.
 
 use super::*;
 use zablab_view::status::answer;

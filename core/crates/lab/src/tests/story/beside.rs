@@ -1,4 +1,4 @@
-//! The same run by other rules, beside the one that is shown.
+//! Tests of the second run, which repeats the main run with other settings and is shown beside it.
 
 use super::*;
 use crate::Given;
@@ -55,7 +55,7 @@ fn one_script_runs_by_two_rules_at_the_same_time() {
             .iter()
             .all(|it| matches!(it, ClientOutcome::Asked(OutcomeView::Confirmed(..))))
     );
-    // Back again, and the other run goes back as well.
+    // Seeking back in the main run also moves the other run back.
     lab.dispatch(Action::SeekBeat("one-is-off".to_owned()));
     assert!(answers(&lab).iter().all(|it| *it == ClientOutcome::NotSent));
 }
@@ -138,7 +138,7 @@ fn what_another_belief_loses_zookeeper_had_not_promised() {
     assert!(gone(&lab.frame()) && gone(&there), "it was on no disk");
 }
 
-/// What the servers show of the write that is followed: its number there, and whether another stands in its place.
+/// For each server, the zxid counter that the followed write has there, and whether another write has taken its place.
 fn own_places(frame: &Frame) -> Vec<(Option<u32>, bool)> {
     let write = frame.followed.as_ref().expect("there is a write");
     let places = write.places.iter();

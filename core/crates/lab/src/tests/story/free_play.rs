@@ -42,7 +42,7 @@ fn press(lab: &mut Lab, tool: Tool, server: u8) {
     });
 }
 
-/// Goes on, a few times at most, until that is said.
+/// Presses the main button, at most five times, until the consequence that is shown has the headline `wanted`.
 fn comes_to(lab: &mut Lab, wanted: &str) {
     let mut heads = vec![consequence(lab)];
     while heads.last().is_some_and(|head| head != wanted) && heads.len() < 6 {

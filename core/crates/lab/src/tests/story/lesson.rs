@@ -91,7 +91,7 @@ fn behind_an_open_question_there_is_nothing() {
         lab.advance(5_000_000);
         assert_eq!(asked(&lab), (true, at, total));
     }
-    // From the first chapter on, nothing of it was there.
+    // A freshly opened lesson has the same length, so the steps after the question were hidden from the start.
     assert_eq!(lesson().transport().total, total);
     lab.dispatch(Action::Give(Given::Answer(0)));
     let (asks, here, total) = asked(&lab);
@@ -142,7 +142,7 @@ fn a_fault_of_the_readers_own_is_told_with_what_it_did() {
     let lost = broken(300_000, 3);
     assert_eq!(consequence(&lost), "The write is lost.");
     assert!(followed(&lost).is_gone);
-    // The lesson is as it was.
+    // The reader's own branch has not changed the lesson's branch.
     let mut lab = lost;
     lab.dispatch(Action::BackToLesson);
     let told = lab.story_view();
@@ -204,7 +204,7 @@ fn the_way_to_a_chapter_is_short_and_can_be_cut_short() {
     assert_eq!((lab.is_playing(), lab.story_view().number), (false, 6));
 }
 
-/// What stands beside the highlighted row.
+/// Returns the text beside the highlighted write's row on the stage.
 fn told_about(lab: &Lab) -> String {
     let mut story = lab.clone();
     story.ask_questions(true);

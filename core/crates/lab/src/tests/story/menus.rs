@@ -1,4 +1,4 @@
-//! What a reader can press on the stage, and what comes of it.
+//! Tests of the menus on the stage, and of what their entries do.
 
 use super::*;
 use zablab_view::inspect::{Menu, Press};
@@ -25,7 +25,7 @@ fn ids(menu: &Menu) -> Vec<&str> {
     menu.rows.iter().map(|it| &*it.id).collect()
 }
 
-/// Presses lines of a target's menu, the last of which does something.
+/// Follows a path of entry ids through a target's menu and its submenus, and performs the last entry.
 fn choose(lab: &mut Lab, target: &Target, lines: &[&str]) {
     let mut menu = lab.menu(target).expect("a menu");
     for id in lines {

@@ -19,7 +19,7 @@ fn lesson() -> Lab {
     Lab::open_story(Some("leader-dies"))
 }
 
-/// The texts in the picture at rest.
+/// The text labels on the stage once its animation has ended.
 pub(super) fn labels(lab: &Lab) -> Vec<String> {
     let animation = lab
         .shot()

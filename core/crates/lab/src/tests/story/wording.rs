@@ -1,4 +1,4 @@
-//! The texts use the field's terms, and say what only ZabLab has.
+//! Checks that the lessons use the standard terms, and point out features that only ZabLab has.
 
 use super::gallery::unveiled;
 use super::*;
@@ -117,7 +117,8 @@ fn a_lesson_with_a_command_that_zookeeper_lacks_says_so_and_shows_the_real_proce
             continue;
         }
         lessons += 1;
-        // The reply to a question takes the place of a chapter's text, so a reader who answers would not see that.
+        // A chapter at which a question is explained shows the reply instead of its own text, so that text does not count as
+        // seen.
         let questions = lesson.guide.iter().flat_map(|it| &it.questions);
         let replaced: Vec<&String> = questions.map(|it| &it.then).collect();
         let seen = lesson

@@ -12,7 +12,7 @@ fn said(lab: &Lab) -> String {
     format!("{} {}", said.head.en, said.text.en)
 }
 
-/// The lab after one more command of the reader's own, since a run that nobody has touched has no consequence.
+/// Runs a script and adds one harmless command, because a consequence is shown only after the reader has done something.
 fn touched(script: &str) -> Lab {
     let mut lab = at_end(script);
     lab.dispatch(Action::Perform(Command::Heal(None)));
