@@ -22,7 +22,7 @@ pub use crate::unit::Direction;
 pub enum Action {
     Play,
     Pause,
-    /// Pauses, and skips to the end of the current move's animation.
+    /// Pauses, and skips to the end of the animation that is currently playing on the stage.
     Hold,
     /// Goes this many steps forward, or back if the count is negative.
     Step(i64),
@@ -52,10 +52,10 @@ pub enum Action {
     },
     /// Jumps to the next chapter, or to the next notable event.
     NextChapter,
-    /// Goes one move forward or back in the story view.
+    /// Goes one move (an animated group of steps) forward or back in the story view.
     Move {
         direction: Direction,
-        /// Animates a move forward.
+        /// Animates the move if it goes forward.
         watch: bool,
     },
     /// Replays the steps that lead to the current chapter.
@@ -63,13 +63,13 @@ pub enum Action {
         /// Plays the steps instead of jumping over them.
         watch: bool,
     },
-    /// Answers the question that is asked at the moment shown, or skips it.
+    /// Answers or skips the question that is currently shown.
     Give(Given),
     /// Starts the lesson's task, or free play if it has none. The lesson's own branch is not changed.
     FreePlay,
     /// Acts on the current attempt at the lesson's task. Outside a task, this action is ignored.
     Task(crate::task::TaskAction),
-    /// Enters the lesson's task, and shows the end of this attempt.
+    /// Enters the lesson's task, replays this attempt at it, and shows the result.
     ReplayAttempt(crate::task::Attempt),
     /// Leaves the branch that the reader has made, and returns to the lesson's own branch.
     BackToLesson,
@@ -91,7 +91,7 @@ pub enum Action {
         watch: bool,
     },
     SetSpeed(Speed),
-    /// Changes how far one step goes.
+    /// Selects the unit by which [`Action::StepUnit`] moves, such as a message or a chapter.
     SetUnit(Unit),
     /// Sets or clears a breakpoint, see [`crate::Condition`].
     Break(String, bool),
@@ -133,12 +133,12 @@ pub enum Action {
         scenario: Option<String>,
         /// The script of the whole run.
         script: String,
-        /// The moment to show, see [`crate::Anchor`].
+        /// The position to show; see [`crate::Anchor`].
         at: String,
     },
     /// Starts replaying a run that [`crate::Lab::saved`] returned.
     Restore(String),
-    /// Recovers the imported disks again, by the rules of another release.
+    /// Runs recovery on the imported disks again, by the rules of another ZooKeeper release.
     Judge(Profile),
     /// Starts an ensemble from the imported disks. For each server, the list holds the index of its disk, or `None`.
     UseDisks(Vec<Option<usize>>),

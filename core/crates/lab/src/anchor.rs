@@ -1,4 +1,4 @@
-//! Anchors: names for positions in a run, as used in links and typed by users.
+//! Anchors: names for positions in a run, as used in links and typed by users. They have these forms:
 //!
 //! ```text
 //!   beat:quorum          a named moment of the script; its bare name does too

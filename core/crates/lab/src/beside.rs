@@ -1,15 +1,12 @@
-//! A second run that is shown beside the main one: the same commands under other rules, or a corrected script.
+//! A second run that is shown beside the main one for comparison. It is one of two kinds.
 //!
-//! ```text
-//!   run        ──●──────●──────────┃ now    what somebody did is done there at the same time: clients, faults,
-//!   by rules   ──●──────●──────────┃        restores. What is impossible there is left out
+//! A run under other rules has different options in its `ensemble` line, and repeats each command of the main run at the same
+//! simulated time. A command that is impossible there is skipped. Both runs have the same steps up to the first difference. This
+//! run is never simulated past an unanswered question, so it cannot reveal the answer. It suits scripts that do not depend on
+//! which server is elected.
 //!
-//!   run        ──▲───▲──────▲──────┃ now    a script of its own with the same chapters: both show the same time
-//!   corrected  ──▲─────▲──────▲────┃        since the last chapter that both have
-//! ```
-//! A run under other rules differs only in its `ensemble` line, so both runs have the same steps up to the first difference. It
-//! is never simulated past an open question, so it cannot reveal the answer. It suits scripts that do not depend on which
-//! server is elected. A scenario with a defect instead has a separate script for the corrected run, which is shown on request.
+//! A scenario about a defect instead has a corrected run, which is shown on request. That run has its own script with the same
+//! chapters. Both runs are shown at the same time since the last chapter that they share.
 
 use std::sync::Arc;
 

@@ -1,8 +1,8 @@
 //! Breakpoints: conditions on the engine's steps at which playback and stepping stop.
 //!
-//! ```text
-//!   Condition ──► the steps of this branch that meet it ──► flags, counts, places to stop at
-//! ```
+//! The steps of the current branch that meet a [`Condition`] are its hits. They are marked on the timeline, counted in the list
+//! of breakpoints, and used as places to stop.
+//!
 //! A condition has a text form (`leader`, `commit:1.7`, `fsync:2`, `message:proposal`), so that a set of them can be saved.
 //! Hits are looked up in the branch's index and extended as the branch grows, so nothing is replayed.
 
@@ -57,7 +57,7 @@ const PLAIN: [(Condition, &str); 12] = [
 ];
 
 impl Condition {
-    /// Reads what [`fmt::Display`] wrote.
+    /// Parses the text form that [`fmt::Display`] writes, such as `commit:1.7`.
     pub fn parse(text: &str) -> Option<Self> {
         if let Some((plain, _)) = PLAIN.iter().find(|(_, word)| *word == text) {
             return Some(plain.clone());

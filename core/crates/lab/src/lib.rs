@@ -1,4 +1,5 @@
-//! The interface of a front end, which sends [`Action`]s to a [`Lab`] and reads frames and views from it.
+//! The interface between the simulation and a front end, which sends [`Action`]s to a [`Lab`] and reads frames and views from it.
+//! The main methods of [`Lab`] are:
 //!
 //! ```text
 //!   dispatch(Action)     changes the run, or the position in it

@@ -1,4 +1,4 @@
-//! How far one step goes: the units, and which steps of a run are stops in each.
+//! The units by which the user can step through a run, and the steps at which each unit stops.
 //!
 //! ```text
 //!   micro     every instant: what happens at the same time is one stop
@@ -20,11 +20,11 @@ pub enum Unit {
     /// To the next arrival of a message, end of an fsync, or command. Background traffic such as heartbeats is skipped.
     #[default]
     Message,
-    /// To the next step of the protocol, such as a proposal, a quorum or a commit.
+    /// To the next event of the protocol, such as a proposal, a quorum or a commit.
     Phase,
     /// To the next turning point, such as a new leader, a commit or a crash.
     Notable,
-    /// To the next named moment.
+    /// To the next beat, a named moment of the script such as the end of a chapter.
     Beat,
 }
 

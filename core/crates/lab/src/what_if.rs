@@ -1,10 +1,8 @@
 //! What-if branches: one past event is changed, and the user's later commands are replayed.
 //!
-//! ```text
-//!   main  ───────●───────●───────────●──────►   commands, each with its instant
-//!                │ fork, just before the message is sent
-//!   b2           └─ lose 2 1 ack 1.7 ─●───────────✗──►   the same commands, as far as they are possible
-//! ```
+//! For example, to show what happens if an ACK is lost, a new branch forks just before that message is sent, and begins with a
+//! command such as `lose 2 1 ack 1.7`. The later commands of the original branch are then repeated on the new one.
+//!
 //! A later command keeps its instant, and comes after as many events of that instant as before (or after all of them, if there
 //! are fewer now). Commands that the world refuses are skipped and named in the notice. The branch runs in slices up to the
 //! instant at which the old one ends.
@@ -31,7 +29,7 @@ use crate::work::{Work, WorkKind};
 /// The most skipped commands that a notice names. The rest are counted.
 const NAMED: usize = 3;
 
-/// A branch that is being made.
+/// A what-if branch whose later commands are still being replayed.
 #[derive(Clone, Debug)]
 pub(crate) struct WhatIfReplay {
     branch: BranchState,

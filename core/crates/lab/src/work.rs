@@ -24,7 +24,7 @@ pub enum WorkKind {
     Search,
     /// A what-if branch is being made, and `line` of `lines` later commands have been replayed.
     Branch,
-    /// Files are read.
+    /// The files of an import are being read.
     Read,
     /// Imported disks are being recovered.
     Recover,

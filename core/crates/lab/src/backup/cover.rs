@@ -19,7 +19,7 @@ pub struct Cover {
     pub whole: bool,
     /// The last transaction in the backup.
     pub zxid: Option<Zx>,
-    /// The step at which that transaction is committed.
+    /// The step at which the backup's last transaction is committed.
     pub reaches: Option<u64>,
 }
 

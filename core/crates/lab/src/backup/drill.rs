@@ -1,11 +1,8 @@
 //! A drill tries a restore on copies of the run, so that the user sees the result before doing it.
 //!
-//! ```text
-//!   the run ────────●────────────►                               stays as it is
-//!                   ├─ plan ──────────────────► settled          as planned
-//!                   ├─ plan, S1 loses power ──► settled          at the worst moment
-//!                   └─ plan, S3 starts late ──► settled          without one that remembers
-//! ```
+//! The run itself is not changed. The first trial follows the restore plan exactly. In each further trial, one server also loses
+//! power just as the restored servers start, or starts only after the others are serving.
+//!
 //! Each trial is a fork of the run that continues until the servers serve or a limit is reached. The writes that were
 //! acknowledged before the drill are then looked up in the ledger. A plan that normally loses nothing may lose everything if
 //! one more server fails meanwhile, so each server that the plan does not touch fails in a trial of its own.
@@ -130,7 +127,7 @@ pub struct Standing {
     pub zxid: Option<Zx>,
 }
 
-/// A drill as it is shown.
+/// The progress and the results of a drill (a trial restore), as the page shows them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DrillView {
     pub plan: Plan,
@@ -161,7 +158,7 @@ enum PlanStep {
     Settle,
 }
 
-/// A running or finished drill.
+/// A running or finished drill, that is, a set of trial restores on copies of the run.
 #[derive(Clone, Debug)]
 struct Drill {
     /// The position in the run at which the drill started.
@@ -208,7 +205,7 @@ pub(crate) struct Drills {
 }
 
 impl Drills {
-    /// Starts a drill at the current step, and discards the previous one.
+    /// Starts a drill (a set of trial restores) at the current step, and discards the previous one.
     pub(crate) fn begin(&mut self, player: &mut Player, plan: Plan) {
         player.clock.pause();
         let run = &player.run;

@@ -1,14 +1,12 @@
 //! The risks of a restore, stated before it is tried: which servers forget which writes, which servers still have them, and
 //! which clients have seen them.
 //!
-//! ```text
-//!   ends of the disks, with the backup put where the plan says
-//!      ├── a few forget     ──► who still has it, and whose failure would lose it     minority
-//!      ├── many forget      ──► they can elect without the others                     majority
-//!      ├── ends differ      ──► who starts first decides                              mix
-//!      └── empty ones       ──► they can elect an empty tree                          empty
-//!   what clients have seen  ──► servers that lag refuse them                          ahead
-//! ```
+//! The risks are named by their kind. With `minority`, a few servers forget acknowledged writes, which then depend on the others.
+//! With `majority`, the servers that forget can elect a leader on their own. With `mix`, the logs end at different transactions,
+//! so the order of starting decides which one wins. With `empty`, servers with empty disks can elect a leader without data. With
+//! `ahead`, a client has seen a newer zxid than the restored servers have. With `declared`, a joint restore (a rollback of all
+//! servers) discards writes on purpose.
+//!
 //! The risks are read from the state at the current step. The [drill](crate::drill) then shows what really happens.
 
 use std::collections::BTreeMap;
@@ -37,7 +35,7 @@ struct DiskEnd {
     server: ServerId,
     /// The last transaction on the disk, or `None` if it is empty.
     at: Option<Zx>,
-    /// The backup that the disk's files came from.
+    /// The backup that the disk's files came from, if any.
     backup: Option<String>,
 }
 

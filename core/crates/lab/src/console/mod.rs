@@ -1,9 +1,9 @@
 //! Client consoles. A command that is entered at a client's prompt becomes part of the run.
 //!
-//! ```text
-//!   Enter(client, line) ──► Terminal ──Ask──► Command::Invoke, now ──► a line of the script
-//!   the run plays ──► hear(): answers and events ──► lines; the next Ask
-//! ```
+//! An entered line goes to the client's `Terminal`, which turns it into a request. The request is performed at the current step
+//! as a `Command::Invoke`, and so becomes a line of the run's script. As the run plays, `hear` prints the replies and watch
+//! events, and returns the next request of a command that needs several.
+//!
 //! A line that sends requests is one edit, so undoing it removes all of them. A paused run would never reply, so the console
 //! starts playback and pauses again when the reply arrives. Any other action (play, pause, a step) cancels that automatic
 //! pause.
@@ -38,7 +38,7 @@ pub(crate) struct Consoles {
     chosen: Option<ClientId>,
     /// The branch and step up to which replies have been printed.
     heard: (usize, u64),
-    /// The run is playing only to get a reply, and pauses when that arrives.
+    /// Whether the run is playing only to get a reply, and is to pause when that reply arrives.
     plays: bool,
     /// Incremented whenever the content of a console changes.
     version: u64,
@@ -47,13 +47,13 @@ pub(crate) struct Consoles {
 /// What a console shows.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ConsoleView {
-    /// `None` while there are no clients.
+    /// The client whose console this is, or `None` while there are no clients.
     pub client: Option<ClientId>,
     /// The prompt, such as `[zk: s1(CONNECTED) 3] `.
     pub prompt: String,
-    /// Oldest first.
+    /// The printed lines, oldest first.
     pub lines: Vec<ConsoleLine>,
-    /// What was entered, oldest first.
+    /// The lines that the user has entered, oldest first.
     pub history: Vec<String>,
     /// A command is running.
     pub busy: bool,
@@ -113,7 +113,7 @@ impl Consoles {
         }
     }
 
-    /// The console that was chosen, or that of the first client.
+    /// Returns the console of the selected client, or of the first client if none is selected.
     pub(crate) fn view(&self, run: &Run) -> ConsoleView {
         let Some(client) = self.shown_client(run) else {
             return ConsoleView::default();
@@ -457,7 +457,7 @@ fn completed(before: &str, found: Completion) -> Completed {
     };
     let before = match found.candidates.as_slice() {
         [] => before.to_owned(),
-        // A path may continue, so only a word gets a trailing space.
+        // A completed command gets a trailing space. A completed path does not, because it may continue.
         [one] if kept.ends_with('/') => format!("{kept}{one}"),
         [one] => format!("{kept}{one} "),
         [first, others @ ..] => {

@@ -1,18 +1,15 @@
 //! The console of one client: its printed lines and its running command.
 //!
-//! ```text
-//!   enter(line) ──► Shell ──► Task ──Ask──► the lab invokes it ──► the client's history, entry n
-//!                               ▲                                          │ told, lost, expired
-//!                               └────────── hear(client) ◄─────────────────┘
-//! ```
-//! The printed lines are not part of the run. Replies are never made up: a command waits for an entry in the client's history.
-//! If that entry disappears because the run was rewound, the command stops and says so.
+//! The `Shell` parses an entered line into a `Task`, which yields requests one at a time. The lab sends each request, which adds
+//! an entry to the client's history. `hear` checks that entry for a reply, a lost connection or an expired session, and passes
+//! the result back to the task.
 //!
-//! # What holds
+//! The printed lines are not part of the run. Replies are never made up: a command waits for an entry in the client's history. If
+//! that entry disappears because the run was rewound, the command stops and says so.
 //!
-//! - At most [`LINES_MAX`] lines are kept, and at most [`AHEAD_MAX`] lines are queued behind the running command.
+//! At most [`LINES_MAX`] lines are kept, and at most [`AHEAD_MAX`] lines are queued behind the running command.
 //!
-//! In ZooKeeper: `ZooKeeperMain` with its watcher `MyWatcher`.
+//! The counterpart in ZooKeeper is `ZooKeeperMain` with its watcher `MyWatcher`.
 
 use std::collections::VecDeque;
 use std::sync::Arc;

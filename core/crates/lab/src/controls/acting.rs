@@ -1,7 +1,7 @@
 //! Performs the reader's commands, and continues the run to show their result.
 //!
-//! The run is simulated ahead to find where to stop. Those steps are marked as `foreseen`, so that an edit among them replaces
-//! them instead of starting another branch.
+//! The run is simulated ahead to find where to stop. The branch marks those steps as `foreseen`, so that an edit at one of them
+//! overwrites the later ones instead of starting another branch.
 
 use std::sync::Arc;
 
@@ -30,7 +30,7 @@ pub(crate) fn try_out(player: &mut Player, commands: Vec<Command>, watch: bool) 
     }
     let news = player.look_ahead(BranchState::next_news);
     if watch && player.staging().is_some() {
-        // Playback starts before the command, because the command itself is shown as a move.
+        // Playback starts at the position before the command, because the stage animates the command itself too.
         moves::play(player, before, news.unwrap_or(player.run.at()));
     } else if let Some(news) = news {
         next::go_on_to(player, news, watch);

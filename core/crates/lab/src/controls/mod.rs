@@ -1,5 +1,7 @@
 //! What the buttons and keys do to a [`Player`]. These functions keep no state of their own.
 //!
+//! The submodules, each with what it handles:
+//!
 //! ```text
 //!   places      go to a named moment            steps    step by a unit, or to a breakpoint
 //!   playing     play, and let time pass         moves    go through the moves of the stage

@@ -49,7 +49,7 @@ pub(crate) fn hold(player: &mut Player) {
     }
 }
 
-/// Resumes paused playback, or else plays to the next chapter.
+/// Resumes the stage's paused playback, or else plays to the next chapter.
 pub(super) fn resume(player: &mut Player) {
     if player
         .current_staging()
@@ -85,7 +85,7 @@ fn first_halt(player: &mut Player, from: u64, end: u64) -> Option<u64> {
     halts.filter(|at| (from + 1..end).contains(at)).min()
 }
 
-/// One move forward, or one back.
+/// Goes one move forward or back on the stage.
 pub(crate) fn step(player: &mut Player, direction: Direction, watch: bool) {
     player.clock.pause();
     let Some(staging) = player.staging_mut() else {

@@ -75,7 +75,7 @@ fn turn_to(player: &mut Player, name: &str) {
     }
 }
 
-/// Shows the end of the lesson, or its first open question.
+/// Switches to the lesson's own branch, and shows its end or its first unanswered question.
 pub(crate) fn back_to_lesson(player: &mut Player) {
     player.run.switch_to(0);
     player.pause_at(u64::MAX);
@@ -87,7 +87,8 @@ pub(crate) fn go_to_opening(player: &mut Player) {
     let Some(lesson) = player.run.lesson() else {
         return;
     };
-    // A question refers to what was shown before it, so a lesson with questions opens at its first chapter.
+    // A question refers to what was shown before it, so a lesson with questions opens at its first chapter, whatever its `start`
+    // says.
     let only_asks = player.reader.guide().is_some_and(|it| !it.has_write());
     let start = lesson.start.clone();
     let start = start.filter(|_| !(only_asks || player.reader.is_story() && lesson.is_bundled()));

@@ -8,7 +8,7 @@ use crate::notice::NoticeKind;
 use crate::player::Player;
 use crate::reader::Given;
 
-/// Answers or skips the question that is open.
+/// Answers or skips the question that is currently shown.
 pub(crate) fn give(player: &mut Player, given: Given) {
     let place = player.place();
     let Some(question) = place.question().filter(|_| place.is_asking()) else {
@@ -27,7 +27,7 @@ pub(crate) fn reopen_all(player: &mut Player) {
     player.jump(player.run.at());
 }
 
-/// If an open question hides the named moment, skips all questions before that moment.
+/// If the named position lies behind an unanswered question, skips all questions before that position.
 pub(crate) fn skip_to(player: &mut Player, anchor: &str) {
     let branch = player.run.branch();
     if let Some(whole) = branch.rest.clone()

@@ -13,7 +13,7 @@ use crate::run::BranchState;
 use crate::task::{Attempt, Session, TaskAction, TaskView, request_arrival};
 use crate::unit::Direction;
 
-/// The task at the moment shown, while the learner is in it.
+/// The state of the task at the current step, or `None` if the learner is not in the task.
 pub(crate) fn view(player: &Player) -> Option<TaskView> {
     let timeline = &player.run.branch().timeline;
     let mut view =
@@ -180,7 +180,8 @@ fn finish_step(player: &mut Player) {
     }
 }
 
-/// Rewinds to just before the action with this index, or the last action. Without any action it rewinds to the start.
+/// Rewinds the attempt to just before the learner's action with this index, or before the last action if `index` is `None`. If
+/// there is no such action, it rewinds to the start of the task.
 fn go_back(player: &mut Player, index: Option<usize>) {
     finish_step(player);
     let Some(session) = player.reader.session(&player.run) else {

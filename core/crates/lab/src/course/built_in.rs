@@ -7,7 +7,7 @@ use crate::gallery::{Card, Group};
 use crate::lesson::{LessonFiles, escaped};
 use zablab_view::Lang;
 
-/// The listed lessons of a group, in their order.
+/// The lessons of a group that appear in the gallery, in order.
 pub fn lessons_of(cards: &[Card], group: Group) -> impl Iterator<Item = &Card> + Clone {
     cards
         .iter()

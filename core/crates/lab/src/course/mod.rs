@@ -1,10 +1,7 @@
 //! A unit: lessons in a teacher's order, with one score. The code says "course", because [`crate::Unit`] is a step size.
 //!
-//! ```text
-//!   unit.md, unit.zh.md ──► listing ──► reading ──► Course ──► Record: what one reader has done in it
-//!                           its links      ▲
-//!                                        Source: a folder, a web site, a link
-//! ```
+//! `listing` parses the unit's file (`unit.md` and its translation) into links to lessons. `reading` loads these lessons from a
+//! [`Source`], such as a folder, a web site or a link, and builds the [`Course`]. A [`Record`] holds one reader's progress in it.
 
 mod built_in;
 mod link;
@@ -53,7 +50,7 @@ pub struct Course {
 pub struct Part {
     /// The text of the link to the lesson.
     pub title: Text,
-    /// The text after the link.
+    /// The text that follows the link in the unit's list.
     pub note: Text,
     /// Where the link leads.
     pub target: Target,

@@ -40,18 +40,19 @@ pub struct Reading {
 /// What is wrong with a file and its translation.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Report {
-    /// The path of the file, then that of its translation if it has one. Empty for the unit itself.
+    /// The path of the file, then that of its translation if it has one. The list is empty in the report on the unit's own file.
     pub paths: Vec<String>,
-    /// In the order of their lines.
+    /// The problems, in the order of their lines.
     pub problems: Vec<Problem>,
     /// The files have no error, and none of the lesson's `expect` claims has failed.
     pub holds: bool,
 }
 
-/// The lesson of this id in a library.
+/// Returns the bundled lesson with this id.
 ///
 /// # Errors
-/// If there is none.
+///
+/// If the library has no such lesson.
 pub fn bundled(library: &Library, id: &str) -> Result<Arc<Lesson>, Text> {
     library.lesson(id).ok_or_else(|| {
         text!(

@@ -1,8 +1,8 @@
 //! One reader's progress in a unit: the first result of each question, and which lessons are finished.
 //!
-//! ```text
-//!   5d41402a:rw!,7d793037:r--     for each lesson a key, then right, wrong or open for each question, and ! if finished
-//! ```
+//! The record is saved as text such as `5d41402a:rw!,7d793037:r--`. Each lesson has a key, then `r` (right), `w` (wrong) or `-`
+//! (unanswered) for each question, and a final `!` if the lesson is finished.
+//!
 //! The key comes from the lesson's link, so a teacher can add and reorder lessons. The text is short because a SCORM 1.2
 //! platform keeps only 4,096 characters.
 
@@ -65,7 +65,7 @@ impl Record {
         Self(course.parts.iter().map(lesson).collect())
     }
 
-    /// The record as one line.
+    /// Encodes the record as one line of text, which [`Self::read`] parses.
     pub fn text(&self) -> String {
         let lesson = |it: &LessonRecord| {
             let sign = |it: &Option<bool>| it.map_or('-', |right| if right { 'r' } else { 'w' });
@@ -106,14 +106,14 @@ impl Record {
         score(&self.0)
     }
 
-    /// The first lesson that is not finished.
+    /// The index of the first lesson that is not finished.
     pub fn next(&self) -> Option<usize> {
         self.0.iter().position(|it| !it.is_finished)
     }
 }
 
 impl StoryView {
-    /// Has the reader reached the end of the author's run, with no question open?
+    /// Whether the reader has reached the last chapter of the lesson's own branch, and no question there is unanswered.
     pub fn is_at_last_chapter(&self) -> bool {
         let asks = self.question.is_some() && self.answer.is_none();
         self.here && self.number == self.chapters.len() && !self.own && !asks

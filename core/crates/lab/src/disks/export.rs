@@ -1,9 +1,8 @@
 //! Exports: a disk that a real server can start from, or a whole run.
 //!
-//! ```text
-//!   disk(server)  ──► myid  version-2/log.100000001 …             as `zablab export` writes it
-//!   run_file()    ──► run.zab  disks/1/version-2/log.1 …          a link cannot carry disks
-//! ```
+//! A disk is exported as `myid` and a `version-2` directory, as `zablab export` writes it. A run is exported as its script,
+//! `run.zab`, with the imported disks that it loads under `disks/`, because a link cannot carry disks.
+//!
 //! Both are `tar` archives that are generated in chunks. The front end compresses them.
 
 use std::collections::BTreeMap;

@@ -1,10 +1,8 @@
 //! The data of the disk panel: the files of a server, the parts of one file, and what recovery would make of them now.
 //!
-//! ```text
-//!   disk(server)           names and sizes
-//!   file(server, ask)      parts, the fields of one, raw bytes       some bytes at a time
-//!   outlook(server)        the real recovery of these very bytes     some bytes at a time
-//! ```
+//! `Lab::disk` lists the names and sizes of the files. `Lab::file` parses one file into parts, fields and raw bytes.
+//! `Lab::outlook` runs the real recovery code on the disk's current bytes.
+//!
 //! A large file takes longer than one frame to parse. The view then reports its progress, and the panel calls again. Results
 //! are cached, and parsing of a file that has grown resumes at its old end.
 

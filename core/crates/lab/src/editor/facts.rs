@@ -21,7 +21,7 @@ pub struct TrueFact {
 }
 
 impl TrueFact {
-    /// What follows `expect` or `until` in a script.
+    /// The fact as it is written after `expect` or `until` in a script.
     pub fn code(&self) -> String {
         print::claim(&self.claim)
     }

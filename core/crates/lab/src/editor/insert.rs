@@ -1,12 +1,9 @@
-//! What the insert buttons write: a chapter, a question or a fact, at a moment of the run.
+//! The edits that the editor's insert buttons make: a chapter, a question or a fact at a position in the run.
 //!
-//! A moment on the way to a chapter usually lies inside a line that waits. That line is then split in two:
+//! A position between two chapters usually lies within a script line that waits, which is then split in two. For example, `run
+//! 20ms` may become `until stored /x on=5`, then the new chapter or fact, then `run 13ms`. If no fact becomes true at that step,
+//! the first half is a step count, such as `step 3`.
 //!
-//! ```text
-//!   run 20ms   ──►   until stored /x on=5     or "step 3", where no fact becomes true at that step
-//!                    ← the new chapter or fact
-//!                    run 13ms
-//! ```
 //! The run has the same events afterwards. A translation gets a matching edit, because it is used only while its chapters and
 //! questions match the lesson's.
 
@@ -112,7 +109,8 @@ impl Draft {
         )
     }
 
-    /// Whether the moment has a place in the text. It has none at an error, or beyond the steps that the editor simulates.
+    /// Whether anything can be inserted at this moment. That is not possible at an error, or beyond the steps that the editor
+    /// simulates.
     pub fn can_insert_at(&self, moment: &Moment) -> bool {
         self.rough_spot(moment).is_some()
     }
@@ -163,7 +161,8 @@ impl Draft {
             _ if start.step == step => text,
             Action::Run(_) => print::action(&Action::Run(end.now.since(now))),
             Action::Step(_) => print::action(&Action::Step(end.step - step)),
-            // A wait that times out must still do so at the same instant.
+            // If the original `until` timed out, shorten its timeout, so that it still ends at the same simulated time after the
+            // split.
             Action::Until { claim, within } if end.now.since(start.now) == *within => {
                 let (claim, within) = (claim.clone(), end.now.since(now));
                 print::action(&Action::Until { claim, within })
@@ -199,8 +198,8 @@ impl Draft {
                 .collect()
         };
         let words = format!("{prose}\n{question}");
-        // The commands after an explicit `beat` move into the new chapter, which gets an explicit `beat` too. An `expect` among
-        // them may hold only at the very end of the run.
+        // The commands after an explicit `beat` move into the new chapter. That chapter gets an explicit `beat` before them too,
+        // because an `expect` among them may hold only at the very end of the run.
         let behind_stop = |stop: u32, before: String, after: String| {
             let is_free = |id: &String| self.stops().all(|it| it.id != id);
             let id = (1..)
@@ -259,7 +258,7 @@ impl Draft {
             let is_fence = lines.kind(line) == LineRole::Fence;
             let last = left.last().copied().unwrap_or(section.start);
             if is_fence && is_in_block && lines.kind(last) == LineRole::Fence {
-                // Nothing is left in this block.
+                // The code block has become empty, so its opening fence is removed too.
                 left.pop();
             } else if !(lines.text(line).is_empty() && lines.text(last).is_empty()) {
                 left.push(line);

@@ -37,7 +37,8 @@ pub fn line_kinds(text: &str) -> Vec<LineRole> {
     Lines::of(text).kinds
 }
 
-/// A single replacement, so that one undo reverts it. The ranges count UTF-16 units, as browsers do.
+/// An edit of the lesson's text. It is a single replacement, so that one undo reverts it. The ranges count UTF-16 code units, as
+/// browsers do.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Edit {
     /// The range to remove, in the text before the edit.

@@ -1,12 +1,12 @@
 //! The lesson editor: parses and runs a draft, and computes the edits that the insert buttons make.
 //!
-//! ```text
-//!   text ──► read ──► work … work ──► playable() ──► Lab::preview
-//!            reader   its script runs  the draft, or what is left of it before an error
-//!                                 └──► check: its claims, also with other seeds ──► problems()
+//! [`Draft::read`] parses the text, and repeated calls of [`Draft::work`] run its script. [`Draft::playable`] then returns the
+//! lesson for `Lab::preview`, cut off before any error. [`Draft::check`] checks its claims, also with other seeds, and
+//! [`Draft::problems`] lists the results.
 //!
-//!   line of the cursor ◄──► Moment ──► facts; a new chapter, question or fact as an Edit
-//! ```
+//! The line of the cursor maps to a [`Moment`] of the run and back. For a moment, the editor suggests facts, and computes the
+//! [`Edit`] that inserts a chapter, a question or a fact.
+//!
 //! The page owns the text, and nothing here changes it. A change to the prose alone does not run the script again.
 
 mod facts;
@@ -57,7 +57,7 @@ pub struct Draft {
     problems: Vec<Problem>,
     playable: Option<Playable>,
     ends_before: Option<u32>,
-    /// Cached runs. The last one is the newest, and belongs to `playable`.
+    /// Cached runs of the script. The last one is the newest, and belongs to the lesson in `playable`.
     runs: Vec<Played>,
     verdict: Option<CheckResult>,
 }
@@ -194,7 +194,7 @@ impl Draft {
         self.lang
     }
 
-    /// What the preview shows: the draft without its faulty questions, up to the first error in its script.
+    /// The lesson that the preview shows: the draft without its invalid questions, up to the first error in its script.
     pub fn playable(&self) -> Option<&Arc<Lesson>> {
         self.playable.as_ref().map(|it| &it.lesson)
     }

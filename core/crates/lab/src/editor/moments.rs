@@ -184,7 +184,7 @@ impl Draft {
         Some(answer + u32::from(lines.kind(answer + 1) == LineRole::Reply))
     }
 
-    /// The facts for a cursor on `line` of the lesson while the preview shows `moment`.
+    /// Returns the facts to suggest while the cursor is on `line` of the lesson and the preview shows `moment`.
     pub fn facts(&self, moment: &Moment, line: u32) -> Facts {
         let checked_at = self.answer_at(moment, line).and_then(|answer| {
             let mut question = self.lines.question(answer)?.rev();

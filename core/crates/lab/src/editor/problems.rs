@@ -73,7 +73,7 @@ pub(super) fn without_errors(
     }
     let left = LessonFiles {
         lesson: left.join("\n"),
-        // The translation would no longer have the same chapters and questions.
+        // The translation is dropped, because it would no longer have the same chapters and questions.
         translation: None,
     };
     (left, cut)

@@ -31,7 +31,8 @@ pub struct Library {
 }
 
 impl Library {
-    /// Returns `None` if the text is not an index, for example a host's error page.
+    /// Builds a library from the text of `index.txt`. Returns `None` if the text is not an index, for example a server's error
+    /// page.
     pub fn from_index(text: &str) -> Option<Self> {
         let cards = in_order(lessons_in(text).map(|(id, texts)| Card::read(id, texts)));
         (!cards.is_empty()).then(|| Self {

@@ -55,12 +55,12 @@ impl Scenario {
         self.card().title
     }
 
-    /// What it is about, in one line.
+    /// A one-line summary of the lesson.
     pub fn about(&self) -> Text {
         self.card().about
     }
 
-    /// All its beats, by their names in the script.
+    /// The lesson's chapters, by the names of their `beat` lines in the script.
     pub fn beats(&self) -> BTreeMap<String, Beat> {
         self.lesson().chapters
     }
@@ -82,7 +82,7 @@ impl Scenario {
         }
     }
 
-    /// The chapter at which it is opened, as `beat:NAME`.
+    /// The chapter at which the lesson opens, as `beat:NAME`.
     pub fn start(&self) -> Option<String> {
         let lesson = self.lesson();
         let first = lesson.script().lines().find_map(beat_of);

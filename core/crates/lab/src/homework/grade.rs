@@ -51,7 +51,7 @@ pub enum TaskResult {
 /// The result of one file.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct GradeRow {
-    /// The name of the file.
+    /// The name of the handed-in file.
     pub file: String,
     /// The student's name, or the file name if the file has none.
     pub name: String,
@@ -72,7 +72,7 @@ pub struct GradeRow {
     student_key: Option<String>,
 }
 
-/// A student's actions, and the variant in which they were done.
+/// A student's actions in the task, with the variant of the lesson in which they were performed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Replay {
     lesson: Arc<Lesson>,

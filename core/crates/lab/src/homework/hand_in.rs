@@ -1,4 +1,4 @@
-//! The file that a student hands in.
+//! The text file that a student hands in. Here is an example, with explanations on the right:
 //!
 //! ```text
 //! ZabLab hand-in 1
@@ -92,7 +92,7 @@ impl HandIn {
         ))
     }
 
-    /// The title of the lesson for which it was made.
+    /// The title of the lesson that the hand-in was made for.
     pub fn title(&self) -> &str {
         &self.title
     }

@@ -1,10 +1,8 @@
 //! Homework: one link for a class, a variant for each student, and grading by replay.
 //!
-//! ```text
-//!   Lesson ──► Homework ──► link ──► Assignment ───────────► HandIn ──► Gradebook ──► rows, CSV
-//!              no solution;          a variant and           a small    replays it on the
-//!              variants that hold    practice questions      file       student's variant
-//! ```
+//! A [`Homework`] is a lesson without its solution, with a list of variants (valid renumberings of its servers). The teacher
+//! shares it as a link. Each student gets an [`Assignment`] with one variant and some practice questions, and saves the result as
+//! a small [`HandIn`] file. The [`Gradebook`] replays each file on the student's variant, and exports the grades as CSV.
 
 mod csv;
 mod grade;
@@ -114,7 +112,7 @@ impl Homework {
         &self.lesson
     }
 
-    /// The questions of the lesson.
+    /// The questions of the lesson, not counting practice questions.
     pub fn questions(&self) -> &[Question] {
         questions(&self.lesson)
     }

@@ -9,7 +9,8 @@ use crate::practice::{Case, Kind, LEVELS};
 
 const COUNT_MAX: usize = 20;
 
-/// `practice: 6 election, sync` asks for six questions, of these kinds in turn.
+/// The `practice` setting of a lesson. For example, `practice: 6 election, sync` asks for six generated questions, alternating
+/// between these two kinds.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Practice {
     pub(super) count: usize,

@@ -134,9 +134,9 @@ fn numberings(voters: u8) -> Vec<Vec<u8>> {
 
 struct VariantSearch<'a> {
     original: &'a Lesson,
-    /// The original's state at each chapter.
+    /// The state of the original lesson's run at each chapter.
     chapters: Vec<EnsembleState>,
-    /// The length of the original's run.
+    /// The number of steps in the original lesson's run.
     length: u64,
     steps: u64,
 }

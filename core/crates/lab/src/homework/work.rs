@@ -113,7 +113,7 @@ impl Assignment {
         &self.parts
     }
 
-    /// The file as it would be handed in now.
+    /// The file that the student would hand in now.
     pub const fn hand_in(&self) -> &HandIn {
         &self.hand_in
     }

@@ -1,9 +1,8 @@
 //! Compares two branches: where they diverge, what then happens in each, and how their final states differ.
 //!
-//! ```text
-//!   traces of both ──► the first step that differs ──► events from there, in the order of time
-//!   both heads     ──► servers, confirmed writes, invariants
-//! ```
+//! The comparison lists the events of both branches in time order, starting at the first step that differs. It also compares the
+//! servers, the acknowledged writes and the invariants at the end of each branch.
+//!
 //! The first difference is found by comparing the digests of the steps. The fork point would not do, because a branch may
 //! continue exactly like its parent for a while.
 

@@ -1,10 +1,9 @@
 //! The inspector, which explains one selected thing, and the other panels that look at the run.
 //!
-//! ```text
-//!   the moment shown ──► view::inspect          state, why, operations
-//!   a walk over the last steps ──► InspectCache      history and decisions of the target
-//!   a trial on a copy of the world ──► offers   why an operation cannot be done; the line it writes
-//! ```
+//! The state of the selected thing (the target) and its operations come from the current step. Its history comes from a replay of
+//! the most recent steps. Each operation is tried on a copy of the world, to find its script line or the reason why it is
+//! refused.
+//!
 //! Searching the history replays several hundred steps, so the result is cached, and during playback each new step is only
 //! appended. The cache belongs to one target on one branch, and is dropped when either changes.
 
@@ -46,9 +45,9 @@ const CHAIN: usize = 8;
 #[derive(Clone, Debug, Default)]
 struct InspectCache {
     of: Option<(Target, Shown)>,
-    /// Oldest first.
+    /// The steps that concern the target, oldest first.
     history: Vec<PastStep>,
-    /// Oldest first.
+    /// The decisions that changed the target's role if it is a server, oldest first.
     decisions: Vec<(u64, ServerId, Decision)>,
     from: u64,
     /// The next step that concerns the target.

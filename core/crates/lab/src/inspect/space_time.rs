@@ -1,11 +1,9 @@
 //! The space-time diagram of a branch. It consists of tiles that are built incrementally by replay, and then cached.
 //!
-//! ```text
-//!   space_time(branch, cells) ──► tiles in the window: kept, or made now, at most [`SLICE`] steps
-//!                                 a tile of the past never changes; the last one grows with the run
-//!   cone(branch, step)        ──► from the index alone
-//!   life(branch, zxid)        ──► a walk over the steps around its proposal
-//! ```
+//! A tile is a fixed number of adjacent columns. A query returns the tiles in a window, and replays at most [`SLICE`] steps to
+//! build missing ones. Only the last tile changes as the run grows. [`cone`] finds the causes and effects of a step from the
+//! index alone, and [`life`] traces a write by replaying the steps around its proposal.
+//!
 //! A tile is built from the world before its first step, so jumping into the middle of a long run replays only from the nearest
 //! checkpoint. Background traffic between two columns is skipped where a checkpoint allows it.
 
@@ -57,7 +55,7 @@ struct Made {
     tile: Arc<Tile>,
     /// The number of cells in the whole run when the tile was built.
     cells: u64,
-    /// See [`digest_behind`].
+    /// The digest of the run just after this tile, which shows whether an edit has changed it; see [`digest_behind`].
     digest: Option<u32>,
 }
 

@@ -237,7 +237,7 @@ impl Lab {
         controls::show_stage(&mut self.player, shown);
     }
 
-    /// Opens all questions of the lesson again.
+    /// Forgets all answers, so that the lesson's questions are asked again.
     pub fn forget_answers(&mut self) {
         questions::reopen_all(&mut self.player);
     }

@@ -70,7 +70,7 @@ impl Lab {
         self.player.run.edition()
     }
 
-    /// Identifies the moment that is shown.
+    /// Identifies the position that is shown: the edit counter, the branch and the step.
     pub fn shown(&self) -> Shown {
         self.player.run.shown_moment()
     }
@@ -80,7 +80,7 @@ impl Lab {
         Arc::clone(self.player.screen.frame())
     }
 
-    /// The message that the last action has left.
+    /// The notice for the user that the last action has left, if any.
     pub fn notice(&self) -> Option<Notice> {
         self.player.status.notice().cloned()
     }
@@ -160,7 +160,7 @@ impl Lab {
             .wait_us(self.player.staging().map(|it| it.timer().wait_us()))
     }
 
-    /// Would stepping by [`Unit::Notable`] stop here?
+    /// Whether stepping by [`Unit::Notable`] would stop at the current step.
     pub fn is_turning_point(&self) -> bool {
         let run = &self.player.run;
         run.branch()
@@ -299,7 +299,7 @@ impl Lab {
         self.player.staging()?.shot()
     }
 
-    /// The current position: the step, and the move within it.
+    /// The current position: the step, and how many of the stage's moves within the next step have been shown.
     pub fn position(&self) -> Position {
         self.player.position()
     }
@@ -309,7 +309,7 @@ impl Lab {
         self.player.staging()?.timer().motion_ms()
     }
 
-    /// How much of [`crate::MoveProgress::hold_ms`] has passed.
+    /// How many milliseconds of the current move's display time, [`crate::MoveProgress::hold_ms`], have passed.
     pub fn held_ms(&self) -> u32 {
         self.player.staging().map_or(0, |it| it.timer().held_ms())
     }
@@ -361,7 +361,7 @@ impl Lab {
         self.inspector.explain(source(&self.player), target)
     }
 
-    /// The operations on a target.
+    /// The operations that the user can perform on a target, such as a server or a message.
     pub fn offers(&mut self, target: &Target) -> Vec<Offers> {
         self.inspector.offers(source(&self.player), target)
     }
@@ -447,7 +447,7 @@ impl Lab {
         disks::listing(&self.player.run, server)
     }
 
-    /// The part of a file that is asked for.
+    /// The requested part of a file on a server's disk.
     pub fn file(&mut self, server: ServerId, ask: &FileAsk) -> Option<FileView> {
         self.disks.file(&self.player.run, server, ask)
     }
@@ -522,7 +522,7 @@ impl Lab {
         links::anchor(&self.player)
     }
 
-    /// The shown branch and this moment, for a link.
+    /// The script of the current branch and the current step, for a link.
     pub fn shared(&self) -> Shared {
         links::shared(&self.player)
     }
@@ -549,7 +549,7 @@ impl Lab {
         saved_run::saved_in_any_case(&self.player)
     }
 
-    /// The files of the lesson, unless the reader is in a branch of their own.
+    /// The lesson's Markdown files for the editor to copy, or `None` if the reader is on a branch of their own.
     pub fn files_to_copy(&self) -> Option<&LessonFiles> {
         editor::files_to_copy(&self.player.run)
     }
@@ -564,7 +564,7 @@ impl Lab {
         editor::Moment::of(self.story_view(), self.player.run.at())
     }
 
-    /// This moment as a figure.
+    /// The picture and the text at the current position, for a figure.
     pub fn present_moment(&self) -> Moment {
         Storyboard::of(self).present()
     }

@@ -27,9 +27,9 @@ pub(crate) struct Guide {
     pub(crate) read: Option<Text>,
     /// What the reader may try at the end.
     pub(crate) challenge: Option<Text>,
-    /// The beat at which the challenge starts. The default is the first one.
+    /// The chapter at which the challenge (the reader's own experiment) starts. The default is the first one.
     pub(crate) from: Option<String>,
-    /// What the reader may do to a server in the challenge. The default is to switch its power.
+    /// The buttons that each server has during the challenge. The default is a power button.
     pub(crate) tools: Vec<Tool>,
     /// The hints for the challenge.
     pub(crate) hints: Vec<Text>,
@@ -45,7 +45,8 @@ pub(crate) struct Write {
     pub(crate) head: Text,
     /// The label on the write's log records in the picture.
     pub(crate) label: Text,
-    /// The beat after which the lesson follows this write. If it is empty, the write is shown but never followed.
+    /// The chapter after which this write becomes the one that the lesson follows. If it is empty, a later write is shown but
+    /// never followed.
     pub(crate) after: String,
     /// The write is narrated together with the previous one.
     pub(crate) with: bool,

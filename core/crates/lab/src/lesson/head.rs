@@ -19,7 +19,7 @@ impl Head {
         &self.0.heading
     }
 
-    /// The first paragraph.
+    /// The first paragraph, which serves as the lesson's summary.
     pub(crate) fn about(&self) -> String {
         plain(self.0.prose.get(..1).unwrap_or_default())
     }

@@ -20,7 +20,7 @@ pub(crate) fn characters(text: &str) -> usize {
 }
 
 impl super::Beat {
-    /// The texts that the rules of length apply to.
+    /// The texts of this chapter to which the length limits apply.
     pub(crate) fn passages(&self) -> Vec<Text> {
         match self.prose.is_empty() {
             true => vec![self.caption.clone()],

@@ -17,7 +17,7 @@ pub(crate) struct Introduction {
 }
 
 impl Introduction {
-    /// `None` if the file is too large.
+    /// Parses the introduction of a Markdown file. Returns `None` if the file is too large.
     pub(crate) fn read(text: &str) -> Option<Self> {
         let unheard = &mut Problems::default();
         let outline = Outline::read(text, unheard)?;

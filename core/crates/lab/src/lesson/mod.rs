@@ -1,10 +1,8 @@
 //! A lesson: a script with its chapters, texts and questions.
 //!
-//! ```text
-//!   NAME.md ──► markdown ──► outline ──► assemble ──► Lesson ──► a Lab plays it
-//!     ▲         blocks       sections    + NAME.zh.md    └─────► check: do its claims hold?
-//!     └── convert ◄── scenario.zab, scenario.toml
-//! ```
+//! `markdown` parses `NAME.md` into blocks, and `outline` groups them into sections. `assemble` combines these with the
+//! translation, `NAME.zh.md`, into a [`Lesson`]. A lab can then play the lesson, and `check` verifies its claims. `folder`
+//! converts the older format (`scenario.zab` and `scenario.toml`) to Markdown.
 
 mod assemble;
 mod check;
@@ -166,7 +164,7 @@ impl Lesson {
         self.task.as_deref()
     }
 
-    /// The files that it was read from.
+    /// The Markdown files that the lesson was parsed from.
     pub const fn files(&self) -> &LessonFiles {
         &self.source.files
     }

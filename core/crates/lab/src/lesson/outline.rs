@@ -10,7 +10,8 @@ use super::settings::{SettingScope, Settings};
 
 #[derive(Debug, Default)]
 pub(super) struct Outline {
-    /// The part before the first `##`. Its heading is the title, and its script is the set-up.
+    /// The section before the first `##`. Its heading is the lesson's title, and its script is the set-up, which runs before the
+    /// reader sees anything.
     pub(super) top: Section,
     pub(super) sections: Vec<Section>,
     /// The lines of `zab check` blocks.
@@ -28,9 +29,9 @@ pub(super) struct Section {
     pub(super) script: Script,
     pub(super) prose: Vec<Node>,
     pub(super) questions: Vec<QuestionOutline>,
-    /// The keys of its `task` block, if it has one.
+    /// The settings of the section's `task` block, if it has one.
     pub(super) task: Option<Settings>,
-    /// The lines of its `zab solution` blocks.
+    /// The lines of the section's `zab solution` blocks.
     pub(super) solution: Script,
     /// The section's `write` blocks with their line numbers. Only the section before the first chapter has any.
     pub(super) writes: Vec<(u32, Settings)>,

@@ -29,7 +29,7 @@ pub enum Node {
     Term {
         /// The word as the author wrote it.
         word: String,
-        /// Its explanation.
+        /// The one-line explanation from the glossary.
         line: &'static str,
     },
     /// A line break that the author asked for.
@@ -78,7 +78,7 @@ impl Prose {
         self.0.is_none()
     }
 
-    /// The blocks for a reader of that language.
+    /// The blocks of the text in the given language.
     pub fn get(&self, lang: Lang) -> &[Node] {
         self.0.as_ref().map_or(&[], |both| &both[lang as usize])
     }

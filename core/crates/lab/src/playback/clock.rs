@@ -13,7 +13,8 @@ pub(crate) struct Clock {
     speed: Speed,
     /// The unit by which the step buttons move, if the reader has chosen one.
     unit: Option<Unit>,
-    /// The plan is kept during a pause, so that messages stay where they were last seen. A view with a stage needs no plan.
+    /// The schedule of the next steps. It is kept during a pause, so that messages stay where they were last drawn. A view with a
+    /// stage needs none.
     plan: Option<Playback>,
     /// During a tour, the step at which playback stops. A tour is playback up to a chapter or an event.
     tour_end: Option<u64>,
@@ -106,7 +107,7 @@ impl Clock {
         self.plan = Some(Playback::start(&moment.world, frame, seen));
     }
 
-    /// Lets presentation time pass, at most up to the next step. `None` without a plan.
+    /// Advances presentation time, at most up to the next step. Returns `None` if there is no schedule.
     pub(crate) fn pass(&mut self, run: &Run, time_us: u64) -> Option<Pass> {
         Some(
             self.plan

@@ -33,7 +33,7 @@ impl Flight {
         }
     }
 
-    /// Without a playback plan, a message's position follows from simulated time.
+    /// Returns the flight of a message while playback has no schedule. Its position is then computed from simulated time.
     pub(super) fn resting(journey: Journey, frame: &Frame) -> Self {
         let since_us = |us: u64| us.saturating_sub(journey.sent_us);
         Self::new(since_us(frame.now_us), since_us(journey.due_us))
@@ -76,7 +76,7 @@ pub(super) fn journeys(frame: &Frame) -> impl Iterator<Item = Journey> {
     })
 }
 
-/// The linear path of one message. `leaves_us` can be negative after a late change of speed.
+/// The linear path of one message in presentation time. Changing its arrival time shifts `leaves_us`, which can become negative.
 #[derive(Clone, Copy, Debug)]
 struct Line {
     sent_us: u64,

@@ -1,4 +1,4 @@
-//! Presentation time: when each step is shown, while the run plays.
+//! Presentation time, the clock that decides when each step is shown during playback.
 //!
 //! Simulated time belongs to the engine. It cannot be shown at a constant rate, because a millisecond of network delay and two
 //! seconds of silence both have to be watchable. Presentation time instead gives each kind of cause a fixed duration:
@@ -69,7 +69,7 @@ pub struct Playback {
     syncs: BTreeMap<(ServerId, WriteId), u64>,
     /// The id of the transfer in flight for each backup.
     cargo: BTreeMap<Arc<str>, u64>,
-    /// The earliest time for the next step.
+    /// The earliest time at which the next step may be shown, so that a backup transfer can finish its animation.
     rests_us: u64,
     now_us: u64,
     last_us: u64,
@@ -135,7 +135,7 @@ impl Playback {
         self.tour = Some((takes_us * 1_000 / TOUR_US).max(1_000));
     }
 
-    /// The speed-up in thousandths.
+    /// The factor by which a tour to a chapter is sped up, in thousandths.
     fn haste(&self) -> u64 {
         self.tour.unwrap_or(1_000)
     }

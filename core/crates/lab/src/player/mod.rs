@@ -59,7 +59,7 @@ impl Player {
         player
     }
 
-    /// Makes the frame of the moment after `steps` steps. Playback and the stage are left alone.
+    /// Seeks to the position after `steps` steps and builds its frame. Playback and the stage are not affected.
     pub(crate) fn show(&mut self, steps: u64) {
         let (before, focus) = (self.run.at(), self.reader.focus(&self.run, steps));
         self.screen.show(&mut self.run, steps, focus);

@@ -37,7 +37,7 @@ impl Player {
         self.reader.is_story() || self.wants_stage
     }
 
-    /// The current position: the step, and the move within it.
+    /// The current position: the step, and how many of the stage's moves within the next step have been shown.
     pub(crate) fn position(&self) -> Position {
         self.current_staging()
             .map_or(Position::after(self.run.at()), Staging::position)

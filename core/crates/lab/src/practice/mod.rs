@@ -1,8 +1,8 @@
 //! Practice questions, generated from a seed and answered by the engine.
 //!
-//! ```text
-//!   kind, level, seed ──► a script ──► a trial run ──► the right answer and the reasons ──► Case ──► Lesson
-//! ```
+//! A [`Case`] is one generated question. Its kind, level and seed determine a script, and running that script yields the right
+//! answer and the explanations. The case is then shown as a [`Lesson`].
+//!
 //! Each kind has a module that generates a random situation, simulates it and describes what happened. None of them predicts
 //! the outcome. Links and homework refer to cases by their seeds, so a kind must keep drawing the same random numbers in the
 //! same order.
@@ -46,9 +46,9 @@ pub struct Case {
 /// One of the answers that a case offers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Answer {
-    /// A few words, for a button.
+    /// The label of the answer's button.
     pub text: Text,
-    /// What the learner reads after choosing it.
+    /// The explanation that the learner reads after choosing this answer.
     pub why: Text,
     /// Whether this answer is what happened in the simulation.
     pub is_right: bool,
@@ -60,7 +60,7 @@ pub struct Answer {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct CaseQuestion {
-    /// The script up to the question, and from there to the moment that answers it.
+    /// The script up to the question. `outcome` continues it up to the step that reveals the answer.
     setup: String,
     outcome: String,
     /// The lesson group, which decides which parts of the protocol the stage shows message by message.
@@ -105,7 +105,7 @@ impl Case {
             .expect("each level has several cases")
     }
 
-    /// Which of the six questions it asks.
+    /// The kind of question that this case asks.
     pub const fn kind(&self) -> Kind {
         self.kind
     }

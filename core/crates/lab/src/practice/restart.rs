@@ -128,7 +128,7 @@ fn plan(level: u8, dice: &mut Dice) -> RestartPlan {
     }
 }
 
-/// The script, and the server that will restart.
+/// Returns the script that sets up the situation, and the server that will restart.
 fn setup(plan: &RestartPlan, dice: &mut Dice) -> (ScriptBuilder, ServerId) {
     let Ensemble {
         mut script,

@@ -24,7 +24,7 @@ impl Streak {
     /// This many right answers in a row raise the level.
     pub const GOAL: u32 = 5;
 
-    /// Reads what [`Self::saved`] wrote.
+    /// Parses the text that [`Self::saved`] wrote.
     pub fn from_saved(saved: &str) -> Option<Self> {
         let (level, rest) = saved.split_once(' ')?;
         let (length, best) = rest.split_once(' ')?;
@@ -35,7 +35,7 @@ impl Streak {
         })
     }
 
-    /// A short text for the browser's storage.
+    /// Encodes the streak as a short text for the browser's storage.
     pub fn saved(self) -> String {
         format!("{} {} {}", self.level, self.length, self.best)
     }

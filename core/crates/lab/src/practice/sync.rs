@@ -60,7 +60,7 @@ pub(super) fn question(level: u8, dice: &mut Dice) -> CaseQuestion {
     }
 }
 
-/// The script, the server that comes back, and the leader that it finds.
+/// Returns the script that sets up the situation, the server that rejoins, and the leader that it finds.
 fn setup(level: u8, dice: &mut Dice) -> (ScriptBuilder, ServerId, ServerId) {
     let settings = format!("commit-log={COMMIT_LOG} snap-count={SNAP_COUNT}");
     let Ensemble {

@@ -22,7 +22,7 @@ pub struct Bookmark {
     pub step: u64,
     /// The label to show: the bookmark's name, or its step number if it has no name.
     pub text: Text,
-    /// The name that it was given; empty without one.
+    /// The name that the reader gave the bookmark, or an empty string.
     pub name: String,
 }
 

@@ -13,13 +13,13 @@ use super::BranchIndex;
 /// One of the alternative histories of a run.
 #[derive(Clone, Debug)]
 pub(crate) struct BranchState {
-    /// Such as `main`, `b2` or `b3`.
+    /// The name of the branch, such as `main`, `b2` or `b3`.
     pub(crate) name: String,
     /// A description of the action that created the branch.
     pub(crate) title: Text,
-    /// The step at which it forked from its parent.
+    /// The step at which the branch forked from its parent.
     pub(crate) from: u64,
-    /// The name of its parent.
+    /// The name of the branch from which this one forked.
     pub(crate) parent: Option<String>,
     pub(crate) timeline: Timeline,
     pub(crate) index: BranchIndex,

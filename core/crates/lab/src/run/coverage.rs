@@ -19,7 +19,7 @@ pub(crate) struct Coverage {
 pub(crate) struct Span {
     pub(crate) name: Arc<str>,
     pub(crate) from: u64,
-    /// The step at which copying ended, with the last zxid if the backup is complete.
+    /// The step at which copying ended, with the backup's last zxid if it is complete. `None` while it is still being copied.
     pub(crate) end: Option<(u64, Option<Zxid>)>,
 }
 

@@ -20,7 +20,7 @@ pub struct EventLine {
     pub text: Text,
     /// The number of further captions of this step.
     pub more: u32,
-    /// What changed at the acting server: `following → looking`.
+    /// How the state of the acting server changed, such as `following → looking`.
     pub change: Text,
 }
 

@@ -83,7 +83,7 @@ impl Run {
         }
     }
 
-    /// The lesson that the run began with; none for a script of the reader's own.
+    /// The lesson that the run began with, or `None` if it is the reader's own script.
     pub(crate) const fn lesson(&self) -> Option<&Arc<Lesson>> {
         self.lesson.as_ref()
     }
@@ -102,7 +102,7 @@ impl Run {
         self.edition += 1;
     }
 
-    /// How many steps of the shown branch have happened at the position that is shown.
+    /// The current position, as the number of steps of the shown branch that have happened.
     pub(crate) const fn at(&self) -> u64 {
         self.at
     }

@@ -9,8 +9,8 @@ use zablab_store::base::{Duration, Instant};
 use super::BranchState;
 use crate::unit::Unit;
 
-/// The run is quiet when no server and no write has changed its state for this long. It is longer than the session timeout of
-/// the reader's clients, so that an expiry counts as a consequence.
+/// The run counts as quiet when no server and no write has changed its state for this long. That is longer than the session
+/// timeout of the reader's clients, so that a session expiry still counts as a consequence of the last command.
 const QUIET: Duration = Duration::from_s(12);
 /// The search for a quiet point gives up after this much time. A client recipe, a backup policy or a client that keeps being
 /// refused can keep a run busy forever.

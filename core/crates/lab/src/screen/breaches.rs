@@ -19,13 +19,13 @@ const WITNESSES: usize = 12;
 pub struct Breach {
     /// The id of the property, such as `S9`.
     pub property: String,
-    /// The invariant that it belongs to, if any, such as `I1`.
+    /// The invariant that the property belongs to, if any, such as `I1`.
     pub lamp: Option<String>,
     /// What should hold, in a few words.
     pub name: Text,
     /// What should hold, as a sentence.
     pub title: Text,
-    /// What is wrong.
+    /// A description of the violation.
     pub what: Text,
     /// The assumption about faults that the run has broken. `None` means that none was broken, so the engine itself has a bug.
     pub why: Option<Text>,

@@ -30,7 +30,7 @@ impl Screen {
         folded.then(|| zx.into())
     }
 
-    /// The column `by` places after the newest one that is shown; none if that reaches the end of the log.
+    /// Returns the log column `by` places after the newest one that is shown, or `None` if that reaches the end of the log.
     fn newer(&mut self, run: &Run, by: usize) -> Option<Zxid> {
         let until = self.until?;
         let branch = run.branch();

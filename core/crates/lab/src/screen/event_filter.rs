@@ -130,7 +130,7 @@ pub(super) struct EventSearch {
 }
 
 impl EventSearch {
-    /// A search around the moment after `at` steps; none for a filter that lets everything pass.
+    /// Starts a search around the position after `at` steps. Returns `None` if the filter lets every event through.
     pub(super) fn new(filter: EventFilter, at: u64, edition: u64) -> Option<Self> {
         if filter.is_open() {
             return None;

@@ -27,7 +27,7 @@ pub use self::event_filter::{EventFilter, EventKind, EventPage};
 /// The length of the list of events.
 const EVENTS: usize = 40;
 
-/// The writes that a frame highlights.
+/// The writes that the frame (the data of the full view at one step) highlights.
 pub(crate) struct Focus {
     /// The write that the lesson currently follows.
     pub(crate) current: Option<Follow>,

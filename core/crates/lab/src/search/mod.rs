@@ -1,9 +1,9 @@
 //! The search of the lessons, in both languages at once.
 //!
-//! ```text
-//!   all.txt ──► Index: the words of each lesson, field by field ──┐
-//!   a query ──► terms: its words, its Chinese pairs, synonyms ────┴──► Found: hits, unknown words, glossary entries
-//! ```
+//! The [`Index`] holds the words of each lesson, field by field, read from `all.txt`. A query is split into terms: its words, its
+//! pairs of Chinese characters, and their synonyms. The result, [`Found`], has the matching lessons, the unknown words and the
+//! matching glossary entries.
+//!
 //! The bundled lessons are few, so a search reads all of their words. That is quicker to set up than an inverted index,
 //! and it finds the beginning of a word as easily as a whole one.
 

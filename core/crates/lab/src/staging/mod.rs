@@ -1,10 +1,9 @@
 //! The stage shows a run move by move. This module knows which move is shown and how far its animation is.
 //!
-//! ```text
-//!   lesson      ──► story    what is highlighted, named and folded
-//!   run, story  ──► turns    the moves of the run, and of a run beside it, on one clock
-//!   time        ──► timer    the animation of one move, and the time to read its line
-//! ```
+//! A move is a group of similar steps, animated under a one-line caption. `story` derives from the lesson what is highlighted,
+//! named and folded. `turns` puts the moves of the run, and of any side-by-side run, into one sequence. `timer` times the
+//! animation of one move and the reading of its caption.
+//!
 //! The run itself stands at the step of the move's [`Position`], so frames, links and faults work as in every other view.
 
 mod story;
@@ -37,7 +36,7 @@ pub struct MoveProgress {
     pub done: usize,
     /// The total number of moves from the previous chapter to the next.
     pub of: usize,
-    /// How long this move is shown during playback.
+    /// How long the current move is shown, or `None` outside automatic playback.
     pub hold_ms: Option<u32>,
     /// Whether there is a move before this one.
     pub can_go_back: bool,
@@ -56,7 +55,7 @@ pub(crate) struct StageInput<'a> {
 pub(crate) struct Staging {
     turns: Arc<Turns>,
     at: usize,
-    /// The run has jumped elsewhere, so `at` is out of date.
+    /// Whether the run has jumped to another step, so that `at` is out of date.
     is_stale: bool,
     timer: Timer,
     /// The index of the move at which automatic playback ends.
@@ -166,7 +165,7 @@ impl Staging {
         self.timer.finish_motion();
     }
 
-    /// Lets time pass. True when the move is over.
+    /// Advances the timer of the current move. Returns true when that move is over.
     pub(crate) fn pass(&mut self, time_us: u64) -> bool {
         self.timer.pass(time_us, self.way_end.is_some())
     }

@@ -31,7 +31,7 @@ pub(super) struct Turns {
     stops: Vec<u64>,
     /// All turns. The first one is the start, before any move.
     pub(super) all: Vec<Turn>,
-    /// Another stretch comes before this one.
+    /// Whether the run has earlier steps than those that these turns cover.
     pub(super) continues_earlier: bool,
 }
 
@@ -41,7 +41,8 @@ struct TurnsKey {
     lesson: Option<Arc<Lesson>>,
     branch: usize,
     digest: u64,
-    /// If there is a second run, the number of steps that no question hides. The second run is simulated no further.
+    /// If there is a side-by-side run, the number of steps of the main run before any unanswered question. The side-by-side run
+    /// is not simulated further than that.
     beside: Option<u64>,
 }
 
@@ -232,7 +233,7 @@ impl Turns {
                 let other_us = others[..last_there]
                     .get(there)
                     .map(|it| it.at.0.saturating_sub(other_begins.0));
-                // Both runs reach the stop in the same turn.
+                // The last moves of both runs before a stop are shown in the same turn, so that both arrive together.
                 let (is_last, is_other_last) = (here + 1 == last_here, there + 1 == last_there);
                 let (moves_here, moves_there) = match other_us {
                     None => (true, false),

@@ -41,7 +41,7 @@ pub struct Chapter {
 /// Everything that the story view shows as text.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct StoryView {
-    /// The question that the lesson answers, or the scenario's title.
+    /// The title of the lesson, which is often the question that it answers.
     pub title: Text,
     /// All chapters, hidden ones included.
     pub chapters: Vec<Chapter>,
@@ -53,7 +53,7 @@ pub struct StoryView {
     pub moves: MoveProgress,
     /// Whether the current branch was made by the reader, and not loaded from a script.
     pub own: bool,
-    /// The text to show.
+    /// The text to show: the chapter's text, or else a caption of the current move or step.
     pub text: Text,
     /// The text with its formatting, at a chapter of a lesson.
     pub prose: Prose,
@@ -73,7 +73,7 @@ pub struct StoryView {
     /// Whether the reader is free to experiment: on a branch that they have made, or past the last chapter of a run that has no
     /// questions or writes to guide them.
     pub plays: bool,
-    /// A suggestion of what to try, shown on a branch of the reader's own until they give their first command.
+    /// A suggestion of what the reader could try, shown when free play begins.
     pub turn: Option<Text>,
     /// Hints for the lesson's task, shown on request.
     pub hints: Vec<Text>,
@@ -110,7 +110,7 @@ pub struct StoryView {
 pub struct ChapterCaption {
     /// The name of the chapter.
     pub name: Text,
-    /// What is to be seen there.
+    /// The author's description of what there is to see at this chapter.
     pub caption: Text,
     /// The things to highlight, each with the name by which the author referred to it.
     pub spotlight: Vec<(String, Target)>,

@@ -188,7 +188,7 @@ impl Session {
         self.judge.task().has_menu(target, world)
     }
 
-    /// Cuts the sandbox's menu down to what the task allows at the moment that `timeline` shows.
+    /// Reduces the sandbox's menu to what the task allows at the step that `timeline` shows.
     pub(crate) fn menu(
         &self,
         timeline: &Timeline,

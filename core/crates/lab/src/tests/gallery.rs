@@ -106,13 +106,13 @@ fn every_beat_is_told_in_both_languages_and_tells_what_is_there() {
         let authored = scenario.beats();
         let moments = told(id);
         let sandbox = Lab::open(Some(id)).group() == Some(Group::Sandbox);
-        // A guided lesson, recognised here by its button labels, points at things through the marks in its texts.
+        // A lesson whose chapters have button labels needs no spotlight, because the marks in its texts already point at things.
         let is_lesson = authored.values().any(|beat| !beat.next.is_empty());
         if !sandbox && !(4..=9).contains(&moments.len()) {
             wrong.push(format!("{id}: {} beats", moments.len()));
         }
         let mut steps: Vec<u64> = moments.iter().map(|(_, _, frame)| frame.step).collect();
-        // The last chapter may be a summary at the same step as the one before it.
+        // The last chapter is exempt, because it may be a summary at the same step as the one before it.
         steps.pop();
         if !steps.is_sorted_by(|a, b| a < b) {
             wrong.push(format!("{id}: two beats at one step"));
@@ -247,7 +247,7 @@ fn each_correction_has_a_lesson_beside_the_run_without_it() {
     }
     let all = Switch::ALL.iter().copied();
     let others: Vec<Switch> = all.filter(|switch| !shown.contains(switch)).collect();
-    // These scenarios simulate an unmodified release, and each has a separate scenario for its corrected run.
+    // Each of these corrections has a pair of scenarios instead: one in an unmodified release, and one with the correction.
     let pairs = [
         Switch::TruncDropsSnapshots,
         Switch::ReattachChild,

@@ -1,12 +1,9 @@
 //! Compares the picture with the run at each chapter of every scenario. What the picture says about a write on a server must
 //! match that server's data, disk and role, which are queried in an independent way.
 //!
-//! ```text
-//!   applied      the data of the server shows it, or a later write of the same znode
-//!   gone, stray  the data does not show it, or does
-//!   on disk      a recovery from what a power loss leaves comes so far
-//!   N in sync    at least those that serve, and none that still agrees on an epoch
-//! ```
+//! A write shown as applied must be in the server's data tree, unless a later write changed the same znode. A write shown as gone
+//! must be absent from the tree, and a stray one present. A write shown as on disk must be found by a recovery after a power
+//! loss. The number of servers shown as in sync must include all that serve, and none that is still agreeing on an epoch.
 
 use std::collections::BTreeMap;
 

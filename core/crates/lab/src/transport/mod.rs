@@ -89,13 +89,13 @@ pub enum MarkKind {
 /// A branch as the list shows it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Branch {
-    /// Such as `main`, `b2` or `b3`.
+    /// The name of the branch, such as `main`, `b2` or `b3`.
     pub name: String,
     /// A description of the action that created the branch.
     pub title: Text,
-    /// The step at which it forks from its parent.
+    /// The step at which the branch forks from its parent.
     pub from: u64,
-    /// The index of its parent, or `None` for a root branch.
+    /// The index of the parent branch, or `None` for a root branch.
     pub parent: Option<usize>,
     /// The number of steps recorded.
     pub total: u64,

@@ -1,8 +1,7 @@
-//! Hashes and recovers imported disks in slices.
+//! Hashes imported disks and runs ZooKeeper's recovery on them, one disk at a time and in slices.
 //!
-//! ```text
-//!   files ──► Digesting ──► Image ──► Recovering ──► verdict     disk after disk
-//! ```
+//! `Digesting` turns the files of a disk into an `Image` with a SHA-256 hash. `Recovering` then yields the verdict on whether a
+//! server could start from that image.
 
 use std::collections::VecDeque;
 use std::fmt;

@@ -1,18 +1,14 @@
 //! Imports real disks: reads their files, groups them by server, recovers them, and starts an ensemble from them.
 //!
-//! ```text
-//!   begin_import ──► import_file / import_archive … ──► end_import ──► work … ──► imported()
-//!                      pieces as they are read            digests, recovery        a report
-//!   Judge(profile)   the same disks under another release
-//!   UseDisks(plan)   a script with `load NAME server=1 sha256=…`, run with these disks
-//! ```
+//! The front end calls `Lab::begin_import`, passes in files or archives chunk by chunk, and calls `Lab::end_import`. `Lab::work`
+//! then hashes and recovers the disks, and `Lab::imported` returns the report. `Action::Judge` repeats the recovery by the rules
+//! of another release, and `Action::UseDisks` runs a new script that loads the disks.
+//!
 //! The current run does not change until the disks are used. The caller learns after each chunk whether to continue, because an
 //! import may be cancelled or exceed a limit.
 //!
-//! ```text
-//!   sorting   which file belongs to which server      judging   digests and recovery, in slices
-//!   servers   logs that lie apart, and numbers        adopt     disks of a new ensemble
-//! ```
+//! `sorting` assigns files to servers, `servers` merges separate log directories and checks ids, `judging` hashes and recovers
+//! the disks, and `adopt` writes the script of the new ensemble.
 
 mod adopt;
 mod judging;

@@ -1,9 +1,9 @@
 //! Assigns imported files to servers by their directories.
 //!
-//! ```text
-//!   s1/version-2/log.1   s1/myid   ──► s1          version-2/log.1   myid   log.1   ──► the drop itself
-//!   a/b/snapshot.0                 ──► a/b         run.zab  disks/2/version-2/log.1 ──► a run file
-//! ```
+//! For example, `s1/version-2/log.1` and `s1/myid` belong to the disk `s1`, and `a/b/snapshot.0` to the disk `a/b`. Files at the
+//! top level, or in a top-level `version-2`, form a disk of their own. If there is a script such as `run.zab` among the files, it
+//! is run with the disks.
+//!
 //! A directory that holds only logs is joined to its server by `storage::pairing`. Every file that is left out gets a note.
 
 use super::servers::{self, Disk};

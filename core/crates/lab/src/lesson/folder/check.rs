@@ -1,11 +1,8 @@
 //! Checks a lesson folder, and reports each mistake with its location.
 //!
-//! ```text
-//!   scenario.toml ─► a line that is not understood, a missing language, a text that is too long, a word
-//!                    that nobody explains, a question without one right answer
-//!   scenario.zab  ─► a line that is wrong, an expectation that fails, a chapter that is never reached
-//!   both          ─► an answer that is not what happens
-//! ```
+//! In `scenario.toml`, it finds invalid lines, missing translations, texts that are too long, unknown glossary terms, and
+//! questions without exactly one right answer. In `scenario.zab`, it finds invalid lines, failed expectations, and chapters that
+//! are never reached. It also runs the script to find answers that contradict what happens.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

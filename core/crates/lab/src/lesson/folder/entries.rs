@@ -1,10 +1,7 @@
 //! The TOML file of a lesson folder, flattened into full keys with their values as text.
 //!
-//! ```text
-//!   [beats.x]  en = "text"  ──► beats.x.en = text
-//!   right = true            ──► true
-//!   when = ['a', 'b']       ──► a, a line break, b
-//! ```
+//! For example, `en = "text"` in the table `[beats.x]` becomes the key `beats.x.en` with the value `text`. The boolean `true`
+//! becomes the text `true`, and an array becomes its items on separate lines.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,5 @@
-//! What a learner did in a task, as script lines that continue from its start.
+//! What a learner did in a task, as script lines that continue from the task's start. In this example, `step 2` lets two events
+//! of the engine pass:
 //!
 //! ```text
 //!   a create /orders/3 "paid"
@@ -24,7 +25,7 @@ const ARRIVAL_STEPS: u64 = 16;
 /// The commands of an attempt and the waits between them. A [`Judge`](super::judge::Judge) determines their result.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Attempt {
-    /// Each line ends with a line feed and has no space around it.
+    /// The script lines, each trimmed and ending in a line feed.
     lines: String,
 }
 
@@ -47,7 +48,7 @@ impl Attempt {
         })
     }
 
-    /// Has nothing been done, and no time passed?
+    /// Whether the learner has done nothing, and has not let any time pass.
     pub const fn is_empty(&self) -> bool {
         self.lines.is_empty()
     }

@@ -32,7 +32,7 @@ pub struct Judge {
 /// The result of an attempt.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct AttemptOutcome {
-    /// All goals held at one moment.
+    /// Whether all goals held at the same step.
     pub is_solved: bool,
     /// The number of faults used until the task was solved, or in the whole attempt if it was not.
     pub faults: u32,

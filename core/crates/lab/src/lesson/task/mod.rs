@@ -1,11 +1,8 @@
 //! A task: a goal to reach with a few allowed commands and a budget of faults.
 //!
-//! ```text
-//!   lesson ──► Task ──► Judge: the run at the task's start
-//!                          ▲
-//!   the learner's branch ──┤  each is a list of script actions, replayed with the goal judged after every step
-//!   a hand-in, a solution ─┘
-//! ```
+//! A `Judge` holds the lesson's run at the start of its [`Task`]. The learner's branch, a hand-in and the author's solution are
+//! each turned into a list of script actions. The judge replays that list, and checks the goals after every step.
+//!
 //! The page, `lesson check` and the grader share that one replay, so they cannot disagree.
 
 pub(crate) mod attempt;
@@ -27,9 +24,9 @@ pub struct Task {
     /// The task's heading, without the leading word "Task".
     pub(crate) title: Text,
     pub(crate) prose: Prose,
-    /// The id of the chapter at which it starts.
+    /// The id of the chapter at which the task starts.
     pub(crate) from: String,
-    /// The lesson's script up to that chapter.
+    /// The lesson's script up to the chapter at which the task starts.
     pub(crate) preamble: String,
     /// The goals, which must all hold at the same step.
     pub(crate) goals: Vec<Goal>,

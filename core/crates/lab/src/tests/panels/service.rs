@@ -482,7 +482,7 @@ until quiet within=5s
 
 #[test]
 fn a_write_that_a_backup_brought_back_is_there_again_and_what_it_replaced_is_lost() {
-    // A restore makes the server reuse zxids, so two different writes have the counter 2.
+    // The server's original history and the one that replaces it each have a write with the zxid e0·2.
     for (id, fate) in [
         ("admin-restore-corrected", Fate::Kept),
         ("admin-restore-shipped", Fate::AtRisk),
