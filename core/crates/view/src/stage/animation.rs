@@ -1,7 +1,7 @@
-//! Lays out one move in a box and animates it, as a function from time to pictures.
+//! Lays out one move (a group of similar steps) for a given picture size, and produces the picture for any time during the move.
 //!
-//! The marks before and after the move are paired by key. Each pair starts to change when the
-//! message or fsync that causes it arrives.
+//! The marks (drawn elements) before and after the move are paired by key. Each pair starts to change when the message that
+//! causes the change arrives, or when the fsync that causes it ends.
 
 use std::collections::BTreeMap;
 
@@ -21,13 +21,12 @@ use crate::Lang;
 use zablab_sim::world::End;
 use zablab_store::base::ServerId;
 
-/// One move, laid out.
+/// One move, laid out for a picture size and a language, and ready to be drawn at any time.
 #[derive(Debug)]
 pub struct Animation {
     pub(crate) plan: Plan,
     pub(crate) columns: Columns,
-    /// The transition of the earlier scene from the old column widths to the new ones. It plays
-    /// before the move itself.
+    /// The changes that resize the server columns from their old widths to their new ones. They play before the move itself.
     pan: Vec<Change>,
     pub(crate) changes: Vec<Change>,
     pub(crate) wires: Vec<Wire>,
@@ -157,7 +156,8 @@ impl Animation {
         if self.pan.is_empty() { 0.0 } else { PAN }
     }
 
-    /// When the message from `from` reaches `to`. If there is none, when the last message does.
+    /// The time at which the message from `from` reaches `to`. If `from` sends none, the time at which the last message reaches
+    /// `to`.
     fn arrival(&self, to: End, from: Option<ServerId>) -> Option<f32> {
         let arriving = self.wires.iter().filter(|it| {
             it.send.to == to && it.send.course == Course::Arrives && !it.send.is_earlier
@@ -191,7 +191,7 @@ impl Animation {
             // once.
             let is_name = matches!(mark.shape, Shape::Pill(..)) && (forces || change.to.is_none());
             let awaits_files = !scene.transfers.is_empty() && mark.entrance != Entrance::Travels
-                // Marks below the disks move away first, to make room for them.
+                // Marks below the disks that disappear do not wait for a file transfer, because its arrow needs their space.
                 && (change.to.is_some() || mark.area.y < self.plan.disk_bottom);
             let cause = cause
                 .or(awaits_files.then_some(timing.arrived))

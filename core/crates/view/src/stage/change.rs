@@ -119,7 +119,7 @@ impl Drawn {
         }
     }
 
-    /// The group of this mark, drawn at `place` instead of its own area.
+    /// The SVG group of this mark, drawn at `place` instead of the mark's own area.
     fn group_in(&self, place: Area, level: f32, plan: &Plan) -> Group {
         let own = self.mark.area;
         let is_congruent =
@@ -137,8 +137,8 @@ impl Drawn {
         }
     }
 
-    /// Turns the group into the outgoing half of a cross-fade. Its successor takes over the key and
-    /// the `data-` attributes.
+    /// Turns the group into the half of a cross-fade that fades out. The group that fades in keeps the key and the `data-`
+    /// attributes.
     fn leaving(&self, group: Group) -> Group {
         let mut attributes = group.attributes;
         attributes.retain(|(name, _)| !name.starts_with("data-"));
@@ -165,7 +165,7 @@ impl Change {
         }
     }
 
-    /// Whether this is a record that an fsync drops onto the disk.
+    /// Whether this change moves a log record from memory down to the disk, because an fsync has made it durable.
     pub(crate) fn falls(&self) -> bool {
         self.entries()
             .is_some_and(|(from, to)| !from.is_durable && to.is_durable && !to.look.is_gone())

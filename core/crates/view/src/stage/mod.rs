@@ -1,4 +1,6 @@
-//! The stage: an animated picture that shows the mechanism of a run, move by move.
+//! The stage: an animated picture that shows how a run works, one move at a time. A move is a group of similar steps that one
+//! sentence describes. In this sketch of three servers, S1 has fsynced write 6 and acknowledges it to the leader S3, while S2 has
+//! that write only in memory:
 //!
 //! ```text
 //!        ╭──( ACK 6 )──────────────╮        the network: messages travel along wires
@@ -9,8 +11,8 @@
 //!     │  1–5  │   │  1–5  │   │  1–5  │     has the same height on every server
 //!     └───────┘   └───────┘   └───────┘
 //! ```
-//! Facts, layout and timing are three separate steps, and none of them depends on a scenario or a
-//! browser:
+//! The code first collects the facts, then lays them out, and then animates them. None of these steps depends on a particular
+//! scenario or on a browser. Each line below shows the inputs of a step, its result, and what the result contains:
 //!
 //! ```text
 //!   Timeline, Story ──► Stage        the moves, and a Scene after each: facts without any position

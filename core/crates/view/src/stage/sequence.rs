@@ -63,7 +63,7 @@ impl Stage {
         Arc::make_mut(&mut other.outline).make_room_for(&self.outline);
     }
 
-    /// The steps that it covers.
+    /// The steps of the run that this stage covers.
     pub fn span(&self) -> Range<u64> {
         self.span.clone()
     }
@@ -83,7 +83,8 @@ impl Stage {
         last.unwrap_or(Position::after(self.span.start))
     }
 
-    /// The move that leads to the scene after `moves` moves. For zero, the first scene at rest.
+    /// The shot that animates the move leading to the scene after `moves` moves. For zero, it shows the first scene without
+    /// motion.
     pub fn shot(&self, moves: usize, overlay: Overlay) -> Shot {
         let line = moves.checked_sub(1).map(|at| self.moves[at].line.clone());
         Shot {

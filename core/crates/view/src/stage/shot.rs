@@ -1,4 +1,4 @@
-//! A shot: one move with the scenes before and after it. It is all that a front end needs to draw that move in any box.
+//! A shot: one move with the scenes before and after it. A front end needs nothing else to draw that move at any size.
 
 use std::sync::Arc;
 
@@ -13,7 +13,7 @@ use crate::{Lang, Text};
 /// One move, ready to be laid out.
 #[derive(Clone, Debug)]
 pub struct Shot {
-    /// What happens, and why. It is empty for the first scene of a story.
+    /// The sentence that says what happens in the move, and why. It is empty for the first scene.
     pub line: Text,
     pub(crate) before: Arc<Scene>,
     pub(crate) after: Arc<Scene>,

@@ -13,9 +13,9 @@ use zablab_store::model::{Record, Zxid};
 /// The settings that apply to a whole run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Story {
-    /// What is shown message by message.
+    /// Which parts of the protocol are shown message by message, instead of being summarized.
     pub focus: Focus,
-    /// The writes that it is about.
+    /// The writes that the lesson is about.
     pub writes: Vec<NamedWrite>,
     /// For each chapter, its position in steps and the znodes that its text mentions.
     pub mentions: Vec<(u64, Vec<Arc<str>>)>,
@@ -43,9 +43,9 @@ pub struct Story {
     pub shows_snapshots: bool,
     /// The lesson mentions trees, so a memory without znodes says that its tree is empty.
     pub shows_trees: bool,
-    /// The vault is drawn before the first backup, so that it can be pressed.
+    /// Whether the backup vault is drawn even before the first backup exists, so that the user can click it.
     pub shows_vault: bool,
-    /// An explanation will point at servers, which needs room below them.
+    /// Whether some explanation draws a bracket below the servers that it refers to, which needs space there.
     pub has_brackets: bool,
 }
 
@@ -80,13 +80,13 @@ impl Default for Story {
 const MENTIONED_MAX: usize = 64;
 
 impl Story {
-    /// The znodes that the chapter at or after this number of steps mentions.
+    /// The znodes mentioned by the next chapter, which is the first one positioned at or after `steps`.
     pub(crate) fn mentioned_at(&self, steps: u64) -> &[Arc<str>] {
         let chapter = self.mentions.iter().find(|(at, _)| steps <= *at);
         chapter.map_or(&[], |(_, paths)| paths)
     }
 
-    /// The names of the things that the chapter at or after this number of steps points at.
+    /// The names of the things that the next chapter points at. That is the first chapter positioned at or after `steps`.
     pub(crate) fn pointed_at(&self, steps: u64) -> impl Iterator<Item = &String> {
         let chapter = self.mentions.iter().find(|(at, _)| steps <= *at);
         let all = self.pointed.iter();
@@ -147,22 +147,22 @@ impl Story {
 /// A write that a story is about.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NamedWrite {
-    /// How it is found in the run.
+    /// How the write is identified in the run.
     pub which: Which,
-    /// The text below its client. If empty, the request is shown as a script writes it.
+    /// The text below the client that sends the write. If empty, the request is shown in script syntax.
     pub name: Text,
-    /// The text beside its row. If empty, its znode is shown.
+    /// The text beside the write's log row. If empty, the write's znode is shown.
     pub head: Text,
-    /// The text in its records, beside their state.
+    /// The text inside the write's log records, beside their state.
     pub label: Text,
-    /// The range of steps in which its row is highlighted.
+    /// The range of steps in which the write's log row is highlighted.
     pub highlighted: Range<u64>,
 }
 
 /// How a write is found.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Which {
-    /// The newest matching request of a client. Its row is drawn even before it is sent.
+    /// The newest matching request of a client. An empty log row is drawn for it even before it is sent.
     Request(Follow),
     /// The write with this zxid.
     Zxid(Zxid),
@@ -171,9 +171,9 @@ pub enum Which {
 /// The settings that apply to one moment of a story.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Overlay {
-    /// A question is open, so the picture does not say that a write is lost.
+    /// Whether the lesson is asking a question. If so, the picture does not reveal that a write is lost.
     pub asks: bool,
-    /// Some later question has no answer yet, so the picture does not say that a guarantee is broken.
+    /// Whether a later question is still unanswered. If so, the picture does not reveal that a guarantee is broken.
     pub asks_later: bool,
     /// The writes that a broken guarantee had put at risk are all safe again.
     pub is_safe_again: bool,

@@ -9,9 +9,9 @@ use super::layout::width::Font;
 /// The stage at one instant.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Picture {
-    /// The attribute `viewBox` of its `<svg>`.
+    /// The `viewBox` attribute of the picture's `<svg>` element.
     pub view_box: String,
-    /// In the order in which they are painted.
+    /// The SVG groups, in the order in which they are painted.
     pub groups: Vec<Group>,
 }
 
@@ -20,9 +20,9 @@ pub struct Picture {
 pub struct Group {
     /// Unique within a picture, and stable from one picture to the next.
     pub key: Rc<str>,
-    /// Names and values, not escaped.
+    /// The attributes of the element as names and values, which are not escaped yet.
     pub attributes: Vec<(&'static str, String)>,
-    /// Its children as SVG, with all text escaped.
+    /// The child elements as SVG markup, with all text escaped.
     pub content: Rc<str>,
 }
 
@@ -32,7 +32,7 @@ pub struct Label {
     pub text: String,
     /// The bounds of the letters, or of the shape around them if that is opaque.
     pub area: Area,
-    /// Its font size.
+    /// The font size.
     pub size: f32,
 }
 

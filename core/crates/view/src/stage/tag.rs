@@ -1,4 +1,5 @@
-//! The tag of a message: its icon, its name, and the records that it carries.
+//! The tag of a message, which is the label that travels along its arrow. It shows an icon, the message's name, and the records
+//! that the message carries.
 
 use std::rc::Rc;
 
@@ -10,7 +11,7 @@ use super::layout::plan::{Metrics, Plan};
 use super::layout::width::bold;
 use super::svg::{Anchor, Canvas};
 
-/// The pill with the name of a message.
+/// The rounded label that shows the name of a message.
 pub(crate) struct Tag {
     pub(crate) hue: &'static str,
     icon: Icon,

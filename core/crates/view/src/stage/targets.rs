@@ -12,14 +12,14 @@ use zablab_store::base::{Order, ServerId};
 #[derive(Clone, Debug, PartialEq)]
 pub struct Pressable {
     pub target: Target,
-    /// Its name in the page's attributes: `S2`, `S1-S3`, `S2/orders`, `client-a`, `message-7`, `vault`, `backup-b1`.
+    /// The target's name in the page's attributes: `S2`, `S1-S3`, `S2/orders`, `client-a`, `message-7`, `vault`, `backup-b1`.
     pub id: String,
-    /// Its name for a screen reader.
+    /// The target's name for a screen reader.
     pub name: String,
     /// The area that responds to a press.
     pub area: Area,
-    /// The center of its knob, the small button that opens the menu. The znodes of a tree share
-    /// one, and backups use the vault's.
+    /// The center of the knob, the small button that opens the target's menu. The znodes of a tree share one knob, and backups
+    /// use the vault's.
     pub knob: Option<(f32, f32)>,
 }
 
@@ -56,8 +56,8 @@ impl Animation {
         all
     }
 
-    /// The center of each server's power button: opposite its knob, or on top of its disk if the
-    /// column is too narrow.
+    /// The center of each server's power button. It is left of the server's name square, opposite the menu button, or on top of
+    /// the disk if the column is too narrow.
     pub fn power_buttons(&self) -> Vec<(ServerId, (f32, f32))> {
         let place = |column: &Column| match beside_token(column) {
             Some((x, y)) => point(column.middle() - x, self.plan.memory_top + y),
@@ -80,8 +80,7 @@ impl Animation {
                 let whole = area(column.x, own.y, column.width, height);
                 let knob = match beside_token(column) {
                     Some((x, y)) => point(column.middle() + x, self.plan.memory_top + y),
-                    // A narrow server has no room beside its token, so the knob goes below the
-                    // server.
+                    // A narrow column has no room beside the server's name square, so the menu button goes below the server.
                     None => point(
                         column.middle(),
                         whole.bottom() + self.plan.metrics.tag * 0.2,
@@ -123,8 +122,8 @@ impl Animation {
         })
     }
 
-    /// The target for a link. All followers' links share a lane, so each is pressed where it leaves
-    /// its follower.
+    /// The clickable target for the link between a follower and its leader. These links overlap in one lane, so each target is
+    /// placed where the link leaves its follower.
     fn link(&self, mark: &Mark) -> Option<Pressable> {
         let Some(End::Server(from)) = mark.owner else {
             return None;
@@ -158,7 +157,7 @@ impl Animation {
         })
     }
 
-    /// Moves a knob so that it lies entirely within the picture.
+    /// Moves the center of a button so that the whole button lies within the picture.
     fn inside(&self, knob: Point) -> (f32, f32) {
         let edge = self.plan.metrics.tag * 0.45;
         (
@@ -168,7 +167,7 @@ impl Animation {
     }
 }
 
-/// The offset of a knob from the center of a server's token, if there is room beside the token.
+/// The offset of a server's menu button from the center of its name square, or `None` if there is no room beside the square.
 fn beside_token(column: &Column) -> Option<(f32, f32)> {
     (column.width >= column.token * 1.7).then_some((column.token * 0.62, column.token * 0.3))
 }

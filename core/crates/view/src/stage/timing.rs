@@ -9,13 +9,13 @@ use zablab_sim::world::End;
 
 /// The time in which columns change their widths, before anything else moves.
 pub(crate) const PAN: f32 = 520.0;
-/// The delay before messages leave, during which the sender changes.
+/// The delay before messages leave. The sender's own changes are animated during this time.
 pub(crate) const LEAD: f32 = 300.0;
 /// The time that a mark takes to change.
 pub(crate) const CHANGE: f32 = 460.0;
 /// The delay between records that arrive together.
 pub(crate) const STAGGER: f32 = 130.0;
-/// The time to throw away a record or to draw a line.
+/// The duration of the animation for a lost record, and for a line that is drawn from end to end.
 pub(crate) const LOSS: f32 = 900.0;
 /// The time to compare one field of two ballots.
 pub(crate) const FIELD: f32 = 300.0;
@@ -29,12 +29,12 @@ const FSYNC: f32 = CHANGE + 120.0;
 /// The shortest and longest flight time of a message, and the extra time per column crossed.
 const FLIGHT: (f32, f32, f32) = (750.0, 1_300.0, 150.0);
 
-/// The phases of one move, counted from the end of the pan.
+/// The times of the phases of one move, counted from when the columns have finished changing their widths.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Timing {
     /// When each phase begins, and how long its longest flight takes.
     pub(crate) phases: [(f32, f32); 2],
-    /// When the records have fallen into the disk.
+    /// The time at which the fsynced records have moved down into the disk.
     pub(crate) forced: f32,
     /// When the last message has arrived.
     pub(crate) arrived: f32,

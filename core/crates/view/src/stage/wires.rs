@@ -1,7 +1,7 @@
-//! Draws messages on their wires. A tag is filled while it travels. Afterwards the arrow stays with
-//! an outlined tag, so the picture is still readable when paused.
+//! Draws each message as an arrow (a wire) with a label (a tag). The tag is filled while it travels. Afterwards the arrow stays
+//! with an outlined tag, so the picture is still readable when paused.
 //!
-//! At rest, each wire has its own tag if there is room. Otherwise there is one tag per bundle.
+//! When the motion has ended, each wire has its own tag if there is room. Otherwise each bundle of similar messages has one tag.
 
 use std::rc::Rc;
 
@@ -16,7 +16,7 @@ use super::svg::{Canvas, Group, Label};
 use super::tag::Tag;
 use super::timing::{REST, Timing};
 
-/// The fraction of its wire at which a message in flight is drawn.
+/// How far along its arrow a message is drawn while it is still in flight, as a fraction.
 const HALFWAY: f32 = 0.5;
 
 /// A wire with one message, or several similar ones.
@@ -27,10 +27,11 @@ pub(crate) struct Wire {
     /// The distances along the route at which the motion starts and ends. `times` says when.
     distances: (f32, f32),
     pub(crate) times: (f32, f32),
-    /// When the last message of its bundle arrives.
+    /// The time at which the last message of this wire's bundle arrives. The final label fades in from then on.
     rests_from: f32,
     line: Rc<str>,
-    /// The arrowhead, the cross, or the dots ahead.
+    /// The SVG for the end of the arrow: an arrowhead, a cross for a lost message, or the dotted rest of the way for one in
+    /// flight.
     end: Rc<str>,
     /// The moving tag, drawn around the origin, and its width.
     flying: (Rc<str>, f32),
@@ -58,8 +59,7 @@ pub(crate) fn of(
             .sends
             .iter()
             .filter_map(|it| Some((*it, columns.route(plan, (it.from, it.to), bundle.lane)?)));
-        // A message still in flight is dropped if it would share a lane with one that the line
-        // describes.
+        // Omit a message that is still in flight if it would share a lane with a message that the move's sentence describes.
         let is_taken = |route: &Route| {
             let told = wires.iter().filter(|it| it.send.course != Course::UnderWay);
             told.into_iter()
@@ -108,8 +108,7 @@ pub(crate) fn of(
         .iter_mut()
         .filter(|it| it.send.is_earlier)
         .for_each(Wire::hurry);
-    // A message still in flight is dropped if there was no room for its tag, since the wire alone
-    // says nothing.
+    // Omit a message that is still in flight if there was no room for its label, since an unlabeled arrow says nothing.
     wires.retain(|it| it.send.course != Course::UnderWay || it.resting.is_some());
     wires
 }
@@ -334,13 +333,12 @@ impl Wire {
         self.resting.as_ref().map(|(_, label)| label)
     }
 
-    /// When its animation ends.
+    /// The time at which the wire's animation ends.
     pub(crate) fn end_time(&self) -> f32 {
         self.rests_from + REST
     }
 
-    /// The groups for its line, its end and its tag at time `ms`. They are painted in separate
-    /// layers.
+    /// The SVG groups for the wire's line, its end and its tag at time `ms`. They are painted in separate layers.
     pub(crate) fn at(&self, ms: f32, width: f32) -> [Option<Group>; 3] {
         let (send, (start, stop)) = (&self.send, self.distances);
         let share = if ms >= self.times.1 {

@@ -15,7 +15,7 @@ use zablab_store::model::{ErrorCode, Record, Zxid};
 use zablab_store::storage::Refusal;
 use zablab_store::storage::epochs::EpochRefusal;
 
-/// `e1·6`, `e1·2–5` or `e1·5–e2·2`.
+/// Formats a range of zxids: `e1·6`, `e1·2–5` or `e1·5–e2·2`.
 pub(crate) fn range((first, last): (Zxid, Zxid)) -> String {
     match first.epoch() == last.epoch() {
         _ if first == last => first.on_page().to_string(),
@@ -24,7 +24,8 @@ pub(crate) fn range((first, last): (Zxid, Zxid)) -> String {
     }
 }
 
-/// The name of a message, and what it is about unless that is a range of writes.
+/// The name of a message and its detail, such as an epoch. Ranges of zxids are not included, because the caller adds them when it
+/// merges messages.
 pub(crate) fn message(payload: &Payload) -> (Text, Text) {
     let wire = || Text::same(payload.word().to_ascii_uppercase());
     let epoch = |epoch| Text::same(format!("e{epoch}"));
@@ -103,7 +104,8 @@ pub(crate) const fn role(role: Role, lang: Lang) -> [&'static str; 2] {
     [long, short]
 }
 
-/// The label for the state of a record. A bare picture does not distinguish committed from applied.
+/// The label for the state of a record. The simplified picture for beginners (`is_bare`) does not distinguish committed from
+/// applied.
 pub(crate) const fn look(
     look: Look,
     is_durable: bool,
@@ -169,7 +171,7 @@ pub(crate) fn znode_name(path: &str) -> (String, bool) {
     }
 }
 
-/// `/orders/3` as `…/3`. The slash stays, or a znode such as `/lost` would be read as a word.
+/// Shortens a path such as `/orders/3` to `…/3`. The slash is kept, so that a znode such as `/lost` is not mistaken for a word.
 pub(crate) fn short_path(path: &str) -> String {
     let is_top = path.rfind('/') == Some(0);
     format!("{}/{}", if is_top { "" } else { "…" }, znode_name(path).0)
@@ -280,7 +282,7 @@ pub(crate) const fn disk_fault(fault: DiskFault, lang: Lang) -> [&'static str; 2
     }
 }
 
-/// The label on the rim of a disk while its files are read or written.
+/// The label on the top edge of a disk while its files are read or written.
 pub(crate) const fn disk_work(work: DiskWork, lang: Lang) -> Option<[&'static str; 2]> {
     Some(match work {
         DiskWork::Recovers(RecoveryPart::LoadsSnapshot) => [lang.pick("↑ load", "↑ 加载"), "↑"],

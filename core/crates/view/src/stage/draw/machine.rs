@@ -1,4 +1,5 @@
-//! Servers and clients: memory, the disk, the token and the speech bubble.
+//! Draws the parts of servers and clients: the memory box, the disk, a server's name square (its token) and a client's speech
+//! bubble.
 
 use super::Icon;
 use crate::stage::facts::state::Role;

@@ -25,7 +25,7 @@ pub(crate) enum Shape {
     Pill(String, &'static str),
     Memory(&'static str),
     Disk,
-    /// The sides of a disk, which stay visible above a highlight.
+    /// The side lines of a disk. They are a separate shape so that they can be painted on top of a highlighted row.
     Walls,
     Token(Token),
     Timeout(&'static str),
@@ -39,36 +39,36 @@ pub(crate) enum Shape {
     /// The line between memory and disk.
     Boundary,
     Highlight,
-    /// Interrupts a highlight where a server has another write in that row.
+    /// A patch that covers a highlighted log row on a server that has a different write in that row.
     Exception,
     Bracket,
     Entry(RecordBox),
     Snapshot(Snapshot),
-    /// The vault or the store, with its name.
+    /// A box with a name on its lid. It is used for the backup vault, the external store and the list of files.
     Cabinet(Words),
     Card(Card),
     Transfer(Transfer),
-    /// A straight line with this class.
+    /// A straight line with the given CSS class.
     Line(&'static str),
-    /// An outline with this class, around another mark.
+    /// An outline around another mark, with the given CSS class.
     Frame(&'static str),
-    /// A filled label in this hue.
+    /// A filled label with the given text and colour class.
     Flag(String, &'static str),
-    /// The eye on a znode that this client watches.
+    /// An eye icon on a watched znode, with the name of the watching client.
     Watch(String),
-    /// A bar in this hue that shows the remaining session timeout.
+    /// A bar with the given colour class that shows how much of a session timeout is left.
     Timer(&'static str),
     /// The line at which a log is truncated.
     Cut,
     Node(Node),
-    /// A slot for a voter or a record, with its text and hue if it is filled.
+    /// A placeholder for a voter or a log record. A filled slot has a text and a colour class.
     Slot(Option<(String, &'static str)>),
-    /// The line in a count that marks the quorum.
+    /// The vertical line in a row of voter slots that shows how many voters make a quorum.
     Post,
     Ballot(Ballot),
     Candidate(String),
-    /// The sign between two compared fields: `None` if they are equal, or else whether the one
-    /// drawn below wins.
+    /// The sign between the same field of two votes, which are drawn one above the other. It is `None` if the fields are equal,
+    /// and `Some(true)` if the lower vote wins.
     Compared(Option<bool>),
 }
 
@@ -83,7 +83,7 @@ pub(crate) struct Words {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Node {
     pub(crate) text: String,
-    /// Where the branch to this node begins, relative to the middle of its upper edge.
+    /// The start of the line from the parent to this znode, relative to the middle of the znode's upper edge.
     pub(crate) root: Point,
     pub(crate) is_ephemeral: bool,
     pub(crate) is_undecided: bool,

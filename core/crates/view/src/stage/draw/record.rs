@@ -12,14 +12,14 @@ use crate::stage::svg::{Anchor, Canvas};
 pub(crate) struct RecordBox {
     pub(crate) look: Look,
     pub(crate) is_durable: bool,
-    /// The move does not touch it and the story is not about it, so it is drawn paler.
+    /// Whether the record is drawn paler, because it is committed and neither the current move nor the lesson is about it.
     pub(crate) is_settled: bool,
-    /// An explanation is about it.
+    /// Whether the record is emphasized because the explanation on screen refers to it.
     pub(crate) is_pointed_at: bool,
     pub(crate) number: String,
     pub(crate) font: Font,
     pub(crate) words: String,
-    /// The padding between its edges and its texts.
+    /// The padding between the edges of the box and its texts.
     pub(crate) inset: f32,
 }
 
@@ -108,8 +108,8 @@ impl RecordBox {
         }
     }
 
-    /// Draws the crack in a damaged record, between its number and its words. For a torn record,
-    /// only the part left of the crack is outlined.
+    /// Draws the crack in a damaged record, between its zxid and its description. For a torn record, only the part left of the
+    /// crack is outlined.
     fn crack(&self, c: &mut Canvas, place: Area, m: &Metrics) {
         let (x, reach) = match self.words.is_empty() {
             true => (

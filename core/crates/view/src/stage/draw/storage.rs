@@ -1,4 +1,4 @@
-//! Draws snapshots, the vault and the store with their cards, and file transfers.
+//! Draws snapshots, file transfers, the backup vault and the external store, and the cards inside the vault and the store.
 
 use super::{Icon, Words};
 use crate::stage::layout::geometry::{Area, Coarse, Fine, Route, area, point, within};
@@ -6,13 +6,13 @@ use crate::stage::layout::plan::Metrics;
 use crate::stage::layout::width::{bold, regular};
 use crate::stage::svg::Canvas;
 
-/// A snapshot file. Its box reaches as high as the writes that it may hold.
+/// A snapshot file, drawn beside the log. Its top is level with the newest write that it may contain.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Snapshot {
     pub(crate) class: &'static str,
-    /// The fraction of its height that is the fuzzy range.
+    /// The fraction of the height that stands for writes made while the snapshot was taken, which it may or may not contain.
     pub(crate) fuzzy: f32,
-    /// The vertical text in it, or `None` if its content is listed.
+    /// The word written vertically in the box, or `None` if the snapshot's znodes are listed there instead.
     pub(crate) word: Option<&'static str>,
 }
 
@@ -21,16 +21,16 @@ pub(crate) struct Snapshot {
 pub(crate) struct Card {
     pub(crate) class: &'static str,
     pub(crate) lines: Vec<Words>,
-    /// The share of its width that is filled, while something is being copied.
+    /// The fraction of the card's width that is filled as a progress bar while a backup is copied.
     pub(crate) filled: Option<f32>,
 }
 
-/// An arrow below the disks. Its box spans from its start to its end.
+/// An arrow below the disks that shows files being copied to or from the backup vault. Its box spans from its start to its end.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Transfer {
     pub(crate) lane: f32,
     pub(crate) text: String,
-    /// The final x position of the center of its label.
+    /// The x position of the center of the label once the transfer has finished.
     pub(crate) rests_at: f32,
 }
 
@@ -106,8 +106,8 @@ impl Transfer {
         bold(m.small).width(text) + m.tag * 1.3
     }
 
-    /// `level` is the fraction of the way that is done. At the end the arrow stays, with an
-    /// outlined label.
+    /// Draws the arrow. `level` is the progress from 0 to 1. At 1 the arrow stays visible, and its label is outlined instead of
+    /// filled.
     pub(super) fn draw(&self, c: &mut Canvas, place: Area, level: f32, m: &Metrics) {
         let route = Route {
             from: point(place.x, place.y),
@@ -135,7 +135,7 @@ impl Transfer {
             true => point(self.rests_at, self.lane),
             false => {
                 let scale = within(level.min(1.0 - level) * 6.0, 0.3, 1.0);
-                // The vault is at the edge of the picture, which the name must not cross.
+                // The vault is at the edge of the picture, so the moving label is stopped before it crosses that edge.
                 let edge = route.from.x.max(route.to.x) + m.either(100.0, 40.0);
                 let at = point(at.x.min(edge - width * scale / 2.0), at.y);
                 let scale = Fine(scale);
@@ -165,7 +165,7 @@ impl Transfer {
     }
 }
 
-/// The vault or the store: a box with its name on the lid.
+/// Draws a box with a name on its lid, such as the backup vault or the external store.
 pub(super) fn cabinet(c: &mut Canvas, place: Area, name: &Words, m: &Metrics) {
     let lid = Area {
         height: Card::height(1, m) + 2.0,

@@ -1,11 +1,10 @@
 //! Chooses the one place that the stage marks as the cause when a guarantee is broken.
 //!
-//! One fault usually breaks several properties in turn. The picture marks the disk that the checker
-//! blames, or else the server that broke the first property. It only does so once one of the six
-//! invariants is broken, because a correct repair can break an internal property: wiping a damaged
-//! disk lowers its epoch. A wiped disk is marked until a backup is copied to it, and then the next
-//! broken guarantee takes over. Copying one backup to all servers is a restore whose loss is
-//! intended, so violations blamed on those copies are not marked.
+//! One fault usually breaks several checked properties in turn. The picture marks the disk that the checker blames, or else the
+//! server that broke the first property. Nothing is marked until one of the six invariants that the page shows is broken, because
+//! a correct repair can break an internal property: wiping a damaged disk lowers its epoch. A wiped disk is marked until a backup
+//! is copied to it, and then the cause of the next broken guarantee is marked. Copying one backup to all servers is a restore
+//! that loses writes on purpose, so violations blamed on those copies are not marked.
 
 use super::vault;
 use crate::{Text, guarantee};
@@ -17,14 +16,14 @@ use zablab_store::base::{Order, ServerId};
 
 #[derive(Clone, Debug)]
 pub(crate) struct Cause {
-    /// The number of steps after which it is shown.
+    /// The cause is shown once this many steps have run.
     pub(crate) steps: u64,
-    /// The step that puts a backup on the wiped disk that is blamed.
+    /// If a wiped disk is blamed, the step at which a backup is copied to that disk.
     refilled: Option<u64>,
     /// The server whose disk is blamed, or else the one that broke the first property.
     pub(crate) server: Option<ServerId>,
     pub(crate) is_disk: bool,
-    /// Its description in several forms, longest first.
+    /// The description of the cause in several lengths, longest first.
     pub(crate) texts: Vec<Text>,
 }
 
@@ -43,7 +42,8 @@ impl Cause {
             let is_promised = INVARIANTS.iter().any(|(_, it)| *it == broken.property);
             match causes.is_empty() {
                 true if is_promised => causes.push(Self::of(timeline, broken, violations[0])),
-                // A restore that fails to repair the damage is a cause of its own.
+                // S20 requires a restore to reproduce the original history. A violation counts as a separate cause, although S20
+                // is not one of the six `INVARIANTS`.
                 false if is_promised || broken.property == Property::S20 => {
                     causes.push(Self::of(timeline, broken, broken));
                 }
@@ -53,7 +53,8 @@ impl Cause {
         causes
     }
 
-    /// The first cause that still holds after `steps` steps, or else the first of all.
+    /// The cause to show after `steps` steps: the first that has occurred and is not repaired yet. If all are repaired, the first
+    /// one.
     pub(crate) fn shown(all: &[Self], steps: u64) -> Option<&Self> {
         let mut begun = all.iter().filter(|it| it.steps <= steps);
         let first = begun.clone().next();

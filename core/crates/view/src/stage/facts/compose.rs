@@ -164,7 +164,8 @@ fn composed(
         let dropped = recover(Arc::make_mut(server), part, tree);
         found.gone.extend(dropped.into_iter().map(|it| (id, it)));
     }
-    // A torn record that a recovery has dropped is still in its file. It must not come back while the server is starting.
+    // Recovery ignores a torn record but leaves it in the file. Once the picture has dropped the record, keep it hidden while the
+    // server is starting.
     let earlier = before.into_iter().flat_map(Scene::servers);
     for (old, _) in earlier.filter(|(it, _)| it.role == Role::Starting) {
         let is_same = |it: &&mut Arc<Server>| it.id == old.id && it.role == Role::Starting;
@@ -238,7 +239,7 @@ fn begin_step(server: &mut Server, step: &Step, writes: &Writes<'_>) {
     }
 }
 
-/// The scene before the first one: the same state, and the znodes that were written last.
+/// Builds a stand-in predecessor for the first scene. It has the same state, and lists the znodes that were written last.
 fn opening(state: &State) -> Scene {
     let records = state.servers.iter().flat_map(|it| &it.records);
     let mut records: Vec<&Arc<Record>> = records.filter_map(|it| it.record.as_ref()).collect();
@@ -293,8 +294,7 @@ fn recent_paths(
             .strip_prefix(parent)
             .is_some_and(|it| it.starts_with('/'))
     };
-    // If a chapter mentions a parent that has data but none of its children, the parent is shown
-    // instead of them.
+    // If a chapter mentions a znode that has data, and mentions none of its children, show that znode instead of the children.
     for parent in &mentioned {
         let has_data = trees()
             .filter_map(|it| it.node(parent)?.data.as_ref())
@@ -305,13 +305,13 @@ fn recent_paths(
     }
     let is_leaf = |path: &&Arc<str>| !paths.iter().any(|it| is_below(it, path));
     let mut leaves: Vec<Arc<str>> = paths.iter().filter(is_leaf).cloned().collect();
-    // A child represents its parent, so it takes the parent's place in the order.
+    // A child is shown in place of a mentioned parent, so it takes the parent's position in the order.
     leaves.order_by_key(|leaf| {
         let is_it = |it: &Arc<str>| it == leaf || mentioned.contains(it) && is_below(leaf, it);
         paths.iter().position(is_it)
     });
     leaves.truncate(ZNODES);
-    // Of sequential znodes the lowest matters most, because it holds the lock or is next in the queue.
+    // Sequential znodes are sorted by number, because the lowest one holds the lock or is next in the queue.
     if leaves.iter().all(|it| words::znode_name(it).1) {
         leaves.order_by_key(|it| it[it.len() - 10..].to_owned());
     }

@@ -20,7 +20,7 @@ const BYTES_MAX: u64 = 1 << 18;
 pub(crate) struct Files {
     /// The snapshot that a recovery would load.
     pub(crate) usable: Option<SnapshotFile>,
-    /// A later one that it would not load.
+    /// The newest snapshot, if it is newer than `usable` and so would not be loaded.
     pub(crate) newer: Option<SnapshotFile>,
     /// The number of snapshots before the usable one.
     pub(crate) older: usize,
@@ -32,19 +32,19 @@ pub(crate) struct Files {
 pub(crate) struct SnapshotFile {
     pub(crate) name: FileName,
     pub(crate) zxid: Zxid,
-    /// If it is fuzzy, the last write that it may contain.
+    /// For a fuzzy snapshot (one taken while writes continued), the last write that it may contain.
     pub(crate) fuzzy_to: Option<Zxid>,
     pub(crate) state: SnapshotState,
-    /// The znodes that can be read from it.
+    /// The znodes that can be read from the file.
     pub(crate) tree: Option<DataTree>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum SnapshotState {
     Whole,
-    /// The server is still writing it.
+    /// The server is still writing the file.
     Writing,
-    /// It is complete, but not fsynced yet or still under its temporary name.
+    /// The file is complete, but it is not fsynced yet or still has its temporary name.
     Unforced,
     Unfinished,
     Damaged,
@@ -64,7 +64,8 @@ pub(crate) struct Decoded {
 }
 
 impl Files {
-    /// `usable` is the zxid of the snapshot that the `writes` module treats as usable.
+    /// Reads the files of a host. `usable` is the zxid of the snapshot that recovery would load, as decided by the `writes`
+    /// module.
     pub(crate) fn of(
         host: &Host,
         config: &Config,

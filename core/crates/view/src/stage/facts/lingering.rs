@@ -1,5 +1,5 @@
-//! Keeps things in the picture after the engine is done with them, because the next text is about
-//! them: the ballots that decided an election, and the messages that a chapter names in `show`.
+//! Keeps two things in the picture after the simulation has discarded them, because the lesson's next text refers to them: the
+//! votes that decided an election, and the messages that a chapter lists in its `show` setting.
 
 use std::sync::Arc;
 
@@ -28,7 +28,7 @@ pub(crate) fn add(scenes: &mut [Arc<Scene>], story: &Story, config: &Config) {
     }
 }
 
-/// Until discovery begins, a server shows the vote with which it entered the election beside the one that won.
+/// Keeps the result of an election visible until discovery begins. Each server shows its initial vote beside the winning vote.
 fn keep_ballots(
     scene: &mut Scene,
     before: &Scene,
@@ -74,8 +74,8 @@ fn keep_ballots(
     }
 }
 
-/// Keeps an arrived message until the chapter, or until another of its kind is sent between the
-/// same endpoints.
+/// Keeps the delivered messages whose names are in `words` visible until the next chapter, or until another message of the same
+/// kind is sent between the same endpoints.
 fn keep_messages(scene: &mut Scene, before: &Scene, words: &[String]) {
     let stays = |old: &&Send| {
         let is_like = |it: &Send| (it.word, it.from, it.to) == (old.word, old.from, old.to);
@@ -89,6 +89,6 @@ fn keep_messages(scene: &mut Scene, before: &Scene, words: &[String]) {
         phase: 0,
         ..old.clone()
     });
-    // They come first, so that they keep their lanes.
+    // The kept messages come first, so that they are assigned the same lanes as before.
     scene.sends = kept.chain(scene.sends.iter().cloned()).collect();
 }

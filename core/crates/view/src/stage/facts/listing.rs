@@ -1,4 +1,4 @@
-//! All files of one disk by name, for a story that is about single files.
+//! Lists all files on one server's disk by name, for lessons that discuss individual files.
 //!
 //! The functions that list or point at files are `#[inline(never)]`, so that they can be split out
 //! of the code that the first lesson loads.
@@ -41,7 +41,7 @@ pub(crate) enum FileState {
     /// it.
     NameUnforced,
     Damaged,
-    /// It was deleted since the last stop.
+    /// The file was deleted since playback last stopped, for example at a chapter.
     Deleted,
 }
 
@@ -113,7 +113,7 @@ pub(crate) fn in_scene(state: &State, before: &Scene, story: &Story) -> Vec<List
 }
 
 impl Listed {
-    /// Its name, and a shorter one.
+    /// The file name and a shorter label for the file.
     pub(crate) fn names(&self, lang: Lang) -> [String; 2] {
         let short = match self.holds {
             Holds::Tree(zxid) => say!(lang, "snapshot {it}", "快照 {it}"; it = zxid.on_page()),
@@ -123,7 +123,7 @@ impl Listed {
         [self.name.to_string(), short]
     }
 
-    /// What it holds and what is wrong with it, the longest form first.
+    /// Texts that say what the file contains and what is wrong with it, longest first.
     pub(crate) fn details(&self, lang: Lang) -> Vec<String> {
         let holds = match self.holds {
             Holds::Epoch(epoch) => epoch.map(|it| format!("e{it}")),

@@ -1,4 +1,4 @@
-//! Clients as the stage shows them: a name, the current request or recipe, and its result.
+//! Clients as the stage shows them: a name, the current request or recipe (such as a lock or a queue), and its result.
 
 use super::state::Client;
 use crate::clients::{self, ClientState, ClockView, OutcomeView};
@@ -18,18 +18,18 @@ pub(crate) struct Person {
     pub(crate) id: ClientId,
     pub(crate) name_in_script: String,
     pub(crate) name: Text,
-    /// The server that it is connected to or trying, or `None` once its session has ended.
+    /// The server that the client is connected or connecting to, or `None` once its session has ended.
     pub(crate) server: Option<ServerId>,
     pub(crate) is_connected: bool,
     pub(crate) is_frozen: bool,
     pub(crate) does: Vec<Text>,
     pub(crate) status: Vec<Text>,
     pub(crate) tone: Tone,
-    /// Its last write was confirmed and then lost.
+    /// Whether the client's last write was confirmed and then lost.
     pub(crate) has_lost: bool,
-    /// That write was discarded on purpose by a restore.
+    /// Whether the client's last write was discarded on purpose by a restore.
     pub(crate) is_undone: bool,
-    /// The session that it has, or had last.
+    /// The client's current or most recent session.
     pub(crate) session: SessionId,
 }
 
@@ -42,7 +42,7 @@ pub(crate) enum Tone {
 }
 
 impl Person {
-    /// `earlier` is the number of requests that it had made when the story began.
+    /// Describes a client. `earlier` is the number of requests that the client had already made in the first scene.
     pub(crate) fn of(
         client: &Client,
         earlier: usize,
@@ -56,8 +56,8 @@ impl Person {
             (status, tone) = recipe_status(client, store);
         }
         match view.state {
-            // A refused write to the store takes precedence over the session state, because it is
-            // the point of a lesson on locks.
+            // If the external store has refused the client's write, show that instead of the session state, because the refusal
+            // is what a lesson on locks wants to show.
             _ if view.recipe.is_some() && tone == Tone::Bad => {}
             _ if view.paused => (status, tone) = (vec![text!("frozen", "已冻结")], Tone::Neutral),
             ClientState::Expired => {
@@ -199,8 +199,8 @@ fn values_read(client: &Client) -> Option<Vec<Text>> {
     Some(firsts.map(from).chain([last]).collect())
 }
 
-/// The store's answer to the client's last write, or else its fencing token, or else the znode that
-/// it watches.
+/// The status line of a client that runs a recipe. It shows the first of these that exists: the external store's answer to the
+/// client's last write, the client's fencing token, or the znode that the client watches.
 fn recipe_status(client: &Client, store: Option<&Store>) -> (Vec<Text>, Tone) {
     let writes = store.into_iter().flat_map(Store::writes);
     if let Some(write) = writes.filter(|it| it.client == client.view.id).last() {
@@ -288,7 +288,7 @@ fn status(asked: &Invocation, story: &Story) -> (Vec<Text>, Tone) {
     }
 }
 
-/// What the story calls this data, or else the data in quotes.
+/// The lesson's display name for this data value, or else the data in quotes.
 pub(crate) fn value(data: &str, story: &Story) -> Text {
     let named = story.values.iter().find(|(it, _)| it == data);
     named.map_or_else(|| Text::same(format!("“{data}”")), |(_, name)| name.clone())

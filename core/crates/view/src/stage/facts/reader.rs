@@ -1,4 +1,4 @@
-//! Reads the [state](super::state) of servers and clients from the world of one moment.
+//! Reads the [state](super::state) of servers and clients from the simulated world at one moment.
 
 use std::sync::Arc;
 
@@ -25,8 +25,8 @@ use zablab_store::base::{ClientId, ServerId};
 use zablab_store::model::{Epoch, Record, Zxid};
 use zablab_store::storage::{ReadFiles, epochs};
 
-/// The number of newest log records to read. If none of them is fsynced, the next larger number is
-/// tried, to find where the durable ones end.
+/// How many of the newest log records to read. If none of the records read is fsynced, the next larger number is tried, to find
+/// the last durable record.
 const RECORDS: [usize; 3] = [16, 64, 512];
 /// The maximum number of proposals whose ACK counts are shown.
 const COUNTS: usize = 3;
@@ -36,9 +36,9 @@ pub(crate) struct Reader<'a> {
     pub(crate) world: &'a World,
     pub(crate) writes: Writes<'a>,
     pub(crate) logs: &'a mut LogIndex,
-    /// `None` if the picture is too bare to show files, so that they are not read.
+    /// The cache of decoded files. It is `None` if the lesson's simplified picture shows no files, and then no files are read.
     pub(crate) snapshots: Option<&'a mut FileCache>,
-    /// The writes that the story names. They keep their rows when only a snapshot holds them.
+    /// The writes that the lesson names. They stay in a server's list of records even when only a snapshot contains them.
     pub(crate) named: &'a [Arc<Record>],
     /// The writes to znodes that the story mentions.
     pub(crate) mentioned: &'a [Arc<Record>],
@@ -164,7 +164,7 @@ impl Reader<'_> {
     }
 }
 
-/// How many voters a leader needs to be elected and established, and how many to commit.
+/// Returns two quorum sizes: the voters needed to elect and establish a leader, and the voters needed to commit a write.
 pub(crate) fn needed(world: &World) -> (usize, usize) {
     (quorum::votes_needed(world), quorum::disks_needed(world))
 }
@@ -223,8 +223,8 @@ fn sessions(peer: &Peer, world: &World) -> Vec<SessionTimer> {
         Some(SessionTimer {
             client: client.id,
             left,
-            // A client sends a heartbeat after a third of its timeout, so less than half left means
-            // that one is missing.
+            // A client sends a heartbeat after a third of its timeout. If less than half of the timeout is left, a heartbeat has
+            // been missed.
             is_silent: client.paused || !client.is_active() || left < 0.5,
         })
     });

@@ -25,8 +25,8 @@ use zablab_store::tree::DataTree;
 #[derive(Default)]
 pub(crate) struct Findings {
     pub(crate) told: Vec<Step>,
-    /// The complete state, if the move ends at a stop or a fault, where the moves so far match the
-    /// run exactly.
+    /// The state of all servers and clients. It is only set if the move ends at a stop (such as a chapter) or at a fault. Moves
+    /// reorder steps, and only at those points do the steps shown so far match a real moment of the run.
     pub(crate) whole: Option<State>,
     pub(crate) is_stop: bool,
     pub(crate) in_flight: Option<Vec<Arc<Message>>>,
@@ -36,7 +36,7 @@ pub(crate) struct Findings {
     pub(crate) paths: Vec<Arc<str>>,
     /// The tree after a part of a recovery.
     pub(crate) tree: Option<DataTree>,
-    /// The store, if a client has written to it.
+    /// The external store that lock holders write to, if a client wrote to it in this move.
     pub(crate) store: Option<Store>,
     /// The restore that the move completes.
     pub(crate) restore: Option<Restore>,
@@ -73,7 +73,7 @@ impl<'a> Replay<'a> {
         }
     }
 
-    /// The findings for the beginning and for each move.
+    /// Replays the steps in `span`. Returns one `Findings` for the start of the span, followed by one for each move.
     pub(crate) fn run(
         &mut self,
         span: &Range<u64>,
@@ -93,8 +93,8 @@ impl<'a> Replay<'a> {
                 wholes.entry(steps).or_default().push(index);
             }
         }
-        // The actor of a step is known only during the replay, so each actor's last step in a move is found by looking
-        // ahead.
+        // A server or client is read only after its last step in a move. To recognize that step, look up the actors of the move's
+        // later steps.
         let actor_of = |step: &StepId| timeline.index(step.0).map(|it| it.actor);
         let by_hand = vault::restores_by_hand(timeline);
         let outage = vault::outage(timeline);

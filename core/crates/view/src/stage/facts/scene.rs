@@ -32,26 +32,26 @@ pub struct Scene {
     pub state: State,
     /// The messages of the move, and those that are still under way.
     pub sends: Vec<Send>,
-    /// One for each server of the state.
+    /// What each server did in the move, in the order of `state.servers`.
     pub(crate) activities: Vec<Activity>,
     /// The clients, most recently active first.
     pub(crate) people: Vec<Person>,
-    /// The writes that its messages and fsyncs are about.
+    /// The zxids of the writes that the move's messages and fsyncs are about.
     pub(crate) touched: Vec<Zxid>,
-    /// The id of each write that the story names, once it exists.
+    /// The id of each write that the lesson names, or `None` while that write does not exist yet.
     pub(crate) named: Vec<Option<WriteId>>,
     /// The zxid of each named write. It is remembered after the write is lost everywhere.
     pub(crate) named_zxids: Vec<Option<Zxid>>,
     /// The named writes that are highlighted.
     pub(crate) highlighted: Vec<WriteId>,
-    /// Whether the move ends at a stop, such as a chapter.
+    /// Whether playback stops after this move, for example at the end of a chapter.
     pub(crate) is_stop: bool,
     /// The znodes to show, most relevant first.
     pub(crate) paths: Vec<Arc<str>>,
     /// The files that the story lists, including those deleted since the last stop.
     pub(crate) listing: Vec<Listed>,
     pub(crate) transfers: Vec<Transfer>,
-    /// A restore that is in progress, or finished but not yet shown at a stop.
+    /// A restore that is in progress. A finished restore stays here until playback has stopped at a scene that has a leader.
     pub(crate) restore: Option<Restore>,
 }
 
@@ -64,10 +64,10 @@ pub(crate) struct Activity {
     /// The records that the move removed. They stay in the picture until the next move, or while
     /// they are highlighted.
     pub(crate) gone: Vec<Held>,
-    /// The zxid after which its log is truncated.
+    /// The zxid after which the server's log is truncated.
     pub(crate) cut: Option<Zxid>,
-    /// `DIFF`, `TRUNC` or `SNAP`, if it has caught up since the last stop and was missing
-    /// something.
+    /// How the server has caught up with its leader since playback last stopped: `DIFF`, `TRUNC` or `SNAP`. It is `None` if the
+    /// server was missing nothing.
     pub(crate) caught_up_by: Option<&'static str>,
     pub(crate) forces: bool,
     pub(crate) times_out: bool,
@@ -81,7 +81,7 @@ pub(crate) struct Activity {
 pub(crate) enum DiskWork {
     Recovers(RecoveryPart),
     EndsRecovery,
-    /// It copies znodes into a snapshot.
+    /// The server copies znodes into a snapshot.
     Saves,
     Purges,
 }
@@ -112,12 +112,12 @@ pub(crate) struct Comparison {
     pub(crate) is_adopted: bool,
 }
 
-/// The kind of a move, and the steps that its line describes.
+/// The kind of a move, and the steps that the move's sentence describes.
 #[derive(Clone, Copy)]
 pub(crate) struct Told<'a> {
     pub(crate) kind: Kind,
     pub(crate) steps: &'a [Step],
-    /// It completes a restore.
+    /// Whether the move completes a restore.
     pub(crate) restores: bool,
 }
 
@@ -187,8 +187,8 @@ impl Scene {
                 .sends
                 .iter()
                 .filter(|it| it.to == End::Server(server.id) && it.course == Course::Arrives);
-            // An empty server still has no data when a SNAP arrives, so this checks whether any
-            // server has data.
+            // The sync mode is only worth showing if there was data to transfer. The receiver may still be empty when a SNAP
+            // arrives, so check whether any server has data.
             let has_any = |it: &Arc<Server>| {
                 it.snapshot.is_some_and(|it| it.counter() > 0) || !it.records.is_empty()
             };
@@ -208,7 +208,7 @@ impl Scene {
 }
 
 impl Activity {
-    /// The label for its disk work, as shown on the rim of the disk.
+    /// The label for the server's disk work, which is shown on the top edge of the disk.
     pub(crate) fn disk_work_word(&self, lang: Lang) -> Option<&'static str> {
         Some(words::disk_work(self.disk_work?, lang)?[0])
     }
@@ -238,8 +238,8 @@ impl Activity {
             };
         }
         let disk_work = disk_work((before, earlier), after, told.kind, &own);
-        // Znodes restored by a one-move start are not marked as changed, but those of each recovery
-        // part are.
+        // If a server starts within a single move, its recovered znodes are not marked as changed. If the recovery is shown in
+        // several moves, each move marks the znodes that it restores.
         let is_compared = before.role != Role::Starting || matches!(told.kind, Kind::Recovery(_));
         let had = before.tree.as_ref().filter(|_| is_compared);
         let expires = own.iter().flat_map(|step| moves::expired(step, world));
@@ -347,7 +347,7 @@ fn counts(server: &Server, earlier: &Activity, told: Told<'_>, own: &[&Step]) ->
     all.drain(..all.len().saturating_sub(3));
     let open = quorums.acks.iter().take(3 - all.len());
     all.extend(open.map(|(zxid, have)| count(Counted::Acks(*zxid), have)));
-    // The count is the reason for the COMMIT, so it stays while that is sent.
+    // The ACK count explains why the COMMIT is sent, so keep showing the count while messages for its zxid arrive.
     let is_about = |it: &&Count| {
         let mut packets = told.steps.iter().filter_map(packet);
         packets.any(|sent| sent.zxid().map(Counted::Acks) == Some(it.of))

@@ -14,7 +14,8 @@ use zablab_sim::world::{Cause, End, Message, Outcome, Payload, Step};
 use zablab_store::base::StepId;
 use zablab_store::model::{ErrorCode, Zxid};
 
-/// The messages that can represent a folded move. Those that best show its result come first.
+/// A folded move summarizes many steps and draws only one kind of message. These are the candidates, ordered by how well they
+/// show the result of such a move.
 const OUTCOMES: [&str; 13] = [
     "trunc",
     "snap",
@@ -33,25 +34,26 @@ const OUTCOMES: [&str; 13] = [
 /// The maximum number of messages that one move adds as being in flight.
 const UNDER_WAY_MAX: usize = 24;
 
-/// Messages of the same kind between two ends, drawn as one.
+/// One or more messages of the same kind between the same two endpoints, drawn as one arrow.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Send {
     /// The id of the first message.
     pub id: u64,
-    /// Their wire name in lower case.
+    /// The name of the message type in lower case, such as `proposal`.
     pub word: &'static str,
     pub from: End,
     pub to: End,
-    /// What becomes of them in this move.
+    /// Whether the messages arrive, are lost or stay in flight in this move.
     pub course: Course,
-    /// They were already in flight before this move.
+    /// Whether the messages were already in flight before this move.
     pub resumes: bool,
-    /// They arrived in an earlier move, and stay because the next chapter is about them.
+    /// Whether the messages arrived in an earlier move, and are still drawn because the next chapter refers to them.
     pub is_earlier: bool,
-    /// 0, or 1 if they are sent in response to the move's first messages or its fsync.
+    /// The phase of the animation in which the messages travel: 1 if they respond to the move's first messages or its fsync, and
+    /// 0 otherwise.
     pub phase: usize,
     pub(crate) name: Text,
-    /// What they are about: zxids, an epoch, a candidate.
+    /// The detail shown after the name, such as zxids, an epoch or a candidate.
     pub(crate) about: Text,
     /// The range of records that follow a DIFF, TRUNC or SNAP.
     pub(crate) cargo: String,
@@ -67,11 +69,11 @@ impl Send {
 /// What becomes of a message in a move.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Course {
-    /// It reaches its receiver.
+    /// The message reaches its receiver.
     Arrives,
-    /// It ends at a cut link or at a server that is down.
+    /// The message is lost at a cut link or at a server that is down.
     Lost,
-    /// It is still in flight after the move.
+    /// The message is still in flight after the move.
     UnderWay,
 }
 
@@ -87,11 +89,11 @@ pub(crate) struct Traffic {
     losses: BTreeMap<u64, usize>,
     /// The messages that were lost in flight when a link was cut, with the move of that cut.
     taken: Vec<(usize, Arc<Message>)>,
-    /// The move of each step that sent something.
+    /// Each step that sent a message, with the index of its move.
     senders: Vec<(usize, StepId)>,
     /// The sending step and kind of each message whose arrival a move shows.
     shown: BTreeSet<(StepId, &'static str)>,
-    /// Messages whose arrival no line mentions, such as repetitions. They are not drawn in flight either.
+    /// Messages whose arrival no move's sentence mentions, such as repeated ones. They are not drawn while in flight either.
     untold: BTreeSet<u64>,
     /// Messages that have been drawn as lost.
     drawn: BTreeSet<u64>,
@@ -104,8 +106,8 @@ pub(crate) struct MoveInput<'a> {
     pub(crate) kind: Kind,
     pub(crate) told: &'a [Step],
     pub(crate) state: &'a State,
-    /// The messages in flight after the move. Only set at a stop, or if the move is a fault or
-    /// leads to one.
+    /// The messages in flight after the move. Only set if playback stops after the move, or if the move is a fault or leads to
+    /// one.
     pub(crate) in_flight: Option<&'a [Arc<Message>]>,
 }
 
@@ -146,7 +148,7 @@ impl Traffic {
         }
     }
 
-    /// The messages of the next move.
+    /// Chooses the messages to draw for a move. It must be called for the moves in order.
     pub(crate) fn sends(&mut self, input: &MoveInput<'_>) -> Vec<Send> {
         let arrived = arrived(input);
         let mut all: Vec<(Arc<Message>, Course, usize)> = Vec::new();
@@ -256,7 +258,7 @@ fn is_worth_drawing(message: &Message) -> bool {
     !is_libraries && !is_background_message(&message.payload)
 }
 
-/// The messages that a move's line mentions, with their phases.
+/// The delivered messages that the move's sentence mentions, each with the animation phase in which it travels.
 fn arrived(input: &MoveInput<'_>) -> Vec<(Arc<Message>, usize)> {
     let all = input.told.iter().filter_map(|step| match &step.cause {
         Cause::Delivered(message) if is_worth_drawing(message) => Some(message),
@@ -285,7 +287,7 @@ fn arrived(input: &MoveInput<'_>) -> Vec<(Arc<Message>, usize)> {
                 "commit" => "inform",
                 _ => "",
             };
-            // For a folded election, only the last vote that each server received is drawn.
+            // If a whole election is summarized in one move, only the last vote that each server received is drawn.
             let is_last = |it: &&Arc<Message>| {
                 word != "notification"
                     || of(word)
@@ -303,7 +305,8 @@ fn arrived(input: &MoveInput<'_>) -> Vec<(Arc<Message>, usize)> {
     }
 }
 
-/// Merges messages of the same kind between two ends. The records after a DIFF or TRUNC become its cargo.
+/// Merges messages of the same kind between the same two endpoints. The records that follow a DIFF, TRUNC or SNAP are shown as
+/// the `cargo` of that message.
 fn joined(all: &[(Arc<Message>, Course, usize)], under_way: &[Arc<Message>]) -> Vec<Send> {
     let mut sends: Vec<(Send, Option<(Zxid, Zxid)>)> = Vec::new();
     for (message, course, phase) in all {

@@ -23,7 +23,7 @@ use zablab_store::tree::DataTree;
 /// All servers and clients after a move.
 #[derive(Clone, Debug, Default)]
 pub struct State {
-    /// In the order of their ids.
+    /// The servers, in the order of their ids.
     pub servers: Vec<Arc<Server>>,
     /// Indexed by client id. `None` for a client that has not acted yet.
     pub(crate) clients: Vec<Option<Arc<Client>>>,
@@ -32,7 +32,7 @@ pub struct State {
     /// The links that are cut.
     pub cuts: Vec<(End, End)>,
     pub(crate) vault: Arc<Vault>,
-    /// The store that holders of a lock write to, once it is used.
+    /// The store outside ZooKeeper that lock holders write to, or `None` until the run uses it.
     pub(crate) store: Option<Store>,
     /// Whether half of the voters count as a quorum, so that two leaders can both commit.
     pub(crate) half_decides: bool,
@@ -42,35 +42,35 @@ pub struct State {
 pub struct Server {
     pub id: ServerId,
     pub is_observer: bool,
-    /// Its role, or the reason why it is not running.
+    /// The server's role, or the reason why it is not running.
     pub role: Role,
-    /// Its process is paused.
+    /// Whether the server's process is paused.
     pub is_frozen: bool,
-    /// The leader that it is connected or connecting to.
+    /// The leader that the server is connected or connecting to.
     pub follows: Option<ServerId>,
-    /// Its `acceptedEpoch`.
+    /// The server's `acceptedEpoch`.
     pub accepted: Epoch,
-    /// Its `currentEpoch`.
+    /// The server's `currentEpoch`.
     pub current: Epoch,
-    /// The newest writes in its log or its memory, ascending.
+    /// The newest writes in the server's log or memory, in ascending zxid order.
     pub records: Vec<Held>,
     /// The first and last zxid of the older log records that are not in `records`.
     pub older: Option<(Zxid, Zxid)>,
-    /// Its newest snapshot that can be read.
+    /// The zxid of the server's newest readable snapshot.
     pub snapshot: Option<Zxid>,
-    /// Its data, while it runs.
+    /// The server's data tree, or `None` while its process is down.
     pub tree: Option<DataTree>,
     pub(crate) ballot: Option<Ballot>,
     pub(crate) quorums: Option<Quorums>,
     pub(crate) disk_fault: Option<DiskFault>,
-    /// How far its wall clock is ahead of the true time.
+    /// How far the server's wall clock is ahead of the true time.
     pub(crate) clock_offset_ms: i64,
     pub(crate) files: Files,
-    /// All its files, if the story lists them.
+    /// All files of the server if the lesson lists them, and otherwise empty.
     pub(crate) listing: Vec<Listed>,
-    /// Why it does not start.
+    /// The reason why the server refuses to start, if it does.
     pub(crate) refusal: Option<HaltReason>,
-    /// The paths that its clients watch.
+    /// The paths that are watched on this server, each with the watching client.
     pub(crate) watches: Vec<(Arc<str>, ClientId)>,
     /// For a leader, the sessions whose timeouts it tracks.
     pub(crate) sessions: Vec<SessionTimer>,
@@ -82,7 +82,7 @@ pub(crate) struct SessionTimer {
     pub(crate) client: ClientId,
     /// The fraction of the timeout that is left.
     pub(crate) left: f32,
-    /// Its client sends no heartbeats, or they do not arrive.
+    /// Whether the client sends no heartbeats, or its heartbeats do not arrive.
     pub(crate) is_silent: bool,
 }
 
@@ -96,27 +96,27 @@ impl Server {
 /// The role of a server, or the reason why it is not running.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
-    /// It leads an established epoch.
+    /// The server leads an established epoch.
     Leader,
-    /// It serves under a leader.
+    /// The server follows a leader and serves clients.
     Follower,
-    /// It serves under a leader and has no vote.
+    /// The server follows a leader and serves clients, but has no vote.
     Observer,
-    /// It takes part in an election.
+    /// The server takes part in an election.
     Looking,
-    /// It has won an election, but its epoch is not established yet.
+    /// The server has won an election, but its epoch is not established yet.
     Elected,
-    /// It knows its leader and does not serve yet.
+    /// The server knows its leader, but does not serve clients yet.
     Joining,
-    /// Its process has started but is not voting yet.
+    /// The server's process has started but is not voting yet.
     Starting,
-    /// It runs in a protocol without a leader.
+    /// The server runs a protocol that has no leader.
     Peer,
-    /// Its machine is off.
+    /// The server's machine is off.
     NoPower,
-    /// Its process has ended.
+    /// The server's process has ended.
     Stopped,
-    /// Its process refuses to start from this disk.
+    /// The server's process refuses to start from the files on its disk.
     Refuses,
 }
 
@@ -135,15 +135,15 @@ impl Role {
 #[derive(Clone, Debug)]
 pub struct Held {
     pub id: WriteId,
-    /// Its zxid on this server.
+    /// The zxid of the write on this server.
     pub zxid: Zxid,
-    /// Its record, if that is readable.
+    /// The log record of the write, if it is readable.
     pub record: Option<Arc<Record>>,
-    /// Its state on this server.
+    /// The state of the write on this server, which decides how it is drawn.
     pub look: Look,
-    /// Whether it is drawn inside the disk, instead of floating above it.
+    /// Whether the write is drawn inside the disk, instead of in the memory above the disk.
     pub is_durable: bool,
-    /// Its server is catching up, and has not handed it to the log yet.
+    /// Whether the write waits in a queue and is not in the log yet, because the server is still catching up.
     pub(crate) is_queued: bool,
 }
 
@@ -158,7 +158,7 @@ pub enum Look {
     Committed,
     /// Applied to the tree.
     Applied,
-    /// No record is left of it, but a snapshot holds it.
+    /// The write is no longer in the log, but a snapshot contains it.
     InSnapshot,
     /// Intact, but after a damaged record, so recovery never reads it.
     Unreachable,
@@ -168,15 +168,15 @@ pub enum Look {
     Skipped,
     /// Overwritten by a concurrent write.
     Displaced,
-    /// Its record is half written.
+    /// The log record is only partly written.
     Torn,
-    /// Its record fails the checksum.
+    /// The log record fails its checksum.
     Corrupt,
-    /// It was lost in this move.
+    /// The write was lost in this move.
     Lost,
-    /// This move truncated it from the log.
+    /// The write was truncated from the log in this move.
     Dropped,
-    /// A restore discarded it on purpose.
+    /// A restore discarded the write on purpose.
     Undone,
 }
 
@@ -210,7 +210,7 @@ pub(crate) struct Ballot {
     pub(crate) round: u64,
     /// The voters known to vote the same, including this server.
     pub(crate) agreeing: Vec<ServerId>,
-    /// Whether they are a quorum, so that it only waits briefly for a better vote.
+    /// Whether the `agreeing` voters are a quorum, so that the server only waits briefly for a better vote before it decides.
     pub(crate) waits: bool,
 }
 
@@ -218,7 +218,7 @@ pub(crate) struct Ballot {
 #[derive(Clone, Debug)]
 pub(crate) struct Quorums {
     pub(crate) reported: Vec<ServerId>,
-    /// The epoch that it has offered, and who has accepted it.
+    /// The epoch that the leader has proposed, and the voters that have accepted it.
     pub(crate) promised: Option<(Epoch, Vec<ServerId>)>,
     /// The voters that have the leader's log. It is set once a quorum has accepted the epoch.
     pub(crate) synced: Option<Vec<ServerId>>,
@@ -232,7 +232,7 @@ pub(crate) enum DiskFault {
     Full,
     Lying,
     Slow,
-    /// It has no file at all.
+    /// The disk has no files at all.
     Empty,
 }
 
@@ -240,9 +240,9 @@ pub(crate) enum DiskFault {
 pub(crate) struct Client {
     pub(crate) view: ClientView,
     pub(crate) whole: world::Client,
-    /// Its last request is a write that was confirmed and then lost.
+    /// Whether the client's last request is a write that was confirmed and then lost.
     pub(crate) has_lost: bool,
-    /// That write was discarded on purpose by a restore.
+    /// Whether the client's last request is a write that a restore discarded on purpose.
     pub(crate) is_undone: bool,
 }
 
@@ -259,8 +259,7 @@ impl State {
         matches!(end, End::Server(id) if self.server(id).is_some_and(|it| it.role.is_down()))
     }
 
-    /// Whether the server leads although another leads a newer epoch, so that it can commit
-    /// nothing.
+    /// Whether the server still acts as leader although another server leads a newer epoch, so that it can commit nothing.
     pub(crate) fn is_overtaken(&self, server: &Server) -> bool {
         let is_newer = |it: &Arc<Server>| it.role == Role::Leader && it.current > server.current;
         !self.half_decides && server.role == Role::Leader && self.servers.iter().any(is_newer)

@@ -1,4 +1,5 @@
-//! The vault in a scene: its backups, the file transfers of a move, and the progress of a restore.
+//! The vault (the place where backups are kept) in a scene: its backups, the file transfers of a move, and the progress of a
+//! restore.
 
 use std::ops::RangeInclusive;
 use std::sync::Arc;
@@ -15,7 +16,7 @@ use zablab_store::storage::backup::{NotRestorable, State};
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Vault {
-    /// In the order in which they were begun.
+    /// The backups, in the order in which they were started.
     pub(crate) backups: Vec<Backup>,
     /// Whether the link to the vault is cut.
     pub(crate) is_cut: bool,
@@ -35,10 +36,10 @@ pub(crate) struct Backup {
     pub(crate) status: Status,
     /// The story's writes that restoring this backup would bring back.
     pub(crate) writes: Vec<WriteId>,
-    /// Its writes to znodes that the chapters mention, ascending. An incremental backup has only
-    /// those that it adds.
+    /// The backup's writes to znodes that the chapters mention, in ascending order. An incremental backup lists only the writes
+    /// that it adds to its parent.
     pub(crate) records: Vec<Arc<Record>>,
-    /// The last write that its snapshot may contain. `log_end` is the last write in its log.
+    /// The last write that the backup's snapshot may contain. `log_end` is the last write in the backup's log.
     pub(crate) snapshot_end: Option<Zxid>,
     pub(crate) log_end: Option<Zxid>,
     pub(crate) bytes: u64,
@@ -47,24 +48,24 @@ pub(crate) struct Backup {
 /// What an operator knows of a backup. Damage is not known before a verification has found it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Status {
-    /// This percentage is copied.
+    /// The backup is being copied, and this percentage is done.
     Copying(u8),
     Stopped(u8),
-    /// It will never be complete.
+    /// The backup failed and can never be completed.
     Broken,
     Complete,
     Verified,
-    /// Its files are missing or have changed since they were copied.
+    /// The backup's files are missing or have changed since they were copied.
     Damaged,
-    /// Its files are intact, but a trial recovery from them fails.
+    /// The backup's files are intact, but a trial recovery from them fails.
     Unusable,
-    /// It depends on this backup, which is missing or unusable.
+    /// The backup is incremental, and its `parent` is missing or unusable.
     Needs {
         parent: Arc<str>,
-        /// Whether a verification has rejected it for that reason.
+        /// Whether a verification has already rejected the backup because of its parent.
         is_refused: bool,
     },
-    /// It has been deleted since the last stop.
+    /// The backup has been deleted since playback last stopped.
     Deleted,
 }
 
@@ -72,11 +73,11 @@ pub(crate) enum Status {
 pub(crate) struct Restore {
     /// The last write that is kept.
     pub(crate) point: Zxid,
-    /// The number of confirmed writes that it discards. It is unknown when files are copied by hand.
+    /// The number of confirmed writes that the restore discards, or `None` if an operator copied the files by hand.
     pub(crate) given_up: Option<usize>,
     pub(crate) is_done: bool,
-    /// The time from the last confirmed write before the restore to the first one after it, once
-    /// there is one.
+    /// The time from the last confirmed write before the restore to the first confirmed write after it. It is `None` until a
+    /// write succeeds again.
     pub(crate) outage: Option<Duration>,
 }
 
@@ -94,20 +95,20 @@ pub(crate) enum Cargo {
     AllFiles,
     /// A snapshot that is streamed from memory.
     Tree,
-    /// The backup goes to the server.
+    /// A backup is copied from the vault back to the server.
     Back,
 }
 
 impl Transfer {
-    /// Whether it goes from the vault to the server.
+    /// Whether the files go from the vault to the server.
     pub(crate) fn is_back(&self) -> bool {
         self.cargo == Cargo::Back
     }
 }
 
 impl Vault {
-    /// `named` are the records of the story's writes, and `mentioned` are the writes to znodes that
-    /// it mentions.
+    /// Reads the vault from the world. `named` are the records of the writes that the lesson names, and `mentioned` are the
+    /// records of the writes to znodes that the lesson mentions.
     #[inline(never)]
     pub(crate) fn of(
         writes: &Writes<'_>,
@@ -146,7 +147,8 @@ impl Vault {
             let (base, log) = (backup.manifest.snapshot.as_ref(), backup.manifest.log());
             let first = parent.and(log).map(|it| it.first);
             let snapshot_end = base.map(|it| it.zxid.max(it.fuzzy_to.unwrap_or(it.zxid)));
-            // A fuzzy snapshot without the log that repairs it holds a state that never existed.
+            // A fuzzy snapshot is only consistent together with the log written while it was taken. If the backup lacks that log,
+            // no records are listed for it.
             let has = |it: &&Arc<Record>| {
                 snapshot_end <= Some(backup.zxid)
                     && (parent.is_none() || first.is_some_and(|first| first <= it.zxid()))
@@ -176,8 +178,8 @@ impl Vault {
         }
     }
 
-    /// Keeps the contents of each complete backup as first computed. Its epoch may be reused later,
-    /// and then its zxids no longer identify its writes.
+    /// Keeps the list of writes in each complete backup as it was first computed. After a restore an epoch may be reused, and
+    /// then the backup's zxids would be matched to the wrong writes.
     pub(crate) fn keep_contents(self: &mut Arc<Self>, before: &Self) {
         for earlier in before.backups.iter().filter(|it| it.status.is_whole()) {
             let has_changed = |it: &Backup| {
@@ -191,8 +193,8 @@ impl Vault {
         }
     }
 
-    /// Keeps the backups deleted since `before` in their places. If `is_seen`, those that were deleted even earlier are
-    /// dropped.
+    /// Keeps the backups that were deleted since `before` in the list, marked as deleted. `is_seen` means that playback stopped
+    /// at `before`, so the backups already marked as deleted there are now removed.
     pub(crate) fn keep_deleted(self: &mut Arc<Self>, before: &Self, is_seen: bool) {
         if is_seen && self.backups.iter().any(Backup::is_deleted) {
             Arc::make_mut(self).backups.retain(|it| !it.is_deleted());
@@ -215,7 +217,7 @@ impl Vault {
 }
 
 impl Status {
-    /// Whether it is complete and has no known damage.
+    /// Whether the backup is complete and has no known damage.
     pub(crate) const fn is_whole(&self) -> bool {
         matches!(self, Self::Complete | Self::Verified)
     }
@@ -278,7 +280,7 @@ pub(crate) fn restores_by_hand(timeline: &Timeline) -> Vec<RangeInclusive<u64>> 
     all
 }
 
-/// When writes succeed again after the last restore of a run, and the length of the outage.
+/// The time at which writes succeed again after the run's last restore, and the length of the outage.
 pub(crate) fn outage(timeline: &Timeline) -> Option<(Instant, Duration)> {
     timeline.world().vault().iter().next()?;
     let cost = timeline.monitor().disaster_cost()?;
@@ -344,7 +346,7 @@ fn status(backup: &vault::Backup) -> Status {
     }
 }
 
-/// Which backup of a chain a failed verification blames, and for what.
+/// For a failed verification, returns the backup to blame (the verified one or one of its parents) and the status to show for it.
 fn failure<'a>(verified: &'a Arc<str>, why: &'a NotRestorable) -> (&'a Arc<str>, Status) {
     match why {
         NotRestorable::PartMissing { backup, .. } | NotRestorable::ChecksumWrong { backup, .. } => {

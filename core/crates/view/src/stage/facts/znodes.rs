@@ -19,21 +19,21 @@ const VALUE_MAX: usize = 24;
 pub(crate) struct Znode {
     pub(crate) path: Arc<str>,
     pub(crate) value: String,
-    /// The number of children of its parent, including itself.
+    /// The number of children of this znode's parent, including this znode.
     pub(crate) siblings: usize,
     /// The session of an ephemeral znode.
     pub(crate) owner: Option<SessionId>,
-    /// The clients that watch it at this server.
+    /// The clients that watch this znode on this server.
     pub(crate) watchers: Vec<ClientId>,
-    /// Its value comes from a record that the server has replayed and does not know to be committed.
+    /// Whether the value comes from a record that the server has replayed but does not know to be committed.
     pub(crate) is_undecided: bool,
-    /// Its parent does not list it as a child, which only happens because of a bug.
+    /// Whether the parent does not list this znode as a child, which only happens because of a bug.
     pub(crate) is_orphan: bool,
-    /// The snapshot being written already contains it, possibly with an older value.
+    /// Whether the snapshot being written already contains this znode, possibly with an older value.
     pub(crate) is_saved: bool,
-    /// The move has created or changed it.
+    /// Whether the move has created or changed this znode.
     pub(crate) is_fresh: bool,
-    /// The move has deleted it.
+    /// Whether the move has deleted this znode.
     pub(crate) is_gone: bool,
 }
 
@@ -117,8 +117,8 @@ pub(crate) fn keep_deleted(scene: &mut Scene, before: &Scene, mentioned: &[Arc<s
     }
 }
 
-/// The znodes that a record writes. For a large multi only the first is returned, or they would
-/// crowd out all others.
+/// The znodes that a record writes. For a large multi only the first path is returned, so that one transaction does not displace
+/// all other znodes from the picture.
 pub(crate) fn written_by(record: &Record) -> impl Iterator<Item = Arc<str>> {
     let paths = record.txn.body.paths();
     let most = if paths.len() > ZNODES { 1 } else { ZNODES };
@@ -128,7 +128,7 @@ pub(crate) fn written_by(record: &Record) -> impl Iterator<Item = Arc<str>> {
 fn siblings(tree: &DataTree, path: &str) -> usize {
     let parent = split(path).0;
     let children = tree.node(parent).map_or(0, |it| it.children.size());
-    // Every tree has /zookeeper, which no story is about.
+    // Every tree contains /zookeeper. No lesson is about that znode, so it is not counted.
     children.saturating_sub(usize::from(parent == "/"))
 }
 

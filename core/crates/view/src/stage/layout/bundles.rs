@@ -1,5 +1,5 @@
-//! Groups similar messages into bundles that share one lane. Each bundle takes the lowest free
-//! lane.
+//! Groups similar messages into bundles. The messages of a bundle share one lane, which is a horizontal track above the servers.
+//! Each bundle takes the lowest free lane.
 
 use crate::stage::facts::sends::{Course, Send};
 use zablab_sim::world::End;
@@ -11,7 +11,8 @@ pub(crate) struct Bundle<'a> {
     /// The column indexes of its leftmost and rightmost server, or `None` if one end is a client.
     span: Option<(usize, usize)>,
     pub(crate) lane: usize,
-    /// Its messages differ in their details, so its tag omits those.
+    /// Whether the messages differ in their details, such as the zxid. If so, a label that they share shows only the message
+    /// name.
     pub(crate) is_mixed: bool,
 }
 

@@ -1,8 +1,8 @@
-//! Divides the width of one scene into columns. Nothing leaves the picture or changes its order.
+//! Divides the width of a scene into one column per server. All columns stay inside the picture and keep their order.
 //!
-//! Some servers get extra width. One that compares votes gets room for two ballots, and a leader
-//! gets room for its count. One that recovers, writes a snapshot, or has a snapshot that a chapter
-//! shows gets more than half of the total. A partition opens a gap.
+//! Some servers get extra width. A server that compares votes gets room for two ballots, and a leader gets room for its quorum
+//! count. A server gets more than half of the total width if it recovers, writes a snapshot, or has a snapshot that a chapter
+//! points at. A network partition is drawn as a gap between two columns.
 
 use super::geometry::{Area, Point, Route, point, within};
 use super::outline::Outline;
@@ -24,7 +24,7 @@ const SQUEEZED: f32 = 19.0;
 /// The horizontal positions of servers and clients.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Columns {
-    /// From left to right.
+    /// The server columns, from left to right.
     pub(crate) servers: Vec<Column>,
     pub(crate) clients: Vec<Seat>,
     /// The centers of the gaps between the sides of a partition.
@@ -36,11 +36,11 @@ pub(crate) struct Column {
     pub(crate) id: ServerId,
     pub(crate) x: f32,
     pub(crate) width: f32,
-    /// The size of its token.
+    /// The size of the server's token, the square that shows its name.
     pub(crate) token: f32,
-    /// It shows its files.
+    /// Whether the column is widened to show the server's files.
     pub(crate) is_open: bool,
-    /// The token has a crown or a ring, so wires must end higher.
+    /// Whether the server's name square has a crown or a ring, so that message arrows must end higher.
     is_tall: bool,
 }
 
@@ -49,9 +49,9 @@ pub(crate) struct Column {
 pub(crate) struct Seat {
     pub(crate) id: ClientId,
     pub(crate) area: Area,
-    /// The width available for the text beside or below it.
+    /// The width available for the text beside or below the client.
     pub(crate) room: f32,
-    /// Whether that text is to its left.
+    /// Whether the client's text is drawn to the left of the client.
     pub(crate) is_mirrored: bool,
 }
 
@@ -63,8 +63,8 @@ pub(crate) enum Want {
     Files,
 }
 
-/// The servers that want more than an even share of the width. This does not depend on the size of
-/// the box, so neither does the duration of a move.
+/// The servers that need more than an even share of the width. The result must not depend on the picture size, because the
+/// duration of a move is computed from it.
 pub(crate) fn wide(scene: &Scene, outline: &Outline) -> Vec<(ServerId, Want)> {
     let opened = opened(scene, outline);
     // If only one comparison fits, prefer one decided by epoch or zxid to one decided by id.
@@ -84,8 +84,8 @@ pub(crate) fn wide(scene: &Scene, outline: &Outline) -> Vec<(ServerId, Want)> {
     opened.into_iter().chain(wants).collect()
 }
 
-/// The server whose files matter in this scene, if there is exactly one. It shows their names and
-/// the content of its snapshot.
+/// The server whose column is widened to show its file names and the content of its snapshot. A server is only chosen if it is
+/// the only one whose files matter in this scene.
 pub(crate) fn opened(scene: &Scene, outline: &Outline) -> Option<ServerId> {
     let only = |matters: &dyn Fn(&Server, &Activity) -> bool| {
         let mut all = scene.servers().filter(|(server, it)| matters(server, it));
@@ -234,8 +234,8 @@ impl Columns {
         )
     }
 
-    /// The route of a wire between two endpoints. A client's messages use the lane of its
-    /// connection, so they follow the line that is already drawn.
+    /// The route of a message arrow between two endpoints. A client's messages use the same lane as the line for its connection,
+    /// so that they travel along that line.
     pub(crate) fn route(&self, plan: &Plan, (from, to): (End, End), lane: usize) -> Option<Route> {
         let middle = |end: End| match end {
             End::Server(id) => self.server(id).map(Column::middle),
@@ -281,8 +281,8 @@ impl Column {
         self.x + self.width / 2.0
     }
 
-    /// The point at which a wire attaches. Wires of different lanes end side by side, so that their
-    /// arrowheads do not overlap.
+    /// The point at which a message arrow attaches to this server. Arrows of different lanes end side by side, so that their
+    /// heads do not overlap.
     fn port(&self, plan: &Plan, other: f32, is_clients: bool, lane: usize) -> Point {
         let toward = within(other - self.middle(), -1.0, 1.0);
         let shift = if is_clients {
@@ -329,7 +329,7 @@ fn seats(plan: &Plan, scene: &Scene, outline: &Outline) -> Vec<Seat> {
                 is_mirrored: false,
             };
         };
-        // As long as there are enough seats, each client keeps the same one.
+        // As long as all clients fit above the servers, each client keeps the same position in every scene.
         let slot = match outline.clients.len() {
             ..=2 => usize::from(is_right),
             all if all <= seats => *place,

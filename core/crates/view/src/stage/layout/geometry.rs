@@ -1,4 +1,4 @@
-//! Points, boxes and the routes of wires.
+//! Points, rectangles, and the routes of the lines (wires) along which messages travel.
 
 use std::fmt;
 
@@ -34,7 +34,8 @@ pub(crate) struct Point {
     pub(crate) y: f32,
 }
 
-/// A wire: out of one end, along its lane and into the other end, with round corners.
+/// The path of a message line. It runs vertically from `from` to the height `lane`, horizontally along the lane, and vertically
+/// to `to`, with rounded corners.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Route {
     pub(crate) from: Point,
@@ -122,7 +123,8 @@ impl Area {
 }
 
 impl Route {
-    /// How far the corners reach sideways, signed by the direction, and how far up or down at each end.
+    /// The size of the rounded corners: their horizontal extent, signed by the direction of travel, and their vertical extent at
+    /// the start and at the end.
     fn corners(&self) -> (f32, f32, f32) {
         let across = self.to.x - self.from.x;
         let rise = |end: Point| within(end.y - self.lane, -self.radius, self.radius);
@@ -191,7 +193,7 @@ impl Route {
 }
 
 impl fmt::Display for Route {
-    /// The data of an SVG path.
+    /// Writes the route as the `d` attribute of an SVG path.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let ((side, first, last), Self { from, to, lane, .. }) = (self.corners(), *self);
         let out = [

@@ -1,5 +1,5 @@
-//! What a run needs room for. It is computed once from all scenes, so that the layout does not jump
-//! from move to move.
+//! Determines which parts of the picture a run needs space for. This is computed once from all scenes, so that the layout does
+//! not jump from move to move.
 
 use std::ops::Range;
 use std::sync::Arc;
@@ -38,8 +38,7 @@ pub(crate) struct Outline {
     /// The records up to this zxid were already committed when the story began.
     pub(crate) settled: Zxid,
     pub(crate) rows: usize,
-    /// The minimum number of rows, even in the lowest box. A gap in a log needs three to be
-    /// visible.
+    /// The minimum number of log rows, however low the picture is. A gap in a log needs three rows to be visible.
     pub(crate) least_rows: usize,
     pub(crate) lanes: usize,
     pub(crate) has_snapshots: bool,
@@ -59,9 +58,9 @@ pub(crate) struct Outline {
     pub(crate) causes: Vec<Cause>,
     /// Whether room is needed below the disks, for file transfers or the label of a cause.
     pub(crate) has_footer: bool,
-    /// Some client uses a server that is not drawn next to it.
+    /// Whether some client connects to a server that is not drawn next to that client.
     pub(crate) has_far_clients: bool,
-    /// The epoch that is left out of zxids.
+    /// If all records have the same epoch and the lesson hides epochs, that epoch. Zxids are then shown without it.
     only_epoch: Option<Epoch>,
 }
 
@@ -182,7 +181,7 @@ impl Outline {
         outline
     }
 
-    /// Makes room for whatever another run needs, so that the rows of both line up.
+    /// Also reserves the space that another run needs, so that the log rows of both runs line up when shown side by side.
     pub(crate) fn make_room_for(&mut self, other: &Self) {
         (self.rows, self.lanes) = (self.rows.max(other.rows), self.lanes.max(other.lanes));
         self.least_rows = self.least_rows.max(other.least_rows);
@@ -199,11 +198,11 @@ impl Outline {
         self.has_far_clients |= other.has_far_clients;
     }
 
-    /// Rewrites the line of a move to use the same names and zxid notation as the picture.
+    /// Rewrites the sentence that describes a move, so that it uses the same names and zxid notation as the picture.
     pub(crate) fn line(&self, line: &Text) -> Text {
         let Text { mut en, mut zh } = line.clone();
         if let Some(epoch) = self.only_epoch {
-            // A bare number in a sentence would be taken for a count.
+            // Write "write 6" instead of just "6", which a reader could mistake for a count.
             let prefix = format!("e{epoch}·");
             en = en.replace(&prefix, "write ");
             zh = zh
@@ -271,7 +270,7 @@ impl Outline {
         Text { en, zh }
     }
 
-    /// A text with its zxids as this story writes them.
+    /// Removes the epoch from the zxids in a text if the lesson hides it, so that `e1·6` becomes `6`.
     pub(crate) fn numbered(&self, text: &str) -> String {
         match self.only_epoch {
             Some(epoch) => text.replace(&format!("e{epoch}·"), ""),
@@ -280,7 +279,7 @@ impl Outline {
     }
 }
 
-/// The newest write that every server that holds anything knows to be committed.
+/// The newest zxid that all servers know to be committed. Servers that are starting or have no committed record are ignored.
 fn settled(scene: &Scene) -> Zxid {
     let newest = scene
         .state

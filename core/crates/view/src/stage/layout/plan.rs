@@ -1,4 +1,5 @@
-//! The plan divides up the height of a box. It holds every position that stays fixed during a run.
+//! The plan divides up the height of the picture. It holds every position that stays fixed during a run. The sketch lists the
+//! parts from top to bottom, with the fields of `Plan` that hold their y coordinates at the left:
 //!
 //! ```text
 //!   clients, where they stand above
@@ -11,9 +12,9 @@
 //!   disk_bottom ─────────────
 //!                   files that travel, a bracket, a flag, a key, buttons
 //! ```
-//! There are three designs: roomy, tight and upright. The nearest one is scaled up to fill a larger
-//! box. If a box is too low, lanes, rows and the height of memory are reduced first, and only then
-//! is the picture scaled down.
+//! There are three sets of sizes, called designs: roomy for large pictures, tight for small ones, and upright for narrow ones.
+//! The chosen design is scaled up to fill a larger picture. If there is not enough height, the message lanes, the log rows and
+//! the memory box are reduced first, and only then is the picture scaled down.
 
 use super::geometry::within;
 use super::outline::Outline;
@@ -26,7 +27,7 @@ pub(crate) struct Metrics {
     pub(crate) token: f32,
     pub(crate) font: f32,
     pub(crate) small: f32,
-    /// The height of a message's tag.
+    /// The height of the label on a message.
     pub(crate) tag: f32,
     pub(crate) lane: f32,
     pub(crate) pad: f32,
@@ -79,7 +80,7 @@ const UPRIGHT: Metrics = Metrics {
     memory: (110.0, 160.0),
     ..TIGHT
 };
-/// How far a token with its crown extends above the memory box, as a fraction of its size.
+/// How far a leader's name square and its crown extend above the memory box, as a fraction of the square's size.
 const CROWN: f32 = 0.64;
 /// The maximum zoom of the tight design if backups or files are shown, since they need room more
 /// than large text. At this zoom the text is as large as in the roomy design.
@@ -117,7 +118,7 @@ pub(crate) struct Plan {
 }
 
 impl Metrics {
-    /// The first value in the roomy design, and the second in the others.
+    /// Returns `roomy` in the roomy design, and `other` in the tight and upright designs.
     pub(crate) const fn either(&self, roomy: f32, other: f32) -> f32 {
         if self.is_roomy { roomy } else { other }
     }
@@ -300,7 +301,7 @@ impl Plan {
         (plan, lacking)
     }
 
-    /// Whether there is no room for words at the left, so that they are written vertically.
+    /// Whether the left margin is too narrow for horizontal labels, so that they are written vertically.
     pub(crate) fn has_no_margin(&self) -> bool {
         self.left < 20.0
     }

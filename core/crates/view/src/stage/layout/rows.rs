@@ -1,13 +1,14 @@
-//! The rows of the logs. The n-th record of every log is drawn in the same row.
+//! Assigns log records to rows. The n-th record of every server's log is drawn in the same row. In this example each column is
+//! the log of one server, with the newest record on top:
 //!
 //! ```text
 //!   e2·1     e2·1     e1·6      two histories diverge, and their records share a row
 //!   e1·5     e1·5     e1·5      a write that the story is about keeps a row of its own
 //!   …e1·4    …e1·4    …e1·4     what is settled becomes a range
 //! ```
-//! A record's *height* is its position in the pile. Only a few rows fit, so neighbouring heights
-//! are merged into one row, the least important first. Heights at which the servers differ are
-//! merged last, so that a longer log is drawn taller.
+//! A record's *height* is its position in the log, counted from the bottom. Only a few rows fit, so neighbouring heights are
+//! merged into one row, the least important first. Heights at which the servers differ are merged last, so that a longer log is
+//! drawn taller.
 
 use super::outline::Outline;
 use crate::stage::facts::scene::Scene;
@@ -16,7 +17,7 @@ use crate::stage::story::Which;
 use zablab_store::base::Order;
 use zablab_store::model::Zxid;
 
-/// More rows cannot be read at a glance.
+/// The maximum number of log rows. More would be hard to read at a glance.
 pub(crate) const ROWS_MAX: usize = 6;
 
 /// Weights for how important it is that a height keeps its own row. Lower weights are merged first.
@@ -44,10 +45,10 @@ pub(crate) struct Rows {
 
 #[derive(Clone, Copy, Debug)]
 struct Row {
-    /// The greatest height in it.
+    /// The highest log position (height) that this row covers.
     top: usize,
     weight: u32,
-    /// Bit sets of the servers that hold its lowest and its highest record.
+    /// Bit sets of the servers that have the row's lowest record and its highest record.
     holders: (u32, u32),
     /// Whether a snapshot or a restore ends at this row.
     ends_snapshot: bool,
@@ -75,7 +76,7 @@ impl Rows {
         for (place, ((server, _), log)) in scene.servers().zip(&logs).enumerate() {
             rows.weigh(scene, outline, (server, log), 1 << place);
         }
-        // The line of a restore must not run through a record.
+        // The line that marks the restore point must not run through a merged row, so try to end a row at that point.
         if let Some(height) = (scene.restore.as_ref()).and_then(|it| rows.height_of(it.point)) {
             rows.rows[height].ends_snapshot = true;
         }
@@ -95,8 +96,8 @@ impl Rows {
         Some(self.row_at(self.height_of(zxid)?))
     }
 
-    /// The number of rows that hold everything up to `zxid`. A row that continues after it counts
-    /// as half.
+    /// The number of rows that the records up to `zxid` fill. If the last of these rows also has later records, it counts as
+    /// half.
     pub(crate) fn reach_of(&self, zxid: Zxid) -> f32 {
         self.height_of(zxid).map_or(0.0, |height| {
             let row = self.row_at(height);
@@ -117,7 +118,7 @@ impl Rows {
                 .map_or(0, |below| self.rows[below].top + 1)
     }
 
-    /// The newest zxid of a row, if all servers that have a record there have the same.
+    /// The newest zxid in a row, or `None` if the servers have different records at that position.
     pub(crate) fn last_of(&self, row: usize) -> Option<Zxid> {
         let mut last = self
             .heights
@@ -187,7 +188,7 @@ impl Rows {
         }
     }
 
-    /// The heights of the story's writes. One that is highlighted and has no zxid yet gets an empty row on top.
+    /// Returns the height of each write that the lesson names. A highlighted write that has no zxid yet gets an empty row on top.
     fn place_named(&mut self, scene: &Scene, outline: &Outline) -> Vec<Option<usize>> {
         let mut heights = Vec::new();
         for (write, zxid) in outline.story.writes.iter().zip(&scene.named_zxids) {
@@ -255,7 +256,8 @@ impl Row {
     }
 }
 
-/// A record is placed above its predecessor in every log that has it, and above the earlier records of its epoch.
+/// Computes the height of each zxid. A record is placed above its predecessor in every log that has it, and above the earlier
+/// records of its epoch.
 fn heights(scene: &Scene, logs: &[Vec<&Held>], outline: &Outline) -> Vec<(Zxid, usize)> {
     let mut links: Vec<(Zxid, Option<Zxid>)> = Vec::new();
     for ((server, _), log) in scene.servers().zip(logs) {

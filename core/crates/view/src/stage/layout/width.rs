@@ -60,7 +60,8 @@ impl Font {
         found.unwrap_or_default().to_owned()
     }
 
-    /// The text, or its beginning with an ellipsis. This is for users' names, which have no shorter form.
+    /// Returns the text, cut off with an ellipsis if it is wider than `room`. This is for names that users chose, which have no
+    /// shorter form.
     pub(crate) fn shortened(self, room: f32, text: &str) -> String {
         if self.width(text) <= room {
             return text.to_owned();

@@ -136,7 +136,7 @@ impl Sheet<'_> {
         let said = backup_words(backup, &self.outline.story, self.plan.lang);
         let (class, tone) = look(&backup.status);
         let has_status = (lines.iter()).any(|(rank, it)| *rank == STATUS && !it.text.is_empty());
-        // If there is no room for the status line, the title gets its sign and colour.
+        // If there is no room for the status line, the title takes over the status's ✓ or ✕ and its colour.
         let status = said.status.first().filter(|_| !has_status);
         let sign = status.and_then(|it| ["✓ ", "✕ "].into_iter().find(|sign| it.starts_with(sign)));
         let sign = sign.unwrap_or_default();
@@ -246,7 +246,7 @@ impl Sheet<'_> {
     }
 }
 
-/// The class of a card, and that of its status.
+/// The CSS classes of a backup's card and of its status line.
 const fn look(status: &Status) -> (&'static str, &'static str) {
     match status {
         Status::Copying(_) => ("card-open", "hue-copy text-hue"),
@@ -271,7 +271,7 @@ fn reaches(file: &str, end: Zxid, lang: Lang) -> Vec<String> {
     ]
 }
 
-/// Describes a znode's state after this write. Empty if the record does not tell.
+/// Describes the state of a znode after this write. Empty if the record neither sets data nor deletes the znode.
 fn left_by(record: &Record, lang: Lang) -> Vec<String> {
     let mut texts = words::operation(record, lang);
     match &record.txn.body {

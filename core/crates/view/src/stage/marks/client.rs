@@ -88,8 +88,8 @@ impl Sheet<'_> {
                     .collect()
             };
             let does = fitting(bold(m.font), seat.room, &in_lang(&person.does), "");
-            // The request is shown before it is sent, so this label has no owner and waits for no
-            // message.
+            // This label must appear before the request is sent. It gets no owner, because a mark with an owner only changes when
+            // a message reaches that owner.
             self.label(
                 (None, &format!("client{}/does", person.id.0)),
                 at,

@@ -1,5 +1,5 @@
-//! The marks of a disk: the log as a pile, the records that float above it until they are fsynced,
-//! and the epochs.
+//! The marks of a disk: the log as a stack of records, the records that are drawn above the disk until they are fsynced, and the
+//! epochs.
 
 use super::pile::{Pile, Stack};
 use super::{Entrance, Layer, Sheet, fitting};
@@ -14,7 +14,7 @@ use crate::stage::words;
 use zablab_sim::world::End;
 use zablab_store::model::TxnBody;
 
-/// `data-state`, as in the full view.
+/// The value of a record's `data-state` attribute. The full view uses the same words.
 const fn state_word(look: Look) -> &'static str {
     match look {
         Look::Volatile => "vol",
@@ -248,8 +248,7 @@ impl Sheet<'_> {
             place.width - font.width(&number) - 2.0 * inset - 6.0,
             &texts,
         );
-        // If only one fits, the name replaces the zxid, because a lesson tells its writes apart by
-        // name.
+        // If the lesson's name for the write does not fit beside the zxid, show only the name, because the lesson's text uses it.
         if let Some(label) =
             label.filter(|it| words.is_empty() && bold(m.small).width(it) <= place.width - 4.0)
         {
@@ -272,7 +271,7 @@ impl Sheet<'_> {
         }
     }
 
-    /// Adds the label on the rim of the disk: a fault, disk work, an fsync or a catch-up.
+    /// Adds the label on the top edge of the disk. It shows a disk fault, work on files, an fsync, or how the server caught up.
     fn rim(&mut self, column: &Column, server: &Server, activity: &Activity) {
         let (plan, m) = (self.plan, self.plan.metrics);
         let (name, texts, class) = match server.disk_fault {

@@ -1,4 +1,4 @@
-//! The files on a disk: snapshots beside the log, with what they hold where there is room, and the names of both.
+//! The marks for the files on a disk: the snapshots beside the log, their znodes if there is room, and the file names.
 
 use super::{Entrance, Layer, Sheet, fitting};
 use crate::moves::RecoveryPart;
@@ -19,7 +19,7 @@ use zablab_store::base::Order;
 
 /// The minimum width at which a snapshot lists its content.
 const LISTS_FROM: f32 = 76.0;
-/// The minimum width that must be left for the log beside such a list.
+/// The minimum width that must be left for the log beside a snapshot that lists its content.
 const BESIDE_LIST: f32 = 48.0;
 
 impl Sheet<'_> {
@@ -35,14 +35,14 @@ impl Sheet<'_> {
         }
     }
 
-    /// A snapshot is drawn beside the log, as high as the history that it holds. One that recovery would not load is drawn
-    /// beside the one that it would.
+    /// Adds a server's snapshots beside its log, each as tall as the part of the log that it covers. A newer snapshot that
+    /// recovery would skip is drawn beside the one that recovery would load.
     pub(super) fn snapshots(&mut self, column: &Column, server: &Server, mut foot: Area) {
         let files = [&server.files.usable, &server.files.newer];
         let mut files: Vec<&SnapshotFile> = files.into_iter().flatten().collect();
         let newest = files.last().map(|it| it.zxid);
-        // A snapshot of the empty tree is drawn only in an opened column, if it is the newest or
-        // the server is recovering.
+        // A snapshot of the empty tree is drawn only in a column that is widened to show files, and only if it is the newest
+        // snapshot or the server is recovering.
         files.retain(|it| {
             let is_needed = server.role.is_starting() || newest == Some(it.zxid);
             self.rows.reach_of(it.zxid) > 0.0 || column.is_open && is_needed
@@ -140,7 +140,7 @@ impl Sheet<'_> {
         let znodes = self.scene.paths.iter();
         let mut znodes: Vec<Znode> = znodes.filter_map(|it| Znode::of(tree?, it)).collect();
         let lines = ((place.height - 2.0 * margin + 0.5) / line) as usize;
-        // What the text says of a sound file matters more than its title.
+        // If space is short, omit the title of an intact snapshot to make room for the znodes that the chapter mentions.
         let mentioned = self.outline.story.mentioned_at(self.scene.steps);
         let spoken_of = znodes.iter().filter(|it| mentioned.contains(&it.path));
         let has_title = file.state != SnapshotState::Whole || spoken_of.count() < lines;
@@ -269,7 +269,7 @@ impl Sheet<'_> {
         );
     }
 
-    /// Why a server does not start, in place of its tree.
+    /// Adds a card, in place of the tree, that says why the server refuses to start.
     pub(super) fn refusal(&mut self, server: &Server, card: Area, why: &HaltReason) {
         let m = self.plan.metrics;
         let (reason, file) = words::refusal(why, self.plan.lang);

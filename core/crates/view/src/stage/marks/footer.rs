@@ -147,7 +147,7 @@ impl Sheet<'_> {
                 Vec::new()
             };
             let beside = |room: f32| bold(m.small).fitting(room - Transfer::width("", &m), &texts);
-            // A name that does not fit on its wire is placed to the left of it.
+            // If the label does not fit on the arrow, place it to the left of the arrow.
             let (text, rests_at) = match beside(vault - nearest - m.lane * 0.8) {
                 text if text.is_empty() => {
                     let text = beside(x - m.lane * 0.4);

@@ -8,7 +8,7 @@ use crate::stage::layout::width::{bold, regular};
 use zablab_store::base::ServerId;
 
 impl Sheet<'_> {
-    /// `most` is the number of files that it makes room for.
+    /// Adds the list of the server's files. `most` is the number of files to reserve space for.
     #[inline(never)]
     pub(super) fn listing(&mut self, server: ServerId, most: usize) {
         let (m, lang, files) = (self.plan.metrics, self.plan.lang, &self.scene.listing);

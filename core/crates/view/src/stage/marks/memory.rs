@@ -1,5 +1,5 @@
-//! The one card in a server's memory. It shows ballots, or else its [sessions](super::sessions), or
-//! else a leader's count, or else the [tree](super::tree).
+//! The content of a server's memory box. It shows the first of these that applies: the server's votes, its
+//! [sessions](super::sessions), a leader's quorum count, or the [tree](super::tree).
 
 use super::{Layer, Sheet, fitting};
 use crate::stage::draw::{Ballot, Shape};
@@ -30,8 +30,8 @@ impl Sheet<'_> {
             plan.tray().0 - m.either(6.0, 2.0),
             plan.disk_top - m.rim - m.either(6.0, 2.0),
         );
-        // A card keeps its position when records appear and disappear below it, unless it needs
-        // their room.
+        // The card normally leaves space below it for records that are not fsynced, so that it does not move when they come and
+        // go. It uses that space only if the space is empty and the card needs it.
         let is_low = above_tray - top < m.either(60.0, 36.0);
         let bottom = if !floats && (server.ballot.is_some() || is_low) {
             above_disk
@@ -46,8 +46,7 @@ impl Sheet<'_> {
         );
         let owner = Some(End::Server(server.id));
         let is_bare = self.outline.story.is_bare;
-        // The tree replaces the counts if there is only one voter, and at the end of a recovery,
-        // whose result it is.
+        // Show the tree instead of the quorum counts if there is only one voter, or if a recovery has just rebuilt the tree.
         let shows_tree =
             self.outline.voters == 1 || activity.disk_work == Some(DiskWork::EndsRecovery);
         let counts = if shows_tree {
@@ -233,7 +232,7 @@ impl Sheet<'_> {
         }
     }
 
-    /// The server's own ballot, and below it either the one that it has received or the voters that agree.
+    /// Adds the server's own vote. Below it goes either the received vote that it is compared with, or the voters that agree.
     fn votes(
         &mut self,
         (server, column): (ServerId, &Column),

@@ -1,5 +1,5 @@
-//! Builds the marks of one scene. A mark is one drawn element. It has a key that is stable across
-//! scenes, a box that can be animated, and an owner whose messages decide when it changes.
+//! Builds the marks of one scene. A mark is one drawn element. It has a key that is stable across scenes, and a box that can be
+//! animated. It may belong to a server or client, and then it changes when a message reaches that owner.
 
 mod backup;
 mod client;
@@ -49,18 +49,19 @@ pub(crate) struct Mark {
     /// How far a ring has run down or a line is drawn, from 0 to 1.
     pub(crate) level: f32,
     pub(crate) shape: Shape,
-    /// If a message reaches this endpoint during the move, the mark changes at that time.
+    /// The server or client that the mark belongs to. If a message reaches the owner during the move, the mark changes at that
+    /// time.
     pub(crate) owner: Option<End>,
-    /// If several messages arrive, the one from this server sets the time.
+    /// If several messages reach the owner, the mark changes when the message from this server arrives.
     pub(crate) sender: Option<ServerId>,
     pub(crate) entrance: Entrance,
     pub(crate) delay: f32,
     /// The area that a new mark flies in from. For example, a znode comes from the record that is
     /// replayed.
     pub(crate) source: Option<Area>,
-    /// `data-kind`, `data-id` and `data-state`.
+    /// The values of the SVG attributes `data-kind`, `data-id` and `data-state`.
     pub(crate) data: Option<(&'static str, String, &'static str)>,
-    /// Whether it is dropped if its text would overlap another.
+    /// Whether the mark is omitted if its text would overlap another text.
     pub(crate) is_optional: bool,
 }
 
@@ -81,13 +82,13 @@ pub(crate) enum Layer {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Entrance {
     Fades,
-    /// It comes from its server's token, if a message brought it.
+    /// If a message caused the mark, it flies in from the server's name square.
     Arrives,
-    /// It is drawn from one end to the other.
+    /// The mark is a line that is drawn from one end to the other.
     Grows,
-    /// It is a ring that runs down to its level.
+    /// The mark is a timeout ring or bar that starts full and shrinks to its `level`.
     RunsDown,
-    /// It is a file transfer. Other changes wait until it has arrived.
+    /// The mark is a file transfer. Other changes wait until the files have arrived.
     Travels,
 }
 

@@ -16,12 +16,12 @@ pub(crate) struct Pile<'a> {
 #[derive(Clone, Debug)]
 pub(crate) struct Stack<'a> {
     pub(crate) row: usize,
-    /// Its records. Only the newest of a log are read, so this may be incomplete or empty.
+    /// The records in this box. Only the newest records of a log are read, so the list may be incomplete or empty.
     pub(crate) records: Vec<&'a Held>,
-    /// Its first and last zxid, if known.
+    /// The first and last zxid in this box, if known.
     first: Option<Zxid>,
     last: Option<Zxid>,
-    /// The look of its least advanced record, or of a damaged or lost one if it has any.
+    /// How the box is drawn: like its damaged or lost record if it has one, and otherwise like its least advanced record.
     pub(crate) look: Look,
     pub(crate) is_durable: bool,
 }
@@ -49,8 +49,7 @@ impl<'a> Pile<'a> {
                 } else {
                     rows.last_of(row)
                 },
-                // Older records are not read, so their look is inferred from the oldest record that
-                // is.
+                // Older records are not read, so their state is inferred from the oldest record that was read.
                 look: match next.map(|it| it.look) {
                     Some(look @ (Look::Durable | Look::Applied)) => look,
                     _ => Look::Committed,
@@ -144,7 +143,7 @@ impl<'a> Stack<'a> {
         self.records.push(held);
     }
 
-    /// The one record in it, unless it is a range.
+    /// The only record in this box, or `None` if the box stands for a range of records.
     pub(crate) fn single(&self) -> Option<&'a Held> {
         self.records
             .first()
@@ -156,7 +155,7 @@ impl<'a> Stack<'a> {
         self.last
     }
 
-    /// The label for its state, in a long and a short form.
+    /// The label for the state of the box's records, in a long and a short form.
     pub(crate) fn state(&self, is_bare: bool, lang: Lang) -> [&'static str; 2] {
         match self.look {
             Look::Volatile if self.records.iter().all(|it| it.is_queued) => [
@@ -167,7 +166,7 @@ impl<'a> Stack<'a> {
         }
     }
 
-    /// Its zxids, the longest form first.
+    /// The label for the box's zxid or range of zxids in several forms, longest first.
     pub(crate) fn number(&self) -> [String; 4] {
         let Some(last) = self.last else {
             return ["…", "", "", ""].map(str::to_owned);

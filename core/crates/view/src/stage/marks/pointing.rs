@@ -37,7 +37,7 @@ impl Sheet<'_> {
                 true => (Layer::Record, 0.0, Shape::Frame("bracket")),
                 false => (Layer::Highlight, reach, Shape::Highlight),
             };
-            // Clips the highlight, because a client may be at the edge of the picture.
+            // Clip the highlight to the picture, because a client may be drawn at the very edge.
             let whole = mark.area.inset(-reach, -reach);
             let (left, right) = (whole.x.max(0.5), whole.right().min(self.plan.width - 0.5));
             let around = (layer, area(left, whole.y, right - left, whole.height));

@@ -1,4 +1,4 @@
-//! The machine of a server: its memory and disk, its token, its role, and its link to the leader.
+//! The basic marks of a server: its memory box and disk, its name square (token), its role, and its link to the leader.
 
 use super::{Entrance, Layer, Sheet, fitting};
 use crate::Lang;
@@ -23,7 +23,7 @@ pub(crate) fn role_words(state: &State, server: &Server, lang: Lang) -> [&'stati
     }
 }
 
-/// `data-state`, as in the full view.
+/// The value of a server's `data-state` attribute. The full view uses the same words.
 const fn state_word(server: &Server) -> &'static str {
     match server.role {
         _ if server.is_frozen => "paused",

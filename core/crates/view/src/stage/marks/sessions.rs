@@ -1,5 +1,5 @@
-//! The leader's card of sessions, with a bar for the time left in each. It is shown while a client
-//! is silent.
+//! The card in a leader's memory that lists sessions, with a bar for the time left in each. It is shown while some client's
+//! heartbeats are missing.
 
 use super::{Entrance, Layer, Sheet, fitting};
 use crate::stage::draw::{Shape, Words};
@@ -12,7 +12,7 @@ use zablab_sim::world::End;
 use zablab_store::base::Order;
 
 impl Sheet<'_> {
-    /// Whether to show this card. A silent client only replaces the tree in runs in which a session
+    /// Whether to show the sessions instead of the tree. Missing heartbeats only cause this in runs in which some session
     /// expires.
     pub(super) fn shows_sessions(&self, server: &Server, activity: &Activity) -> bool {
         let is_silent = server.sessions.iter().any(|it| it.is_silent);
@@ -70,7 +70,7 @@ impl Sheet<'_> {
                 point(card.x, y + m.small / 2.0),
                 words,
             );
-            // A bar that runs out is a new mark, because only new marks are animated from their full length.
+            // Give an expiring bar a new key, because only new marks are animated from their full length.
             let runs_out = activity.expires.contains(&timer.client);
             let key = if runs_out { key + "/ending" } else { key };
             let place = area(card.x, y + m.small + between, card.width, bar);

@@ -1,4 +1,5 @@
-//! The store at the right edge, which is not a part of ZooKeeper: the last writes of lock holders, with their tokens.
+//! Draws the external store at the right edge. It is not part of ZooKeeper: lock holders write to it, and the picture shows their
+//! last writes with their fencing tokens.
 
 use super::{Layer, Sheet, fitting};
 use crate::Lang;
@@ -127,7 +128,7 @@ impl Sheet<'_> {
     }
 }
 
-/// `data-state`, as in the full view.
+/// The value of the store's `data-state` attribute. The full view uses the same words.
 fn state_word(store: &Store) -> &'static str {
     match store.last() {
         _ if !store.is_in_order() => "out-of-order",

@@ -39,7 +39,7 @@ impl Sheet<'_> {
             );
             return;
         }
-        // Every server shows the same znodes, so that a difference between two trees is a difference in the picture.
+        // Choose the same paths on every server, so that the drawn trees only differ where the real trees do.
         let paths: Vec<&Arc<str>> = self
             .scene
             .paths
@@ -289,7 +289,8 @@ impl Sheet<'_> {
             Shape::Node(node),
         );
         mark.data = Some(("znode", format!("{server}{}", znode.path), state));
-        // In a list, an eye below a znode would touch the next one as well.
+        // In a vertical list the watch icon goes at the right end of the znode, because below the znode it would touch the next
+        // one.
         let corner = match root == Point::default() {
             true => point(place.right() - 2.0, place.y + place.height * 0.75),
             false => point(place.right() - place.height * 0.7, place.bottom() + 1.0),
@@ -350,8 +351,8 @@ impl Sheet<'_> {
         (mark.is_optional, mark.data) = (true, Some(("watch", format!("{server}{path}"), "")));
     }
 
-    /// All forms of its text. The value of a sequential znode is left out, because its number is what matters,
-    /// and an ephemeral znode without a value names its owner.
+    /// All forms of a znode's text, longest first. The value of a sequential znode is left out, because its number is what
+    /// matters. An ephemeral znode without a value shows its owner instead.
     pub(super) fn znode_texts(&self, znode: &Znode) -> [String; 4] {
         let (path, (name, is_sequential)) = (&znode.path, words::znode_name(&znode.path));
         let named = self

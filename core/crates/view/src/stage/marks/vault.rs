@@ -8,11 +8,11 @@ use crate::stage::facts::vault::{Restore, Status};
 use crate::stage::layout::geometry::{Area, area, point};
 use crate::stage::layout::width::{bold, regular};
 
-/// Up to this many backups are shown with only their names, rather than hiding some.
+/// If space is short, up to this many backups are reduced to their names before any backup is hidden.
 const BY_NAME_MAX: usize = 5;
 
-/// The progress and cost of a restore in several forms, longest first. The cost is omitted while a
-/// question is open.
+/// The progress of a restore and the writes that it discards, in several forms, longest first. The discarded writes are omitted
+/// while the lesson is asking a question (`asks`), since they could reveal the answer.
 pub(crate) fn restore_words(restore: &Restore, asks: bool, lang: Lang) -> Vec<String> {
     let point = restore.point.on_page();
     let Some(n) = restore.given_up else {
@@ -67,7 +67,8 @@ impl Sheet<'_> {
         area(plan.width - plan.side - 1.0, top, plan.side, bottom - top)
     }
 
-    /// The box for `most` backups. It grows above the top of the servers only if its cards would otherwise have few lines.
+    /// The area of the vault, sized for `most` backups. It extends above the top of the servers only if each card would otherwise
+    /// have fewer than three lines.
     fn vault_box(&self, most: usize) -> Area {
         let (plan, m) = (self.plan, self.plan.metrics);
         let mut side = self.side();
@@ -86,7 +87,7 @@ impl Sheet<'_> {
         area(side.x, bottom - height, side.width, height)
     }
 
-    /// `most` is the number of backups that it makes room for.
+    /// Adds the vault and its backups. `most` is the number of backups to reserve space for.
     #[inline(never)]
     pub(super) fn vault(&mut self, most: usize) {
         let (m, lang) = (self.plan.metrics, self.plan.lang);
