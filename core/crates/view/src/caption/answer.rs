@@ -14,7 +14,7 @@ pub(super) fn text(asked: &Request, body: &ReplyBody) -> Option<Text> {
             "it was created by {czxid} and has version {version}", "由 {czxid} 创建，版本 {version}";
             czxid = z(stat.czxid), version = stat.version
         ),
-        // The caption of a create names its path.
+        // These bodies add nothing. For a create, the caption already names the created path.
         ReplyBody::Empty
         | ReplyBody::Stat(_)
         | ReplyBody::Session { .. }

@@ -1,4 +1,4 @@
-//! The sentences of a client that gets no connection or no answer.
+//! The captions for a client that gets no connection or no answer.
 
 use crate::Text;
 use zablab_sim::world::Obstacle;

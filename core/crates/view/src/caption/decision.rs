@@ -101,7 +101,7 @@ pub(super) fn sentence(s: ServerId, decision: &Decision, quorum: &Text) -> Text 
         Decision::AckedNewLeader { epoch } => text!(
             "{s} joins e{epoch} and sends its ACK for NEWLEADER.", "{s} 加入 e{epoch}，对 NEWLEADER 回复 ACK。"; s, epoch
         ),
-        // An empty log has nothing to commit.
+        // If the leader's log has no write to commit, the sentence does not mention a commit.
         Decision::Established { epoch, history } if history.counter() == 0 => text!(
             "{quorum} now has the log of the leader, and e{epoch} begins.", "{quorum}的服务器已有 Leader 的日志，epoch e{epoch} 开始。"; quorum, epoch
         ),

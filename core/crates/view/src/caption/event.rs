@@ -310,7 +310,8 @@ pub(super) fn sentence(caption: &Caption) -> Text {
     }
 }
 
-/// A name for use inside a sentence, with spaces between Latin letters and Chinese characters.
+/// The name of a server or client for use inside a sentence. The Chinese form has spaces where Latin letters meet Chinese
+/// characters.
 fn within(who: &Endpoint) -> Text {
     match who {
         Endpoint::Server(id) => text!("{id}", " {id} "; id),

@@ -1,6 +1,6 @@
 //! Builds the captions of a step, in the order in which things happened.
 //!
-//! It reads only names and clients' requests and replies from the world. These never change later, so a step's captions
+//! This module reads only names and clients' requests and replies from the world. These never change later, so a step's captions
 //! are the same whenever they are built.
 
 use std::mem::discriminant;
@@ -195,8 +195,8 @@ impl<'a> Teller<'a> {
                     self.say(Caption::Connected { client, server });
                 }
             }
-            // The outcome supplies the caption. A reply that is only for the client library has no outcome, and is
-            // shown as received.
+            // The step's outcome supplies the caption for a reply or an event. A reply that only concerns the client library has
+            // no outcome, so it gets the plain `Received` caption below.
             (Payload::ToClient(ServerPacket::Reply { .. } | ServerPacket::Event(_)), ..)
                 if !self.step.outcomes.is_empty() => {}
             _ => self.say(Caption::Received(self.message_ref(message))),

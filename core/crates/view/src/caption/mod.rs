@@ -70,11 +70,11 @@ pub enum Caption {
         from: ServerId,
         to: ServerId,
         percent: u8,
-        /// Whether the acting server is the sender.
+        /// Whether the server that acts in this step is the sender of the SNAP, rather than its receiver.
         sent: bool,
     },
     Received(MessageRef),
-    /// A message arrived at an end that had closed the connection.
+    /// A message arrived at a server or client that had already closed the connection.
     Dropped(MessageRef),
     /// A timer expired, and no more specific caption applies.
     TimerFired(ServerId, Timer),
@@ -82,7 +82,8 @@ pub enum Caption {
     TickedAlone(ServerId),
     /// A server sends its vote.
     Voted(ServerId, Vote),
-    /// An observer, which has no vote, has heard votes and expects that server to lead.
+    /// The first server is an observer, which has no vote. From the votes that it has received, it expects the second server to
+    /// lead.
     Expects(ServerId, ServerId),
     /// A server that has finished its election tells a looking one who the leader is, which may be itself.
     NamedLeader(ServerId, ServerId),
@@ -104,27 +105,27 @@ pub enum Caption {
     /// A server acknowledges records.
     Acked {
         server: ServerId,
-        /// The receiver. A leader acknowledges to itself.
+        /// The server that receives the ACK. A leader sends its own ACK to itself.
         leader: ServerId,
         run: Run,
     },
-    /// Acks form a quorum.
+    /// The ACKs for a proposal have reached a quorum.
     Quorum {
         zxid: Zxid,
         /// The number of acknowledgements.
         acks: usize,
         /// The total number of voters.
         voters: usize,
-        /// The protocol, which decides how many are enough.
+        /// The protocol, which decides how many acknowledgements are enough.
         protocol: Protocol,
     },
     Committed {
         leader: ServerId,
         run: Run,
-        /// Observers are told by INFORM.
+        /// Whether the ensemble has observers, which learn of the commit through INFORM.
         observers: bool,
     },
-    /// A server applies to its tree.
+    /// A server applies transactions to its data tree.
     Applied(ServerId, Run),
     /// A server answers a client.
     Answered {
@@ -136,7 +137,7 @@ pub enum Caption {
     /// A client receives the reply to a request.
     Told {
         client: String,
-        /// In short, like `create /orders/2`.
+        /// The request in short form, such as `create /orders/2`.
         request: String,
         server: ServerId,
         zxid: Option<Zxid>,
@@ -149,22 +150,22 @@ pub enum Caption {
         client: String,
         requests: Vec<String>,
     },
-    /// A client's session is over, and it had not sent these yet.
+    /// A client's session ended before the client had sent these requests.
     NeverSent {
         client: String,
         requests: Vec<String>,
     },
-    /// A client gives up requests that it could not send, because no server took it.
+    /// A client gives up requests that it could not send, because no server accepted its connection.
     NoServer {
         client: String,
         requests: Vec<String>,
     },
-    /// A client gets no session at a server.
+    /// A client fails to establish a session with a server.
     TurnedAway {
         client: String,
         server: ServerId,
         why: Obstacle,
-        /// The server that it will try next.
+        /// The server that the client will try next.
         next: ServerId,
     },
     /// A client sets its watches on a new connection.
@@ -192,7 +193,7 @@ pub enum Caption {
         token: Zxid,
         /// A higher token that the store had already seen.
         newer: Option<Zxid>,
-        /// False when it was refused.
+        /// Whether the store accepted the write.
         accepted: bool,
     },
     /// A backup or restore made progress.
@@ -202,9 +203,9 @@ pub enum Caption {
     /// A client issues a request.
     Asked {
         client: String,
-        /// In short, like `create /orders/2`.
+        /// The request in short form, such as `create /orders/2`.
         request: String,
-        /// The server, when it is connected.
+        /// The server that the request is sent to, or `None` if the client is not connected.
         server: Option<ServerId>,
     },
     /// A client tries to connect to a server.
@@ -291,7 +292,7 @@ impl Caption {
         }
     }
 
-    /// Its importance. For a decision or a recipe, [`classify`] supplies it.
+    /// The importance of the caption. For a decision or a recipe, [`classify`] supplies it.
     pub fn weight(&self) -> Weight {
         match self {
             Self::TimerFired(..) | Self::TickedAlone(_)
@@ -329,7 +330,7 @@ impl Caption {
             | Self::Appended(..)
             | Self::Forced(..)
             | Self::Acked { .. }
-            // The resulting commit is in the same step, and should be the main caption.
+            // A quorum is not a milestone, because the commit in the same step should be the main caption.
             | Self::Quorum { .. }
             | Self::Applied(..)
             | Self::Told { .. }
@@ -365,7 +366,7 @@ pub(crate) fn place_of_main(said: &[Caption]) -> usize {
         .unwrap_or(0)
 }
 
-/// The one end that a partition separates from the others.
+/// If a partition cuts one server or client off from all others, returns that endpoint and the others.
 fn alone(groups: &[Vec<Endpoint>]) -> Option<(&Endpoint, &[Endpoint])> {
     match groups {
         [others, one] | [one, others] if one.len() == 1 && others.len() > 1 => {
@@ -403,7 +404,7 @@ impl Run {
     }
 }
 
-/// A zxid as sentences write it.
+/// Formats a zxid for use in a sentence, such as `e1·3`.
 pub(crate) const fn z(zxid: Zxid) -> Zx {
     zxid.on_page()
 }

@@ -1,4 +1,4 @@
-//! The sentences for recipes.
+//! The captions for recipes, which are client programs such as locks, queues and barriers.
 
 use super::{quoted, z};
 use zablab_sim::world::{Recipe, RecipeState, Standing};
@@ -196,7 +196,7 @@ fn count(n: u32) -> Text {
     }
 }
 
-/// A state in a word.
+/// The name of a recipe's state, in one word.
 pub(super) fn state(state: RecipeState) -> Text {
     match state {
         RecipeState::Starting => text!("starting", "开始"),
@@ -217,7 +217,7 @@ pub(super) fn state(state: RecipeState) -> Text {
     }
 }
 
-/// A client wrote to the store outside; `newer` is a higher token that the store has seen.
+/// The sentence for a client's write to the external store. `newer` is a higher fencing token that the store has already seen.
 pub(super) fn stored(client: &str, token: Zxid, newer: Option<Zxid>, accepted: bool) -> Text {
     let token = z(token);
     match (accepted, newer) {

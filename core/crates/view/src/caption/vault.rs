@@ -1,4 +1,4 @@
-//! The sentences for orders to the vault and their results, in both languages.
+//! The captions, in both languages, for an operator's commands to the backup vault and for their results.
 
 use super::z;
 use zablab_sim::world::vault::{
@@ -8,7 +8,7 @@ use zablab_sim::world::vault::{
 use zablab_store::base::{Moment, ServerId, Text};
 use zablab_store::model::Zxid;
 
-/// The sentence for an operator's order.
+/// The sentence for an operator's command to the vault.
 pub(in crate::caption) fn order(order: &VaultOrder) -> Text {
     match order {
         VaultOrder::Take(order) => backup_order(order),
