@@ -12,7 +12,7 @@ use zablab_store::storage::{Anatomy, Disk, Field, FileKind, Name, Part, PartKind
 /// The maximum number of a field's bytes shown in a table.
 const HEAD: u64 = 8;
 
-/// Selects a part of a file.
+/// Selects a part of a file. A part is a unit such as the header, one log record or one item of a snapshot.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Pick {
     /// The newest record.
@@ -35,7 +35,7 @@ pub struct Choice {
 /// The portion of a file that a panel wants to show.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct FileAsk {
-    /// The file and the part.
+    /// The selected file, and the selected part of that file.
     pub choice: Choice,
     /// The first part in the window. By default the window is centered on the selected part.
     pub first: Option<usize>,
@@ -50,7 +50,7 @@ pub struct FileAsk {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FileView {
     pub name: String,
-    /// Its length, zeros included.
+    /// The length of the file in bytes, including preallocated zeros.
     pub len: u64,
     /// The total number of parts.
     pub parts: usize,
@@ -67,50 +67,50 @@ pub struct FileView {
     pub hex: HexView,
 }
 
-/// A part on one line.
+/// The one-line summary of a part of a file, such as a log record.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PartRow {
-    /// Its number in the file; records count from 1.
+    /// The index of the part in the file. A log's header is part 0, so its records count from 1.
     pub number: usize,
-    /// Its byte offset in the file.
+    /// The byte offset of the part in the file.
     pub at: u64,
-    /// In bytes.
+    /// The length of the part in bytes.
     pub len: u64,
     /// The zxid, if the part is a transaction.
     pub zxid: Option<Zx>,
     /// The name of this kind of part.
     pub word: Text,
-    /// A short summary of its content.
+    /// A short summary of the part's content.
     pub about: String,
-    /// Whether it survives a power loss.
+    /// Whether the part survives a power loss.
     pub safety: Safety,
-    /// Whether the file's reader accepts it.
+    /// Whether the parser that recovery uses accepts the part.
     pub good: bool,
 }
 
-/// A part in full.
+/// The detailed view of one part of a file, with all its fields.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PartView {
     pub row: PartRow,
-    /// Why the file's reader rejects it, if it does.
+    /// Why the parser that recovery uses rejects the part. Empty if the part is valid.
     pub verdict: Text,
     pub fields: Vec<FieldView>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FieldView {
-    /// Its byte offset in the file.
+    /// The byte offset of the field in the file.
     pub at: u64,
-    /// In bytes.
+    /// The length of the field in bytes.
     pub len: u64,
     pub name: &'static str,
     /// An explanation of this kind of field.
     pub about: Text,
-    /// Its first bytes.
+    /// The first bytes of the field.
     pub head: Vec<u8>,
-    /// Its value in words.
+    /// The field's value in words.
     pub meaning: Text,
-    /// How it is highlighted.
+    /// How the field is highlighted.
     pub tone: Tone,
     pub group: Group,
 }
@@ -119,22 +119,22 @@ pub struct FieldView {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tone {
     Plain,
-    /// It was checked and is right.
+    /// The field is a checksum or an end byte, and it is correct.
     Good,
-    /// It was checked and is wrong.
+    /// The field is damaged, for example a checksum that does not match.
     Bad,
-    /// It names the transaction.
+    /// The field is the zxid that identifies the transaction.
     Key,
 }
 
 /// Whether bytes survive a power loss.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Safety {
-    /// It survives a power loss.
+    /// The bytes survive a power loss.
     Durable,
-    /// Not fsynced yet, so a power loss discards all or part of it.
+    /// The bytes are not fsynced yet, so a power loss may discard some or all of them.
     Pending,
-    /// It is on the disk, but recovery skips it.
+    /// The bytes are on the disk, but recovery skips them.
     Dropped,
     /// Preallocated zeros.
     Zeros,
@@ -142,10 +142,11 @@ pub enum Safety {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct HexView {
-    /// The byte offset of the first one.
+    /// The offset in the file at which `bytes` begins.
     pub from: u64,
     pub bytes: Vec<u8>,
-    /// The ranges of these bytes, each with its end and whether it survives a power loss.
+    /// Divides `bytes` into consecutive ranges. Each entry has the end offset of a range, and whether that range survives a power
+    /// loss.
     pub stretches: Vec<(u64, Safety)>,
 }
 
@@ -276,7 +277,7 @@ impl Sheet<'_> {
         self.anatomy.content().read(range)
     }
 
-    /// A part is only as safe as its least safe byte.
+    /// Whether a part survives a power loss. It only counts as durable if all of its bytes are.
     fn safety(&self, part: &Part, verdict: &PartStatus) -> Safety {
         match (part.kind, verdict) {
             (PartKind::Zeros, _) => Safety::Zeros,

@@ -314,7 +314,7 @@ pub(super) fn title(part: &Part, fields: &[Field]) -> (Text, String) {
     (word, about.unwrap_or_default())
 }
 
-/// Why the file's reader rejects a part, if it does.
+/// Why the parser that recovery uses rejects a part. Empty if the part is valid.
 pub(super) fn verdict(verdict: &PartStatus) -> Text {
     match verdict {
         PartStatus::Whole => Text::default(),

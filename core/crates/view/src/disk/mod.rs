@@ -1,10 +1,8 @@
 //! Views of a disk's contents: its files, the parts of a file, and the fields of a part.
 //!
-//! ```text
-//!   Host ──► DiskView                  files: durable, pending, zeros written ahead
-//!   Anatomy ──► file ──► FileView      parts, the fields of one of them, raw bytes    (meaning)
-//!   Recovery ──► outlook ──► Outlook   what a server would make of these bytes now
-//! ```
+//! - [`DiskView`] lists the files of a server, with their durable, pending and preallocated bytes.
+//! - [`FileView`] shows the parts of one file, the fields of the selected part, and the raw bytes.
+//! - [`Outlook`] predicts what a server would recover from these files.
 //!
 //! Nothing is parsed here. The fields, their offsets and the checksum results come from the readers
 //! that recovery uses, and this module only describes them.
@@ -25,11 +23,11 @@ use zablab_store::storage::{FileKind, FileName, PowerLoss, ReadFiles};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DiskView {
-    /// An fsync comes before each acknowledgement.
+    /// Whether servers fsync before they acknowledge a write (ZooKeeper's `forceSync`).
     pub force_sync: bool,
     /// No space is left.
     pub full: bool,
-    /// An fsync reports success without making anything durable.
+    /// Whether the disk is faulty in that an fsync reports success without making anything durable.
     pub lying: bool,
     /// The files: snapshots, logs, epochs, others.
     pub files: Vec<FileRow>,
@@ -49,7 +47,7 @@ pub struct FileRow {
     pub lost: u64,
     /// The number of truncated bytes that a power loss would bring back.
     pub back: u64,
-    /// The name itself is not durable.
+    /// Whether the file's directory entry is not fsynced yet, so that a power loss may remove the whole file.
     pub name_pending: bool,
 }
 

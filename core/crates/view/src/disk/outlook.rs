@@ -36,7 +36,7 @@ pub struct Outlook {
     pub ends: Option<Zx>,
     /// Why the server would not start.
     pub refusal: Option<Text>,
-    /// The accepted and the current epoch that it would read.
+    /// The `acceptedEpoch` and `currentEpoch` that the server would read.
     pub epochs: Option<(i64, i64)>,
     /// The first and last of the transactions that are on disk now but would be lost.
     pub lost: Option<(Zx, Zx)>,
@@ -44,7 +44,7 @@ pub struct Outlook {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct OutlookView {
-    /// One line for each thing that could happen.
+    /// One prediction for each event that could lead to a recovery.
     pub lines: Vec<Outlook>,
     /// While the files are still being scanned, the bytes done and the total.
     pub reading: Option<(u64, u64)>,
@@ -79,7 +79,8 @@ impl Outlook {
         }
     }
 
-    /// Sets `lost` to the transactions after `mine` that the recovery `other` still has.
+    /// Sets `lost` to the transactions that the recovery `other` keeps and this one does not. `mine` is the last zxid that this
+    /// recovery keeps.
     #[must_use]
     pub fn less_than(mut self, mine: Option<Zxid>, other: &Recovery) -> Self {
         let (Some(mine), Some(all)) = (mine, ends_of(other)) else {
