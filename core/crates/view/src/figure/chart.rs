@@ -1,5 +1,5 @@
-//! Draws moves as a sequence chart. Messages become horizontal arrows in numbered rows, time runs
-//! downwards to the servers, and the lines of the moves form the legend.
+//! Draws moves as a sequence chart. Each message is a horizontal arrow in a numbered row. Time runs downwards, and the servers
+//! are drawn at the bottom. The legend lists the sentence that describes each move.
 
 use super::layout::{MARGIN, Part, STAGE, Type, markup};
 use super::{Figure, Moment, Svg};
@@ -26,7 +26,7 @@ struct Chart<'a> {
     lifelines: Vec<(End, f32, String)>,
     /// The x position of the vault's lifeline, if any files are transferred.
     vault: Option<f32>,
-    /// Its left and right edge.
+    /// The left and right edges of the chart.
     edges: (f32, f32),
     /// Where the next row begins.
     y: f32,
@@ -49,7 +49,8 @@ pub(super) fn of(figure: &Figure, moments: &[Moment]) -> Option<Svg> {
     let (left, right) = chart.edges;
     let (mut words, width) = (Canvas::default(), right - left + 2.0 * MARGIN);
     let mut top = figure.head(&mut words, width) + MARGIN / 2.0;
-    // The first of two runs may follow other rules than ZooKeeper's, so it is named even without a caption.
+    // When two runs are compared, the chart shows the first, which may not follow ZooKeeper's rules. So its name is drawn even if
+    // the figure has no caption.
     if let Some(([name, _], _)) = &moments[0].beside {
         top += LEGEND.write(
             &mut words,
@@ -308,9 +309,8 @@ impl<'a> Chart<'a> {
         }
     }
 
-    /// The x positions of a row's tags. There is one between each pair of neighbouring endpoints
-    /// that has room, if possible clear of other lifelines. If no pair has room, the tag goes
-    /// beside the arrows.
+    /// The x positions of the message labels in one row. There is one label between each pair of neighbouring endpoints that has
+    /// room, if possible clear of other lifelines. If no pair has room, the label goes beside the arrows.
     fn tag_places(&self, sends: &[&Send], width: f32) -> Vec<f32> {
         let all: Vec<f32> = self.lifelines.iter().map(|(_, x, _)| *x).collect();
         let is_end = |at: &usize| {

@@ -10,15 +10,15 @@ use super::layout::Part;
 use super::standalone::number;
 use crate::stage::layout::geometry::{Coarse, Fine};
 
-/// The functions that a transform of the stage may use, in this order. Each comes with the index
-/// and the count of its arguments in a pose.
+/// The functions that an SVG transform of the stage may use, in this order. Each entry has the function's name, the index of its
+/// first argument in a `Pose`, and its number of arguments.
 const FUNCTIONS: [(&str, usize, usize); 4] = [
     ("translate", 2, 2),
     ("rotate", 4, 1),
     ("scale", 5, 1),
     ("translate", 6, 2),
 ];
-/// The opacity, the drawn length, and the numbers of the transform.
+/// The animated values of a group: its opacity, the drawn length of its line, and the six arguments of its transform.
 type Pose = [f32; 8];
 const AT_REST: Pose = [1.0, 0.0, 0.0, 0.0, 0.0, 1.0, 0.0, 0.0];
 /// For each number of a pose, the largest error that is not visible.
@@ -43,7 +43,7 @@ struct Track {
 struct Key {
     ms: u32,
     pose: Pose,
-    /// The pose stays until the next key.
+    /// Whether the pose is held until the next keyframe, instead of being interpolated.
     holds: bool,
 }
 
@@ -107,8 +107,7 @@ impl Tracks {
 }
 
 impl Track {
-    /// A key for each picture that contains the group, and a transparent key wherever it
-    /// disappears.
+    /// A keyframe for each picture that contains the group, and a transparent keyframe wherever the group disappears.
     fn keys(&self, pictures: &[(u32, bool)]) -> Vec<Key> {
         let hidden = |ms: u32, mut pose: Pose| {
             pose[0] = 0.0;
@@ -201,7 +200,8 @@ impl Property {
         while let Some(key) = keys.get(at) {
             let percent = Fine(key.ms as f32 * 100.0 / duration_ms as f32);
             let (name, value) = (self.name(), self.value(key.pose, ["px", "deg"]));
-            // After the last key, CSS animates towards the attribute's value, which is the same.
+            // The last keyframe needs no `step-end`. After it, CSS animates towards the element's attribute, which has the same
+            // value.
             let timing = match key.holds && at + 1 < keys.len() {
                 true => ";animation-timing-function:step-end",
                 false => "",

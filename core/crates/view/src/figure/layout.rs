@@ -45,8 +45,8 @@ impl Type {
         self.0 * 1.4
     }
 
-    /// Wraps a text. It leaves 5% spare, because the width table is for the stage's font and some
-    /// serif fonts are a little wider.
+    /// Wraps a text into lines. It leaves 5% of the width unused, because text is measured for the stage's font and some serif
+    /// fonts are a little wider.
     pub(super) fn lines(self, text: &str, room: f32) -> Vec<&str> {
         wrap::lines(text, regular(self.0), room / 1.05)
     }

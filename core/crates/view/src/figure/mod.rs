@@ -1,10 +1,8 @@
 //! Figures: pictures of the stage as self-contained SVG files.
 //!
-//! ```text
-//!   Moment   ──► layout ──────────────┐
-//!   Moments  ──► chart ───────────────┼──► SVG with the stage's classes ──► standalone ──► Svg
-//!   Moments  ──► film ──► keyframes ──┘                    style sheets ──► style ──┘
-//! ```
+//! There are three kinds: a still picture of one moment (`layout`), a sequence chart of several moves (`chart`), and an animation
+//! (`film` and `keyframes`). Each first produces SVG with the stage's CSS classes, which `standalone` turns into a file.
+//!
 //! The caller passes in the page's style sheets, so a figure has no colours of its own. Their rules
 //! are converted to attributes, because many SVG viewers support little CSS and no variables.
 
@@ -25,12 +23,12 @@ pub use film::Film;
 use layout::Layout;
 pub use style::Style;
 
-/// One position in a story, with the move that leads to it.
+/// One position in a lesson or run, with the move that leads to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Moment {
     /// What the stage shows.
     pub shot: Arc<Shot>,
-    /// If two runs are compared, their names and the stage of the second.
+    /// If two runs are compared, the names of both runs and what the stage shows for the second.
     pub beside: Option<([Text; 2], Arc<Shot>)>,
     /// The sentence that describes the move.
     pub line: Text,
@@ -83,14 +81,13 @@ impl Figure {
         self.file(layout.size, text, &layout::markup(&groups))
     }
 
-    /// Draws moves as a numbered sequence chart above the servers as they are after the last move. Of two runs it shows the
-    /// first. Returns `None` if there is no move to draw.
+    /// Draws moves as a numbered sequence chart, above a picture of the servers after the last move. If two runs are compared,
+    /// only the first is drawn. Returns `None` if there is no move to draw.
     pub fn chart(&self, moves: &[Moment]) -> Option<Svg> {
         chart::of(self, moves)
     }
 
-    /// Animates the moves one after another, each with its line. Returns `None` if there are no
-    /// moves.
+    /// Animates the moves one after another, each with the sentence that describes it. Returns `None` if there are no moves.
     pub fn film(&self, moves: &[Moment]) -> Option<Film> {
         Film::of(self, moves)
     }

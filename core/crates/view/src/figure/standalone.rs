@@ -41,7 +41,8 @@ impl Figure {
 
     fn with_attributes(&self, markup: &str) -> String {
         let mut out = String::with_capacity(markup.len() * 2);
-        // The open elements, and how many variables there were before each.
+        // `path` holds the elements that are still open. `scopes` holds the number of CSS variables that were defined before
+        // each.
         let (mut path, mut scopes) = (Vec::<Element>::new(), Vec::new());
         let mut variables: Vec<(&str, &str)> = Vec::new();
         for (tag, text) in markup.split('<').filter_map(|it| it.split_once('>')) {
@@ -121,8 +122,8 @@ fn read(tag: &str) -> (Element, Attributes<'_>) {
     (Element { tag, classes }, attributes)
 }
 
-/// Removes `pathLength`, which few viewers support. For a wire it equals the real length anyway,
-/// and the dashes of a ring are converted to real lengths.
+/// Removes the `pathLength` attribute, which few viewers support. For a message arrow it equals the real length anyway. For a
+/// timeout ring, the dash lengths are converted to real lengths.
 fn measure_dashes(attributes: &mut Attributes<'_>) {
     let value = |name: &str| number(&attributes.iter().find(|(it, _)| *it == name)?.1);
     let unit = value("r").zip(value("pathLength"));

@@ -18,8 +18,8 @@ pub(super) fn plain(
     Some(match (name, colour(&value)) {
         (_, Some(colour)) if is_grey => hex(grey(colour)),
         (_, Some(colour)) => hex(colour),
-        // The page scales the system font to the widths that the layout assumes. A file cannot, so
-        // it names a font that already has those widths.
+        // The page scales the system font to the character widths that the layout assumes. An SVG file cannot do that, so it
+        // names a font that already has those widths.
         ("font-family", _) => value
             .replace("system-ui", "Arial, Helvetica")
             .replace(", ", ",")
