@@ -1,12 +1,13 @@
 //! The transfers between the servers and the backup vault, as the full view draws them.
 //!
-//! ```text
-//!   a piece of a backup     disk ──► vault    from its step on, as long as the copy is busy with it
-//!   files of a restore      vault ──► disk    until they lie beside those of the server
-//!   a copy in one step      either way        in that step alone
-//!   a stream that is taken  vault ──► memory  in that step alone
-//!   a log that is shipped   at the disk       waits for its next turn
-//! ```
+//! How long a transfer is drawn depends on its kind:
+//!
+//! - A piece of a backup goes from a disk to the vault, for as long as that piece is being copied.
+//! - The files of a restore go from the vault to a disk, until they are stored beside the server's old files.
+//! - A copy that takes a single step, in either direction, is drawn only in that step.
+//! - A snapshot that is streamed from the vault into a server's memory is drawn only in that step.
+//! - Log shipping is drawn at the disk while it waits for its next scheduled copy.
+//!
 //! All times and sizes come from the engine.
 
 use serde::Serialize;
@@ -25,16 +26,16 @@ const WAITS: u64 = 1 << 62;
 pub struct CargoView {
     /// An id that differs from every message id.
     pub id: u64,
-    /// The backup that it belongs to.
+    /// The name of the backup that the transfer belongs to.
     pub backup: String,
-    /// The server at the other end.
+    /// The server that sends the bytes to the vault or receives them from it.
     pub server: ServerId,
     pub course: Course,
     pub bytes: u64,
     pub sent_us: u64,
-    /// When it arrives.
+    /// The time at which the bytes arrive, in microseconds.
     pub due_us: u64,
-    /// What it is, in one sentence.
+    /// A sentence that describes the transfer.
     pub title: Text,
 }
 

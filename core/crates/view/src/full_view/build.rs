@@ -16,11 +16,11 @@ use zablab_sim::world::{Cause, Message, Outcome, Step, World};
 use zablab_store::base::{Gather, Order, ServerId};
 use zablab_store::model::Zxid;
 
-/// The maximum number of columns in a frame. The page shows as many as fit.
+/// The maximum number of log columns in a frame, with one zxid per column. The page shows as many as fit.
 const COLUMNS: usize = 24;
-/// The maximum number of messages in a frame. More could not be told apart.
+/// The maximum number of messages in a frame. A reader could not tell more messages apart.
 const MESSAGES: usize = 150;
-/// The approximate number of bytes at the end of a log that a disk bar shows.
+/// The approximate number of bytes at the end of a log file that are shown in the bar for a server's disk.
 const BAR: u64 = 4_096;
 
 /// What a frame is made from.
@@ -29,7 +29,7 @@ pub struct FrameInput<'a> {
     pub writes: &'a Writes<'a>,
     /// The step that led here, or `None` at the start of the run.
     pub step: Option<&'a Step>,
-    /// The write that a reader follows, when a lesson names one.
+    /// The write whose progress the page tracks, if the lesson names one.
     pub followed: Option<Followed>,
     /// All writes that the lesson names. An entry is `None` while its client does not exist.
     pub named: Vec<Option<Followed>>,
@@ -61,17 +61,17 @@ impl Frame {
             let at = zxids.binary_search(&writes.record(it.id)?.zxid()).ok()?;
             Some((at, writes.state(it.id, logs)))
         });
-        // The highlighted column and the verdict below it must be about the same write.
+        // The highlighted column and the summary (verdict) below it must be about the same write.
         if let Some((at, _)) = named.as_ref().filter(|_| columns.lens.is_some()) {
             columns.lens = columns.open.contains(at).then_some(*at);
         }
         let newest = columns.lens.or(zxids.len().checked_sub(1));
         let judged = named.or_else(|| newest.map(|at| (at, states[at].clone())));
-        // Without a leader, a zxid does not identify a write.
+        // In protocols without a leader each server assigns its own zxids, so a column is not one write and gets no verdict.
         let judged = judged.filter(|_| world.config().protocol.has_leader());
         let verdict = judged.map(|(at, write)| verdict::verdict(world, zxids[at], &write));
         let followed = input.followed.or_else(|| {
-            // The creation of a session is followed only if a lesson names it.
+            // By default the newest write is tracked, unless it only creates a session.
             let write = Some(&states[newest?]).filter(|it| it.told != Told::Session)?;
             Followed::of(write.id, writes)
         });
@@ -94,7 +94,7 @@ impl Frame {
             cuts: world.cuts().collect(),
             groups: cover::groups(world),
             backups: cover::backups(world),
-            // The gap is shown only in runs that have taken a backup.
+            // The writes that no backup covers are only shown in runs that have taken a backup.
             gap: cover::gap(world, commits.newest(world.steps()), &behind)
                 .filter(|_| world.vault().iter().next().is_some()),
             cargo: backup_transfers::cargo(world, step),
@@ -136,8 +136,8 @@ fn ensemble(world: &World) -> EnsembleView {
 
 /// The zxids of the columns, ascending.
 ///
-/// If all logs are empty, as after a restore, the newest snapshot's last zxid represents its content. A followed write and a
-/// confirmed write keep their columns even when no log holds them any more.
+/// If all logs are empty, as after a restore, the zxid of the newest snapshot gets a column that stands for the snapshot's
+/// content. A write that the page tracks, or that was confirmed to a client, keeps its column even when no log holds it any more.
 fn newest(
     input: &FrameInput<'_>,
     sources: &[Source<'_>],
@@ -201,8 +201,8 @@ fn rows(
         row.cells = columns
             .map(|(zxid, write)| source.cell(*zxid, write, logs))
             .collect();
-        // A server that has only part of the range lacks its last write. [`ServerRow::reaches`]
-        // says how far it gets.
+        // The collapsed range is shown with the state of its last write, which a server with only part of the range lacks.
+        // [`ServerRow::reaches`] says where that server's log ends.
         if let Some((zxid, write)) = &folded {
             let end = source.cell(*zxid, write, logs);
             if end.state.is_held() {
@@ -214,8 +214,8 @@ fn rows(
     sources.iter().map(row).collect()
 }
 
-/// The write that represents all collapsed columns up to `last`. A dropped write is not missing from any server, so the last
-/// committed one is used instead.
+/// The write whose state is shown for all collapsed columns up to `last`. If the write at `last` was dropped without being
+/// committed, servers are right not to have it, so the last committed write before it is used instead.
 fn last_that_counts(writes: &Writes<'_>, last: Zxid, logs: &mut LogIndex) -> (Zxid, WriteState) {
     let mut at = |zxid| (zxid, writes.state(writes.named_by(zxid), logs));
     let end = at(last);
@@ -237,7 +237,7 @@ fn columns(
     let world = input.writes.world();
     let all = 0..zxids.len();
     let open = all.clone().filter(|at| states[*at].fate == Fate::Open);
-    // A column in which servers have another write is not crossed out.
+    // The column of a lost write is not crossed out if some server has a different write under the same zxid.
     let has_rival = |at: usize| rows.iter().any(|row| row.cells[at].rival);
     let lost = all.filter(|at| states[*at].is_broken_promise() && !has_rival(*at));
     let is_given_up = |at: &usize| states[*at].fate == Fate::Lost(Gone::Declared);
@@ -252,8 +252,8 @@ fn columns(
         .collect();
     leaders.order();
     leaders.dedup();
-    // Only a leader's accepted epoch counts. One that a follower accepted from a leader that is
-    // gone will never begin.
+    // Use the accepted epoch only for a leader. A follower may have accepted an epoch from a leader that has since failed, and
+    // that epoch will never begin.
     let coming = statuses().map(|s| {
         if s.role == Role::Leading {
             s.accepted.0
@@ -276,7 +276,7 @@ fn columns(
     }
 }
 
-/// The transactions after the newest column that the reader asked for.
+/// If the user has scrolled back to `until`, the later transactions, collapsed into one column.
 fn later(sources: &[Source<'_>], until: Zxid) -> Option<Fold> {
     let logged = sources.iter().flat_map(|s| [s.tail.next, s.tail.newest]);
     let known = logged
@@ -348,7 +348,7 @@ fn scale(rows: &[ServerRow]) -> ByteScale {
             _ => None,
         },
         from,
-        // A bar that reached the end of its scale would read as a full disk.
+        // Leave spare room in the scale, because a bar that reached its end would look like a full disk.
         to: from + ((to - from) * 4 / 3).max(64).next_power_of_two(),
     }
 }

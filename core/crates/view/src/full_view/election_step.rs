@@ -93,7 +93,7 @@ fn better(vote: Vote, than: Option<Vote>) -> Text {
         let (new, old) = (vote.peer_epoch, than.peer_epoch);
         text!("a newer epoch, e{new} over e{old}", "epoch 更新，e{new} 高于 e{old}"; new, old)
     } else if vote.zxid != than.zxid && zx.counter == 0 {
-        // No log has a record with this zxid, so a reader would look for it in vain.
+        // A zxid with counter 0 marks the start of an epoch and is in no log. Say so, or the reader would search the logs for it.
         text!("a higher zxid, {zx} (no write yet) over {other}", "zxid 更大，{zx}（尚无写入）大于 {other}"; zx, other)
     } else if vote.zxid != than.zxid {
         text!("a higher zxid, {zx} over {other}", "zxid 更大，{zx} 大于 {other}"; zx, other)

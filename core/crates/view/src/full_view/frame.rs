@@ -38,13 +38,13 @@ pub struct Frame {
     pub step: u64,
     /// Simulated time in microseconds.
     pub now_us: u64,
-    /// Digest of the run up to here, in hex.
+    /// A hash of all steps of the run so far, in hex.
     pub digest: String,
     /// The configuration of the ensemble, which is fixed for the run.
     pub ensemble: EnsembleView,
     /// One row per server, in id order.
     pub servers: Vec<ServerRow>,
-    /// The columns all logs share.
+    /// The columns of the log table, one per zxid, which are the same for all servers.
     pub columns: Columns,
     /// The byte range that all disk bars show.
     pub scale: ByteScale,
@@ -70,12 +70,11 @@ pub struct Frame {
     pub lamps: Vec<InvariantView>,
     /// Which servers hold the highlighted transaction.
     pub verdict: Option<WriteVerdict>,
-    /// The write that a reader follows.
+    /// The write whose progress the page tracks for the reader.
     pub followed: Option<FollowedView>,
-    /// The writes that the lesson names, in its order. If it names none, two that a chapter points
-    /// at.
+    /// The writes that the lesson names, in the lesson's order. If it names none, these are two writes that a chapter points at.
     pub named: Vec<Option<FollowedView>>,
-    /// What clients last read from the znodes of those writes.
+    /// What clients last read from the znodes of the `named` writes.
     pub reads: Vec<ReadView>,
     /// The progress of an election, discovery or synchronisation, if one is running.
     pub phase: Option<PhaseView>,
@@ -105,26 +104,26 @@ pub struct EnsembleView {
     pub init_limit: u32,
     /// `syncLimit` in ticks.
     pub sync_limit: u32,
-    /// The name of the release.
+    /// The name of the ZooKeeper release whose behaviour is simulated.
     pub profile: String,
     /// Whether servers fsync before they acknowledge.
     pub force_sync: bool,
-    /// The names of the release's corrections that are switched off.
+    /// The names of the bug fixes (corrections) that this release has but that are switched off in this run.
     pub off: Vec<String>,
 }
 
-/// The columns all logs share.
+/// The columns of the log table, one per zxid, which are the same for all servers.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Columns {
-    /// Older columns that are not shown one by one.
+    /// Older columns that are collapsed into one.
     pub fold: Option<Fold>,
-    /// One per zxid, ascending.
+    /// The zxid of each column that is shown on its own, in ascending order.
     pub shown: Vec<Zx>,
     /// Newer columns that are collapsed, because the reader has scrolled back.
     pub later: Option<Fold>,
     /// The indexes of the columns whose writes are not decided yet.
     pub open: Vec<usize>,
-    /// The index of the newest such column, which is highlighted.
+    /// The index of the highlighted column, whose write is not decided yet.
     pub lens: Option<usize>,
     /// The indexes of the columns whose writes were confirmed to a client and then lost.
     pub lost: Vec<usize>,
@@ -136,7 +135,7 @@ pub struct Columns {
     pub next_epoch: Option<i64>,
 }
 
-/// Columns folded into one.
+/// A range of log columns that is collapsed into one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Fold {
     pub first: Zx,
@@ -155,7 +154,7 @@ pub struct ByteScale {
     pub to: u64,
 }
 
-/// The released name of [`InvariantView`].
+/// An alias of [`InvariantView`], kept because a released version of the API uses this name.
 pub use InvariantView as Lamp;
 
 /// One invariant and its state.
@@ -163,12 +162,12 @@ pub use InvariantView as Lamp;
 pub struct InvariantView {
     /// `I1` to `I6`.
     pub id: String,
-    /// The id of the checked property behind it, like `S9`.
+    /// The id of the checker's property that implements this invariant, like `S9`.
     pub property: String,
-    /// Whether it holds, or `None` if it does not apply to this run.
+    /// Whether the invariant holds, or `None` if it does not apply to this run.
     pub holds: Option<bool>,
     pub meaning: Text,
-    /// What broke it, and the steps that show it.
+    /// If the invariant is broken, what happened and the steps that prove it.
     pub broken: Option<Broken>,
 }
 
@@ -176,7 +175,7 @@ pub struct InvariantView {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Broken {
     pub what: Text,
-    /// Steps that show it, ascending.
+    /// The steps that prove the violation, in ascending order.
     pub witness: Vec<u64>,
 }
 
@@ -184,29 +183,29 @@ pub struct Broken {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct WriteVerdict {
     pub zxid: Zx,
-    /// One per voter, in id order.
+    /// The state of the transaction on each voter, in id order.
     pub slots: Vec<Slot>,
-    /// The number of slots needed for a quorum.
+    /// The number of voters needed for a quorum.
     pub majority: u8,
     /// The main statement, shown in bold.
     pub fact: Text,
     pub reason: Text,
 }
 
-/// One voter in a verdict.
+/// The state of the highlighted transaction on one voter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Slot {
     pub server: ServerId,
     /// The state of the transaction on this voter.
     pub state: CellState,
-    /// Whether it survives a power loss on this voter.
+    /// Whether the transaction survives a power loss on this voter.
     pub durable: bool,
     /// Whether the server is down.
     pub down: bool,
 }
 
-/// Orders voters for a bar that has a mark at the majority. Those that count come first, so they reach the mark exactly when
-/// they are a quorum.
+/// Sorts the voters for which `counts` is true to the front. The quorum bar draws the voters in this order, so the counted ones
+/// reach the bar's majority line exactly when they are a quorum.
 pub fn counted_first<T>(voters: &[T], counts: impl Fn(&T) -> bool) -> Vec<&T> {
     let (mut first, rest): (Vec<&T>, Vec<&T>) = voters.iter().partition(|it| counts(it));
     first.extend(rest);
@@ -254,11 +253,11 @@ impl CaptionView {
     }
 }
 
-/// The released name of [`MessageFate`].
+/// An alias of [`MessageFate`], kept because a released version of the API uses this name.
 pub use MessageFate as Fate;
 
-/// The released name of [`WriteVerdict`].
+/// An alias of [`WriteVerdict`], kept because a released version of the API uses this name.
 pub use WriteVerdict as Verdict;
 
-/// The released name of [`ClientOutcome`].
+/// An alias of [`ClientOutcome`], kept because a released version of the API uses this name.
 pub use ClientOutcome as Answer;

@@ -15,28 +15,29 @@ use zablab_store::base::{Order, ServerId};
 pub const ROW: u32 = 1_000;
 /// If more lanes than this are needed, all messages of a sender are merged into one bracket.
 const WIDE: usize = 3;
-/// How far the ports of nested brackets lie above and below the middle of a row.
+/// How far above and below the middle of a row the ends of nested brackets attach.
 const SPREAD: u32 = 170;
 
-/// The brackets of one moment.
+/// The layout of all messages between servers at one moment.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Lanes {
-    /// Ordered from shortest to longest.
+    /// The brackets, ordered from shortest to longest.
     pub brackets: Vec<Bracket>,
     /// Vertical lanes in use.
     pub width: usize,
 }
 
-/// Messages of one sender that are drawn together.
+/// The bracket-shaped path that messages of one sender share: out of the sender's row, along a vertical lane, and into each
+/// receiver's row.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Bracket {
-    /// The index of its lane, counted from the innermost.
+    /// The index of the bracket's vertical lane, counted from the innermost.
     pub lane: usize,
-    /// Height at which it leaves the sender.
+    /// The height at which the bracket leaves the sender's row.
     pub leaves: u32,
-    /// Heights at which it enters the receivers, ascending.
+    /// The heights at which the bracket enters the receivers' rows, in ascending order.
     pub enters: Vec<u32>,
-    /// The messages on it, oldest first.
+    /// The messages that travel along this bracket, oldest first.
     pub flights: Vec<Flight>,
 }
 
@@ -45,7 +46,7 @@ pub struct Bracket {
 pub struct Flight {
     /// Index of the message in the frame.
     pub message: usize,
-    /// Height at which it arrives.
+    /// The height at which the message enters its receiver's row.
     pub enters: u32,
 }
 
@@ -108,7 +109,7 @@ struct Bundle {
 }
 
 impl Bundle {
-    /// First and last row it touches.
+    /// The first and last server row that the bundle's messages connect.
     fn rows(&self) -> (usize, usize) {
         let rows = self.to.iter().map(|(_, to)| *to).chain([self.from]);
         let first = rows.clone().min().unwrap_or(self.from);

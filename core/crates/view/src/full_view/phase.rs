@@ -1,7 +1,8 @@
 //! The progress of election, discovery and synchronisation towards a quorum.
 //!
-//! While a server looks for a leader or a leader prepares its epoch, the full view shows one slot for each voter, a mark at
-//! the size of a quorum, a statement and its reason.
+//! While a server looks for a leader or a leader prepares its epoch, the full view shows a bar with one box for each voter and a
+//! line at the size of a quorum, together with a statement and its reason. These examples show the boxes of each phase at the
+//! left, and the reason at the right:
 //!
 //! ```text
 //!   election         S1▸S3  S2▸S3  S3▸S3     S2 changes to S3: a higher zxid, e1·7 over e1·6
@@ -9,8 +10,8 @@
 //!   synchronisation  S1 DIFF  S2 =  S3 –     S1 gets 2 writes: DIFF e1·6–e1·7
 //! ```
 //!
-//! All of it comes from the servers' state and decisions. Nothing is shown during broadcast, where the verdict on the
-//! highlighted write takes this place.
+//! All of this comes from the servers' state and decisions. During broadcast the bar is not shown, and the page uses its place to
+//! show which servers hold the highlighted write.
 
 use serde::Serialize;
 
@@ -31,9 +32,9 @@ use zablab_store::model::{Zx, Zxid};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct PhaseView {
     pub phase: Phase,
-    /// One per voter, in id order.
+    /// One box per voter, in id order.
     pub slots: Vec<Say>,
-    /// The number of slots needed for a quorum.
+    /// The number of voters needed for a quorum.
     pub majority: u8,
     /// The main statement, shown in bold.
     pub fact: Text,
@@ -44,9 +45,9 @@ pub struct PhaseView {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Say {
     pub server: ServerId,
-    /// Its label, like `S3`, `e1` or `DIFF`. It may be empty.
+    /// The label in the box, like `S3`, `e1` or `DIFF`. It may be empty.
     pub says: String,
-    /// Whether it counts towards the quorum.
+    /// Whether the voter counts towards the quorum.
     pub counts: bool,
     /// Whether the server is down.
     pub down: bool,
@@ -154,7 +155,8 @@ impl Scene<'_> {
             .filter(|row| row.role == Some(Role::Looking));
         let voting = looking.clone().filter(|row| !row.observer);
         looking.clone().next()?;
-        // A server that still follows a LOOKING server has not voted yet, unless it has just elected that server.
+        // A server's leader normally counts as its vote. If that leader is LOOKING, it only counts if the server has just elected
+        // it. Otherwise the server has not noticed the new election and has not voted yet.
         let looks = |id: ServerId| looking.clone().any(|row| row.id == id);
         let chosen = |row: &ServerRow| row.phase == Some(Phase::Discovery);
         let vote_of = |row: &ServerRow| {
@@ -181,7 +183,7 @@ impl Scene<'_> {
             }
             (None, None) => election_step::votes(favourite, slots.len(), majority),
         };
-        // The last step of a server that has restarted and not voted yet belongs to an earlier election.
+        // Ignore servers that have restarted and not voted yet, because their last election step belongs to an earlier election.
         let has_begun = |id| {
             looking
                 .clone()
@@ -263,7 +265,7 @@ impl Scene<'_> {
         let slots = self.sync_slots(id, leading, |row| *row == id || serving(row));
         let (learner, epoch) = (row.id, leading.epoch.unwrap_or_default());
         let fact = match row.phase {
-            // The learner may still refuse the epoch, so it does not "join" yet.
+            // The learner may still refuse the epoch, so the text says "contacts" instead of "joins".
             Some(Phase::Discovery) => {
                 text!("{learner} contacts {id}, which leads e{epoch}", "{learner} 联系 e{epoch} 的 Leader {id}"; learner, epoch, id)
             }
@@ -324,7 +326,7 @@ fn sync_view(planned: &Plan) -> SyncView {
     // These texts have the learner as their subject, because the page also shows them on that server's label.
     let (what, why) = match plan.mode {
         SyncMode::Diff if count == 0 => ("DIFF".to_owned(), text!("gets no write", "无须补收")),
-        // This counts what the leader sends. If the leader's log has a gap, the learner lacks more.
+        // `count` is the number of writes that the leader sends. If the leader's log has a gap, the learner lacks more than that.
         SyncMode::Diff => (
             format!("DIFF {sent}"),
             match count {

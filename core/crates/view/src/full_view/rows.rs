@@ -18,9 +18,9 @@ use zablab_store::storage::epochs;
 /// A server with the data from which its row is built.
 pub(crate) struct Source<'a> {
     pub(crate) host: &'a Host,
-    /// The newest part of its log, which decides what columns there are.
+    /// The newest part of the server's log, which decides which columns the table has.
     pub(crate) tail: Tail,
-    /// The zxids that it has only in memory, or has recently truncated.
+    /// The zxids that the server has only in memory, or has recently truncated from its log.
     outside_log: Vec<Zxid>,
     writes: &'a Writes<'a>,
 }
@@ -72,7 +72,7 @@ impl<'a> Source<'a> {
         self.host.process.as_ref().map(Peer::status)
     }
 
-    /// Its `acceptedEpoch` and `currentEpoch`, from the process or else from the disk.
+    /// The server's `acceptedEpoch` and `currentEpoch`, from its process or else from its disk.
     fn epochs(&self) -> (Epoch, Epoch) {
         // A process that was just started has not read its epoch files yet.
         let is_unread = |it: &Status| it.role == Role::Looking && it.accepted == Epoch::default();

@@ -27,8 +27,8 @@ pub(crate) fn caption(world: &World, step: Option<&Step>) -> CaptionView {
     }
 }
 
-/// The heading for the state of the ensemble. If there are several leaders, the one in the latest
-/// phase counts.
+/// The heading that describes the state of the ensemble. If there are several leaders, it describes the one in the most advanced
+/// phase.
 fn heading(world: &World) -> Text {
     if !world.config().protocol.has_leader() {
         return text!(

@@ -12,11 +12,11 @@ use zablab_store::base::ServerId;
 /// Columns and cells as a window shows them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Strip {
-    /// The range cell on the left.
+    /// The older columns, collapsed into one cell at the left.
     pub fold: Option<Fold>,
-    /// The columns beside it.
+    /// The zxids of the columns that are shown on their own.
     pub columns: Vec<Zx>,
-    /// The range cell on the right, while a reader looks at older columns.
+    /// The newer columns, collapsed into one cell at the right while the user has scrolled back.
     pub later: Option<Fold>,
     /// The indexes in `columns` of the writes that are not decided yet.
     pub open: Vec<usize>,
@@ -26,22 +26,22 @@ pub struct Strip {
     pub given_up: Vec<usize>,
     /// The index in `columns` of the highlighted one.
     pub lens: Option<usize>,
-    /// Brackets over the columns, left to right.
+    /// One bracket per epoch, drawn over that epoch's columns, from left to right.
     pub epochs: Vec<Bracket>,
-    /// An epoch without columns, at the right end.
+    /// An epoch that has begun but has no transaction yet. It is shown at the right end.
     pub next_epoch: Option<i64>,
     skip: usize,
     older: bool,
 }
 
-/// Where a range that begins at the first write ends among the columns.
+/// How far a prefix of the history, such as a snapshot or a backup, extends across the columns.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Reach {
-    /// It ends before all of them.
+    /// The prefix ends before the first column.
     Nothing,
-    /// A position in the collapsed range, in thousandths.
+    /// The prefix ends inside the collapsed range, at this position in thousandths.
     Fold(u32),
-    /// Up to this column, inclusive.
+    /// The prefix includes all columns up to and including the one with this index.
     Column(usize),
 }
 
@@ -50,12 +50,12 @@ pub enum Reach {
 pub struct Bracket {
     pub epoch: i64,
     pub columns: Range<usize>,
-    /// Its leader, as far as known.
+    /// The leader of the epoch, if known.
     pub leader: Option<ServerId>,
 }
 
 impl Strip {
-    /// The newest columns that fit into `slots`; a range cell takes two of them.
+    /// Keeps the newest columns that fit into a width of `slots` columns. A collapsed range is two columns wide.
     pub fn fit(columns: &Columns, slots: usize) -> Self {
         let all = columns.shown.len();
         let slots = slots.saturating_sub(if columns.later.is_some() { 2 } else { 0 });
@@ -82,8 +82,8 @@ impl Strip {
         }
     }
 
-    /// A strip with only the followed column and everything before it collapsed, as a story shows
-    /// the log. A write that has no column yet gets an empty one.
+    /// A strip for lessons that shows only the column of the tracked write (`followed`), with all earlier columns collapsed. A
+    /// write that has no column yet gets an empty one.
     pub fn around(columns: &Columns, followed: Option<usize>) -> Self {
         let skip = followed.unwrap_or(columns.shown.len());
         Self {

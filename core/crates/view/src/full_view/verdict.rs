@@ -1,4 +1,4 @@
-//! The verdict on the highlighted transaction: which servers hold it, and what follows from that.
+//! The summary (verdict) of the highlighted transaction: which servers hold it, and whether it is committed, at risk or lost.
 
 use super::frame::{CellState, Slot, WriteVerdict};
 use crate::quorum::disks_needed;
@@ -9,7 +9,7 @@ use zablab_sim::world::World;
 use zablab_store::base::Text;
 use zablab_store::model::{TxnBody, Zxid};
 
-/// The verdict on the write of the column of `zxid`.
+/// The summary of `write`, which is shown in the column of `zxid`.
 pub(crate) fn verdict(world: &World, zxid: Zxid, write: &WriteState) -> WriteVerdict {
     let voters = write.places.iter();
     let voters = voters.filter(|it| world.config().ensemble.is_voter(it.server));
