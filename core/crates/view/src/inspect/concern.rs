@@ -42,7 +42,7 @@ pub fn concerns(step: &Step, target: &Target, world: &World) -> bool {
         Target::Vault => step.outcomes.iter().any(|o| matches!(o, Outcome::Vault(_))),
         Target::Znode(_, path) => matches!(&step.cause, Cause::Command(command)
             if matches!(&**command, Command::Invoke { request, .. } if request.path() == Some(path))),
-        // The steps of these targets are looked up by number instead.
+        // These targets refer to their steps by number, so their history is not searched for.
         Target::Message(_) | Target::Lamp(_) | Target::Step(_) => false,
     }
 }
@@ -114,7 +114,7 @@ fn of_txn(decision: &Decision, of: Zxid) -> bool {
     }
 }
 
-/// Whether the step has any caption that is more than background.
+/// Whether the step has a caption that is more important than background activity such as heartbeats.
 fn matters(step: &Step, world: &World) -> bool {
     let said = caption::captions(step, world);
     said.iter()

@@ -1,4 +1,5 @@
-//! The menu of an item on the stage. It lists the item's [offers], the usual ones first and the rest on further pages.
+//! The menu of an item on the stage. It lists the item's [offers], which are the operations that the user can perform on it. The
+//! common ones come first, and the rest are on further pages.
 //!
 //! No operation is defined here. The first page selects offers by their ids, and leaves out those that do not apply
 //! now.
@@ -19,7 +20,7 @@ const RESTORES: usize = 4;
 pub struct Menu {
     /// The name of the target, such as `S2` or `/orders`.
     pub title: Text,
-    /// Its state, or a hint to read before choosing.
+    /// The target's state, or a hint to read before choosing.
     pub about: Text,
     pub rows: Vec<MenuRow>,
 }
@@ -27,10 +28,10 @@ pub struct Menu {
 /// One line of a menu.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MenuRow {
-    /// The id of its offer, or the name of its page.
+    /// The id of the operation that this line offers, or of the menu page that it opens.
     pub id: String,
     pub label: Text,
-    /// Its effect, or the reason why it cannot be done. It may be empty.
+    /// What the operation does, or why it cannot be done. It may be empty.
     pub effect: Text,
     pub press: Press,
 }
@@ -39,9 +40,9 @@ pub struct MenuRow {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Press {
     Does(Operation),
-    /// It opens this page of the menu.
+    /// The line opens this further page of the menu.
     Opens(Menu),
-    /// It is disabled at this moment.
+    /// The line is disabled at this moment.
     Refused,
 }
 
@@ -127,7 +128,7 @@ impl Stock<'_> {
         rows
     }
 
-    /// The lines of the first group in which some offer matches.
+    /// Takes the first group of offers that contains a match for `is_it`, and returns a menu line for each of its offers.
     fn group_with(&mut self, is_it: &dyn Fn(&Offer) -> bool) -> Vec<MenuRow> {
         let group = self.groups.iter_mut().find(|it| it.all.iter().any(is_it));
         let offers = group.map(|it| std::mem::take(&mut it.all));

@@ -1,4 +1,4 @@
-//! Inspects a message: its ends, its content, its timing and its position in the channel.
+//! Inspects a message: its sender and receiver, its content, its timing and its position in the channel.
 
 use super::{Inspection, Look, meaning, words};
 use crate::full_view::frame::Zx;
@@ -31,7 +31,7 @@ pub(super) fn inspect(look: &Look<'_>) -> Option<Inspection> {
     Some(it)
 }
 
-/// Adds rows for when it was sent and arrived, and for its position in the channel.
+/// Adds rows for when the message was sent and when it arrived, and for its position in the channel.
 fn way(it: &mut Inspection, look: &Look<'_>, trace: &MessageTrace) {
     let message = &trace.message;
     let (sent, due) = (message.sent.0, message.due.0);
@@ -60,7 +60,7 @@ fn way(it: &mut Inspection, look: &Look<'_>, trace: &MessageTrace) {
     }
 }
 
-/// Its position among the messages in flight in the same direction and connection, and their number.
+/// The message's position among the messages in flight in the same direction and connection, and the number of those messages.
 fn place(world: &World, message: &Message) -> Option<(usize, usize)> {
     let channel = |m: &&std::sync::Arc<Message>| {
         (m.from, m.to, m.conn) == (message.from, message.to, message.conn)
@@ -101,12 +101,12 @@ fn near(it: &mut Inspection, world: &World, trace: &MessageTrace, zxid: Option<Z
     );
 }
 
-/// The name of an end, or "client" for a client that does not exist yet.
+/// The name of a server or client, or "client" for a client that does not exist yet.
 pub(super) fn name(world: &World, end: End) -> String {
     who(world, end).map_or_else(|| "client".to_owned(), |(name, _)| name)
 }
 
-/// The name of an end and its target, or `None` for a client that does not exist yet.
+/// The name of a server or client and its inspector target, or `None` for a client that does not exist yet.
 pub(super) fn who(world: &World, end: End) -> Option<(String, Target)> {
     let target = match end {
         End::Server(id) => Target::Server(id),

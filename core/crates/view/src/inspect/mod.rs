@@ -1,13 +1,12 @@
 //! The inspector: the state of a selected item, the reasons for it, its history, and the operations on it.
 //!
-//! ```text
-//!   Target ──► Look (the moment, and what history knows of the target) ──► Inspection
-//!                rows     state, name by name           one file per kind of target
-//!                why      decisions, with their source  [`source`], [`meaning`]
-//!                offers   operations as data                 [`offers`], [`operation`]
-//! ```
-//! Everything is read from the world that is shown, so it cannot contradict the server table. The history of a target
-//! needs a replay, which the lab does with [`concern`]. The lab also fills in each offer's refusal and line of script.
+//! A [`Target`] names the item, and a [`Look`] holds the moment shown and the item's history. From these, one file per kind of
+//! target builds an [`Inspection`]. Its `rows` list the state, `why` lists the reasons with their sources ([`source`],
+//! `meaning`), and `offers` lists the possible operations ([`offers`], [`operation`]).
+//!
+//! Everything is read from the world that is shown, so the inspector cannot contradict the server table. The history of a target
+//! needs a replay, which the `zablab-lab` crate does with the help of [`concern`]. That crate also fills in, for each offered
+//! operation, its script line or the reason why it cannot be done.
 
 mod client;
 pub mod concern;
@@ -45,20 +44,20 @@ use zablab_store::base::{ServerId, Text};
 /// Everything that the inspector shows of one target.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Inspection {
-    /// Its name, such as `S2` or `PROPOSAL e1·7`.
+    /// The target's name, such as `S2` or `PROPOSAL e1·7`.
     pub title: Text,
-    /// Its state in a few words.
+    /// The target's state in a few words.
     pub about: Text,
     pub rows: Vec<Row>,
-    /// The reasons for its state, newest first.
+    /// The reasons for the target's state, newest first.
     pub why: Vec<Reason>,
-    /// The last steps that concerned it, newest first.
+    /// The last steps that concerned the target, newest first.
     pub history: Vec<PastStep>,
-    /// The next step that concerns it, if that comes soon after the moment shown.
+    /// The next step that concerns the target, if that step comes soon after the moment shown.
     pub next: Option<u64>,
-    /// Steps before this one were not searched for its history.
+    /// The first step that was searched for `history`.
     pub searched_from: u64,
-    /// The operations on it.
+    /// The operations that the user can perform on the target.
     pub offers: Vec<Offers>,
     /// Related targets that the reader can go to.
     pub near: Vec<Near>,
@@ -81,7 +80,7 @@ pub struct Reason {
     pub text: Text,
     /// Where the rule is documented.
     pub source: Source,
-    /// The step in which it was decided, if there is one.
+    /// The step in which a server made this decision, if the reason is a decision.
     pub step: Option<u64>,
 }
 
@@ -97,7 +96,7 @@ pub struct PastStep {
 /// A related target.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Near {
-    /// How it relates to the inspected target.
+    /// A label that says how this target relates to the inspected one.
     pub name: Text,
     pub target: Target,
 }

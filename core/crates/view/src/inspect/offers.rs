@@ -1,4 +1,4 @@
-//! Lists the operations on a target. The world decides later whether each is possible.
+//! Lists the operations on a target. Whether each is possible at the moment shown is checked later, against the simulated world.
 
 use std::sync::Arc;
 
@@ -124,7 +124,7 @@ fn server(id: ServerId, look: &Look<'_>) -> Vec<Offers> {
     ]
 }
 
-/// Offers a crash trap for each crash point.
+/// Offers to schedule a crash of the server at each crash point, such as "after the fsync".
 fn points(name: Text, server: ServerId, kind: CrashKind) -> Offers {
     let trap = |point: &CrashPoint| {
         let word = caption::moment(*point);
@@ -371,8 +371,8 @@ fn what_if(message: u64) -> Offers {
     Offers::new(text!("What if …", "如果……"), all)
 }
 
-/// Offers what-if branches in which this server loses power at each crash point of this transaction. The trap is set
-/// just before the transaction is proposed.
+/// Offers what-if branches in which this server loses power at each crash point of this transaction. The crash is scheduled just
+/// before the transaction is proposed.
 fn fates(server: ServerId, zx: Zx, look: &Look<'_>) -> Vec<Offers> {
     let Some(seen) = look.write.and_then(|write| write.proposed_in) else {
         return Vec::new();

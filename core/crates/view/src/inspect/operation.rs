@@ -1,6 +1,6 @@
 //! Operations on an inspected item, as data.
 //!
-//! The lab executes them, explains why one cannot be done, and writes its line of script.
+//! The `zablab-lab` crate executes an operation, explains why it cannot be done, and writes it as a line of script.
 
 use std::sync::Arc;
 
@@ -10,15 +10,15 @@ use zablab_store::model::Request;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Operation {
-    /// Performs a command at the moment shown. In the past, this starts a branch without the later commands.
+    /// Performs a command at the moment shown. If that moment is in the past, this starts a branch without the later commands.
     Do(Command),
     /// Cuts all links of a server.
     Isolate(ServerId),
-    /// A client of that server writes.
+    /// A client of the given server sends a write.
     Write(ServerId),
-    /// A client of that server sends this request.
+    /// A client of the given server sends the given request.
     Ask(ServerId, Arc<Request>),
-    /// A client appears and connects to that server.
+    /// A new client connects to the given server.
     Connect(ServerId),
     /// Changes one thing in the past. This starts a branch that keeps the later commands.
     WhatIf(Change),
@@ -44,18 +44,18 @@ pub enum Change {
 /// An operation with its label, as a menu lists it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Offer {
-    /// Its name on the page, like `crash-power`. It is unique among the offers for one target.
+    /// The offer's id on the page, like `crash-power`. It is unique among the offers for one target.
     pub id: String,
-    /// What it does, in a few words.
+    /// What the operation does, in a few words.
     pub label: Text,
-    /// Its effect, if the label does not make that clear.
+    /// The operation's effect, if the label does not make that clear.
     pub effect: Text,
     pub operation: Operation,
-    /// Whether it destroys something that no repair brings back.
+    /// Whether the operation destroys data irreversibly.
     pub destructive: bool,
-    /// The line of script that it writes; empty while it cannot be done.
+    /// The operation as a line of script. Empty while the operation cannot be done.
     pub line: String,
-    /// Why it cannot be done now.
+    /// Why the operation cannot be done now, or `None` if it can.
     pub refusal: Option<Text>,
 }
 
@@ -98,7 +98,7 @@ impl Offer {
         Self { effect, ..self }
     }
 
-    /// Marks it as destroying something that no repair brings back.
+    /// Marks the operation as one that destroys data irreversibly.
     pub(super) fn destructive(self) -> Self {
         Self {
             destructive: true,

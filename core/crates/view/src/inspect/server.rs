@@ -171,7 +171,7 @@ fn disk(it: &mut Inspection, row: &ServerRow, host: &Host) {
     }
 }
 
-/// Adds the general explanation of its current role and phase.
+/// Adds the general explanation of the server's current role and phase.
 fn reason(it: &mut Inspection, row: &ServerRow) {
     let (text, source) = match (row.role, row.phase) {
         (None, _) => (

@@ -11,13 +11,13 @@ use zablab_store::base::Text;
 /// A reference to the paper or to ZooKeeper's source code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Source {
-    /// A method such as `Leader.tryToCommit`, or `None` for a correction that no release has.
+    /// A Java method such as `Leader.tryToCommit`, or `None` for a fix of ZabLab's own that no ZooKeeper release has.
     pub code: Option<&'static str>,
     /// The part of the paper.
     pub paper: Option<Paper>,
 }
 
-/// A part of the paper.
+/// A part of the Zab paper (DSN 2011).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Paper {
     /// The choice of the prospective leader, which the paper leaves open.
@@ -52,7 +52,7 @@ impl Source {
         }
     }
 
-    /// A correction that no release has.
+    /// The source for a fix of ZabLab's own, which no ZooKeeper release has.
     const OURS: Self = Self {
         code: None,
         paper: None,
@@ -118,7 +118,7 @@ pub const fn of_decision(decision: &Decision) -> Source {
     Source::of_phase(code, paper)
 }
 
-/// The method for a decision that the paper does not cover.
+/// The ZooKeeper method that makes a decision which the Zab paper does not cover.
 const fn beside_the_paper(decision: &Decision) -> &'static str {
     match decision {
         Decision::FailedRequest { .. } => "PrepRequestProcessor.pRequest",

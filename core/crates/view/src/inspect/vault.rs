@@ -14,9 +14,10 @@ use zablab_sim::world::{Command, Host, RequestOutcome, World};
 use zablab_store::base::{Duration, Order, ServerId, Text};
 use zablab_store::model::{ErrorCode, Request, Zxid};
 
-/// The capacity in bytes that the offer to shrink the vault sets.
+/// The capacity, in bytes, that the vault gets when the user chooses to shrink it.
 const SMALL: u64 = 2 << 10;
-/// The intervals for log shipping and for the policy. They are short because a run is short.
+/// The intervals for log shipping and for the backup policy's full and incremental backups. They are short because a simulated
+/// run is short.
 const SHIP: Duration = Duration::from_s(1);
 const FULL: Duration = Duration::from_s(8);
 const INCREMENT: Duration = Duration::from_s(2);
@@ -313,7 +314,7 @@ fn confirmed(world: &World) -> impl Iterator<Item = (Zxid, &Request)> {
     })
 }
 
-/// A sentence about the confirmed writes that a restore takes back.
+/// A sentence about the confirmed writes that a restore discards.
 pub fn undone(declared: &Declared, world: &World) -> Text {
     let lost = confirmed(world).filter(|(zxid, _)| declared.lost.contains(zxid));
     match declared.lost.len() {
@@ -326,7 +327,7 @@ pub fn undone(declared: &Declared, world: &World) -> Text {
     }
 }
 
-/// A restore of all servers to the end of a backup, and to just before the newest deletion that it holds.
+/// Offers two ways to restore all servers: to the end of a backup, and to just before the newest deletion that the backup holds.
 fn restores(name: &str, servers: &[ServerId], look: &Look<'_>) -> Vec<Offer> {
     let world = look.world;
     let offer = |id, label, until| {

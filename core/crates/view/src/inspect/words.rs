@@ -62,7 +62,7 @@ pub(super) fn seconds(us: u64) -> String {
     format!("{}.{:03} s", ms / 1_000, ms % 1_000)
 }
 
-/// `S1, S2`, or none.
+/// Formats names like `S1, S2`, or returns the word for "none" if there are no names.
 pub(super) fn list(names: impl IntoIterator<Item = impl ToString>) -> Text {
     let all = Text::list(names);
     if all.is_empty() { none() } else { all }

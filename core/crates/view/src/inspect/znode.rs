@@ -1,4 +1,4 @@
-//! A znode in the tree of one server, and the requests that a reader can send without typing.
+//! Inspects a znode in the tree of one server, and offers ready-made requests that the user can send with a click.
 
 use std::sync::Arc;
 
@@ -21,7 +21,7 @@ pub(super) fn free_path(world: &World) -> String {
     format!("/key{}", u64::from(last.unwrap_or(0)) + 1)
 }
 
-/// What "write" sends: it creates the next of `/key1`, `/key2` and so on, with the value `v1`.
+/// The request that the "write" button sends. It creates the next of `/key1`, `/key2` and so on, with the value `v1`.
 pub fn next_write(world: &World) -> Request {
     let data = Some(Arc::from(&b"v1"[..]));
     Request::create(free_path(world), data, Acl::open(), CreateMode::Persistent)
