@@ -12,7 +12,7 @@ use zablab_sim::world::{Actor, Cause, End, Message, Outcome, Payload, Step};
 use zablab_store::base::{Instant, Order, ServerId};
 use zablab_store::model::{Epoch, Record, Request, Zxid};
 
-/// The facts from which a line is made.
+/// The facts from which the sentence that describes a move is made.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Facts {
     pub(super) steps: usize,
@@ -36,9 +36,9 @@ pub(super) struct Facts {
     pub(super) committed: Option<(Zxid, Zxid, usize)>,
     pub(super) elected: Option<ServerId>,
     pub(super) established: Option<Epoch>,
-    /// The leader according to the most recent server that knew one.
+    /// The leader, as known by the last server in this move that knew one.
     pub(super) leader: Option<ServerId>,
-    /// The learners that were not serving yet. `serving` are those of them that begin to serve.
+    /// The followers and observers in this move that were not serving clients yet. `serving` lists those that begin to serve.
     pub(super) learners: Vec<End>,
     pub(super) serving: Vec<End>,
     /// Clients that get a session.
@@ -49,8 +49,7 @@ pub(super) struct Facts {
     pub(super) timed_out: bool,
     /// The first and last record that is proposed, fsynced or applied.
     records: Option<(Zxid, Zxid)>,
-    /// Whether any of those records only opens or closes a session. `has_data` is true if any does
-    /// more.
+    /// Whether any of the `records` only opens or closes a session. `has_data` is true if any of them does something else.
     has_sessions: bool,
     has_data: bool,
 }
@@ -60,7 +59,7 @@ pub(super) struct Facts {
 pub(super) struct Writes {
     pub(super) first: Zxid,
     pub(super) last: Zxid,
-    /// All of them only open or close sessions.
+    /// Whether all of these writes only open or close sessions.
     pub(super) are_of_sessions: bool,
 }
 
@@ -160,7 +159,7 @@ impl Facts {
         }
     }
 
-    /// The writes that its messages, records and fsyncs are about.
+    /// The writes that the move's messages, records and fsyncs are about.
     pub(super) fn writes(&self) -> Option<Writes> {
         let (first, last) = widened(self.zxids, self.records)?;
         Some(Writes {

@@ -1,5 +1,5 @@
-//! Folding shortens the parts of a run that a lesson is not about. There a whole write, election or catch-up becomes one
-//! move, and repeated events are shown once.
+//! Folding shortens the parts of a run that a lesson is not about. In those parts, all moves of a write, an election or a
+//! synchronisation are merged into one move, and repeated events are shown once.
 //!
 //! Only consecutive moves are joined, so folding cannot put an effect before its cause.
 
@@ -10,23 +10,24 @@ use super::grouping::Draft;
 use super::subject::{Subject, Topic, decided};
 use zablab_store::model::Zxid;
 
-/// If there are more moves than this between two stops, they are folded further, because a reader would not watch them all.
+/// If there are more moves than this between two stops (such as chapters), more of them are merged, because a reader would not
+/// watch them all.
 pub(super) const WAY_MAX: usize = 18;
 /// This many consecutive moves that have all occurred before count as a repetition.
 const REPEATS_MIN: usize = 6;
 
-/// What is shown message by message. The rest is folded.
+/// Which parts of a run are shown message by message. Each other part is folded, which means merged into a single move.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Focus {
     /// The writes to show in detail, or `None` for all.
     pub writes: Option<Vec<Zxid>>,
-    /// The votes of elections.
+    /// Whether to show the individual votes of elections.
     pub elections: bool,
-    /// The messages between the election and serving: epochs, DIFF, TRUNC and SNAP.
+    /// Whether to show the messages between an election and serving clients: the epoch exchange, DIFF, TRUNC and SNAP.
     pub catch_ups: bool,
-    /// How a starting server loads its snapshot and replays its log.
+    /// Whether to show how a starting server loads its snapshot and replays its log.
     pub recoveries: bool,
-    /// The setup of a run: clients opening sessions, and servers with empty logs synchronizing.
+    /// Whether to show the setup of a run: clients opening sessions, and servers with empty logs synchronizing.
     pub preparations: bool,
     /// Read requests of clients. If false, only the answer is shown.
     pub reads: bool,
@@ -39,7 +40,7 @@ pub struct Focus {
 enum Treatment {
     Shown,
     Folded(Topic),
-    /// It gets no line, and its steps are added to the next move.
+    /// The move is not shown, and its steps are added to the next move.
     Skipped,
 }
 
@@ -55,7 +56,8 @@ impl Focus {
         is_strict: true,
     };
 
-    /// A narrower focus, or `None` if this stretch is already fully folded. Of several writes, the first is kept longest.
+    /// A focus that shows less detail, or `None` if the moves in `way` cannot be folded further. If several writes are shown in
+    /// detail, the first one is the last to be folded.
     fn narrowed(&self, way: &[Draft]) -> Option<Self> {
         let mut next = self.clone();
         let is_start =
@@ -119,7 +121,7 @@ impl Focus {
             }
             Topic::Session => self.preparations,
             Topic::Repetition => true,
-            // A request has no zxid yet, so it goes with the next move that has one.
+            // A request has no zxid yet, so it is treated like the next move that has one.
             Topic::Write => match (drafts.iter().find_map(|it| it.facts.writes()), &self.writes) {
                 (Some(writes), _) if is_of_sessions(writes) => self.preparations,
                 (Some(writes), Some(shown)) => shown.iter().any(|it| writes.contains(*it)),
@@ -153,7 +155,7 @@ pub(super) fn fold(mut way: Vec<Draft>, focus: &Focus) -> Vec<Draft> {
     }
 }
 
-/// Makes one move of each group. A group is a treatment and a number of moves.
+/// Merges each group into one move. A group is given as its treatment and its number of consecutive moves in `way`.
 fn joined(groups: Vec<(Treatment, usize)>, way: Vec<Draft>) -> Vec<Draft> {
     let (mut drafts, mut moves) = (way.into_iter(), Vec::<Draft>::new());
     let mut skipped: Option<Draft> = None;
@@ -203,7 +205,7 @@ fn grouped(way: &[Draft], focus: &Focus) -> Vec<(Treatment, usize)> {
             (_, treatment) => groups.push((treatment, 1)),
         }
     }
-    // The remainder of a folded write, such as a late ACK, gets no line.
+    // A folded group that has only the leftovers of a write, such as a late ACK, is not shown.
     let mut start = 0;
     for (treatment, count) in &mut groups {
         let is_news = |it: &Draft| {

@@ -14,7 +14,7 @@ use zablab_sim::world::{Actor, Cause, Command, Outcome, Step, World};
 use zablab_store::base::{ClientId, Duration, Instant, Order, StepId};
 use zablab_store::model::Zxid;
 
-/// Recoveries are shown in parts only if that exceeds the usual limit of moves between two stops by at most this many.
+/// A recovery is only split into several moves if the moves between two stops then exceed `WAY_MAX` by at most this many.
 const RECOVERY_ROOM: usize = 6;
 
 /// Builds the moves of a run, one step at a time.
@@ -22,16 +22,16 @@ const RECOVERY_ROOM: usize = 6;
 pub(super) struct Grouping<'a> {
     focus: &'a Focus,
     subjects: Subjects,
-    /// The last stop, and the time of the step before it.
+    /// The step count at the last stop, and the time of the step before that stop.
     stop: (u64, Option<Instant>),
     /// The time of the last step.
     now: Instant,
     drafts: Vec<Draft>,
-    /// No later step may join a move before this one, because a fault or a chapter lies between them.
+    /// The index of the earliest move that a new step may join. A fault or a chapter separates the earlier moves from new steps.
     floor: usize,
     /// The move of each actor's last step.
     last_move: BTreeMap<Actor, usize>,
-    /// Steps that get no move of their own. They wait for the first move that shows one of their
+    /// Steps that get no move of their own. They are queued here, and later added to the first move that shows one of their
     /// effects.
     waiting: BTreeMap<Actor, VecDeque<Waiting>>,
     /// The move of each step that has one.
@@ -50,12 +50,12 @@ pub(super) struct Draft {
     told: Vec<StepId>,
     kind: Kind,
     pub(super) subject: Subject,
-    /// The write that its messages are about. Moves are kept apart by write, because a line that
-    /// names several servers and writes must be true for every combination.
+    /// The write that the move's messages are about. Different writes get different moves, because a sentence that names several
+    /// servers and writes must be true for every combination.
     write: Option<Zxid>,
-    /// It is the first move after a fault or a chapter.
+    /// Whether this is the first move after a fault or a chapter.
     is_first: bool,
-    /// The stop at which it ends.
+    /// If the move ends at a stop, such as a chapter, the step count of that stop.
     stop: Option<u64>,
     pub(super) facts: Facts,
 }
@@ -69,18 +69,18 @@ impl Draft {
         self.stop = later.stop;
     }
 
-    /// Takes over the steps of a neighbouring move that gets no line.
+    /// Takes over the steps of a neighbouring move that is not shown.
     pub(super) fn take_steps(&mut self, other: Self) {
         self.steps.extend(other.steps);
         self.stop = self.stop.or(other.stop);
     }
 
-    /// Whether it is a fault, or the beginning of a step that ends in one.
+    /// Whether the move is a fault, or shows the beginning of a step that ends in a fault.
     pub(super) const fn is_fault(&self) -> bool {
         matches!(self.kind, Kind::Fault | Kind::BeforeFault)
     }
 
-    /// The topic under which it can be folded. Faults have none.
+    /// The topic under which the move can be merged with others. Faults have none.
     pub(super) fn topic(&self) -> Option<Topic> {
         self.subject.topic(&self.facts).filter(|_| !self.is_fault())
     }
@@ -101,8 +101,8 @@ impl Draft {
         })
     }
 
-    /// Returns one move per recovery part, to put before this one. This move's line then only
-    /// reports the end of the recovery.
+    /// Returns one move per part of a recovery, to put before this move. This move's sentence then only reports the end of the
+    /// recovery.
     fn split(&mut self, parts: Vec<Part>) -> Vec<Self> {
         if let (Subject::Recovered { zxid, .. }, false) = (&self.subject, parts.is_empty()) {
             self.subject = Subject::EndOfRecovery(*zxid);
@@ -117,7 +117,7 @@ impl Draft {
         parts.into_iter().map(part).collect()
     }
 
-    /// Whether `next` says the same about the same servers for another write.
+    /// Whether the move `next` describes the same event on the same servers as this move, only for another write.
     fn continues_with(&self, next: &Self) -> bool {
         let are_writes = self.write.is_some() && next.write.is_some();
         (are_writes || matches!(self.subject, Subject::CatchUp(..)))
@@ -131,8 +131,8 @@ impl Draft {
 #[derive(Clone, Copy, Debug)]
 struct Place {
     index: usize,
-    /// Whether the move's line describes this step. If so, a line about a message that it sent must
-    /// be in a later move.
+    /// Whether the move's sentence describes this step. If so, the arrival of a message that the step sent must be described in a
+    /// later move.
     is_told: bool,
 }
 
@@ -142,13 +142,13 @@ struct Waiting {
     origin: Option<Origin>,
 }
 
-/// The step of another actor that caused a step.
+/// The step of another server or client that caused a given step.
 #[derive(Clone, Copy, Debug)]
 enum Origin {
-    /// It sent the message that arrives, or closed this client's connection.
+    /// The causing step sent the message that arrives, or closed this client's connection.
     Sent(Actor, StepId),
-    /// It opened or closed a connection. The exact step is not recorded, so all its earlier steps
-    /// count as causes.
+    /// The other actor opened or closed a connection. The exact step is not recorded, so all earlier steps of that actor count as
+    /// causes.
     Signalled(Actor, StepId),
 }
 
@@ -170,7 +170,7 @@ impl<'a> Grouping<'a> {
         }
     }
 
-    /// Reads a step before the span, only for context. It is put in no move.
+    /// Reads a step from before the span that is being grouped. The step only provides context and is added to no move.
     pub(super) fn skip(&mut self, step: &Step, world: &World) {
         self.stop.1 = Some(step.at);
         if !classify::is_background(step) {
@@ -244,9 +244,9 @@ impl<'a> Grouping<'a> {
         }
     }
 
-    /// Marks a stop. All waiting steps go into the last move, and no later step may join an
-    /// existing move. If there has been no move since the last stop, a quiet one is added, so that
-    /// a move leads to every stop.
+    /// Marks a stop, such as a chapter. All queued steps go into the last move, and no later step may join an existing move. If
+    /// there has been no move since the last stop, a move in which nothing happens is added, so that every stop has a move
+    /// leading to it.
     pub(super) fn stop_at(&mut self, steps: u64) {
         let (last_stop, since) = self.stop;
         if steps <= last_stop {
@@ -441,8 +441,9 @@ impl<'a> Grouping<'a> {
     }
 }
 
-/// The position of a move is after the newest step that it or an earlier move shows. If several moves share that step, the
-/// last of them gets the position and the others count as parts before it.
+/// Computes the position of each move, which is right after the newest step that the move or an earlier one shows. If several
+/// moves end at the same step, only the last gets that position. The others get positions inside the step, numbered by
+/// `Position::part`.
 fn positions(drafts: &[Draft]) -> Vec<Position> {
     let mut newest = 0;
     let end = |draft: &Draft| {
@@ -468,7 +469,7 @@ fn positions(drafts: &[Draft]) -> Vec<Position> {
     drafts.iter().enumerate().map(position).collect()
 }
 
-/// The actor under which a step is ordered. A command to a client counts as a step of that client.
+/// The server or client that a step belongs to when steps are ordered. A command to a client counts as a step of that client.
 pub(crate) fn acts(step: &Step, world: &World) -> Actor {
     let Cause::Command(command) = &step.cause else {
         return step.actor;

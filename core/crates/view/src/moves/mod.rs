@@ -3,12 +3,13 @@
 //! A move is one cause with its similar effects: the arrivals of one broadcast, the answers to it, the fsyncs of the same
 //! records, one comparison of votes, or one fault. It has one line that says what happens and why.
 //!
-//! ```text
-//!   Step ──► subject     what it is about; similar steps have equal subjects
-//!        ──► grouping    which move it joins, without coming before its causes
-//!        ──► folding     moves outside the focus become one
-//!   Move ──► line        the sentence
-//! ```
+//! Moves are built by four modules, in this order:
+//!
+//! - `subject` decides what each step is about. Similar steps have equal subjects.
+//! - `grouping` adds each step to a move, but never to a move before the step's causes.
+//! - `folding` merges the moves that the [`Focus`] does not show in detail.
+//! - `line` writes the sentence for each move.
+//!
 //! Similar steps are grouped even if other steps happened between them, unless one of those caused
 //! the later step. So the moves are a reordering of the run in which each server and client keeps
 //! the order of its own steps, and no message arrives before it is sent. A step that only sends
@@ -16,9 +17,9 @@
 //! background steps ([`is_background`](zablab_sim::history::classify::is_background)) are in no
 //! move.
 //!
-//! One step can make several moves: a timeout runs down before the server gives up, a message
-//! arrives before the power fails, and a start loads a snapshot and replays records. So a place in
-//! a run is a [`Position`], which is a number of steps and a part of the next one.
+//! One step can be split into several moves. For example, a timeout runs down before the server gives up, a message arrives
+//! before the power fails, and a starting server loads a snapshot before it replays records. A [`Position`] in a run therefore
+//! has two numbers: the completed steps, and the parts already shown of the next step.
 
 mod facts;
 mod folding;
@@ -40,22 +41,21 @@ use grouping::Grouping;
 use zablab_sim::history::{Beat, Timeline};
 use zablab_store::base::{Instant, StepId, Text};
 
-/// The number of steps before a span that are read too, because a line may cite a decision made in
-/// them.
+/// How many steps before a span are also read, because a move's sentence may refer to a decision made in those steps.
 const LEAD_IN: u64 = 512;
 
-/// One cause with its similar effects.
+/// A group of similar steps that is shown at once and described by one sentence, such as all arrivals of one broadcast.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Move {
-    /// The time of the first event that the line describes.
+    /// The time of the first event that the move's sentence describes.
     pub at: Instant,
     /// The position in the run after this move. Positions increase from move to move.
     pub position: Position,
-    /// Its steps, in the order of the run.
+    /// The move's steps, in the order of the run.
     pub steps: Vec<StepId>,
-    /// The steps that the line describes. The others only lead up to them.
+    /// The steps that the move's sentence describes. The other steps only lead up to these.
     pub told: Vec<StepId>,
-    /// How it relates to those steps.
+    /// How the move relates to the steps in `told`.
     pub kind: Kind,
     /// What happens and why, in at most 25 words. Only sentences about backups may be longer.
     pub line: Text,
@@ -64,18 +64,17 @@ pub struct Move {
 /// How a move relates to the steps that it describes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// It shows the steps completely.
+    /// The move shows its steps completely.
     Plain,
-    /// It is a fault, or another event that may affect all servers. All earlier steps are in this
-    /// move or in earlier ones.
+    /// The move is a fault, or another event that may affect all servers. All earlier steps are in this move or in earlier ones.
     Fault,
-    /// It shows their timeouts running down. The steps themselves are in the next move.
+    /// The move shows timeouts running down. The steps in which they expire are in the next move.
     Silence,
-    /// It shows the message or fsync with which a step begins. The step itself is the fault of the next move.
+    /// The move shows the message or fsync that begins a step in which a server fails. The failure itself is the next move.
     BeforeFault,
-    /// It shows a part of a recovery. The step of that start is in the first move after the parts.
+    /// The move shows one part of a recovery. The step in which the server starts belongs to the move after the last part.
     Recovery(RecoveryPart),
-    /// It replaces several moves that are outside the focus.
+    /// The move summarizes several moves that the [`Focus`] does not show in detail.
     Folded,
 }
 
@@ -89,7 +88,7 @@ impl Kind {
 /// A place in a run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Position {
-    /// Steps that have happened.
+    /// The number of completed steps.
     pub steps: u64,
     /// The number of moves already shown that belong to the next step.
     pub part: u32,

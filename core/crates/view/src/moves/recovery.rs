@@ -15,7 +15,7 @@ use zablab_store::model::{Record, Zxid};
 use zablab_store::storage::{Finding, Found, ReadFiles, StopWhy, scan, snapshot};
 use zablab_store::tree::{DataTree, Database};
 
-/// The newest records are replayed one by one, because they are the ones that have a row in the picture.
+/// This many of the newest records are replayed in one move each, because they have their own rows in the picture.
 const SINGLY: usize = 3;
 /// A recovery with more znodes or records than this is not split, to avoid repeating a large
 /// recovery just to draw it.
@@ -24,13 +24,13 @@ const SIZE_MAX: u64 = 10_000;
 /// What a server does in one move of its recovery.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RecoveryPart {
-    /// It skips a snapshot that cannot be used.
+    /// The server skips a snapshot that cannot be used.
     SkipsSnapshot,
-    /// It reads a snapshot into its tree.
+    /// The server reads a snapshot into its tree.
     LoadsSnapshot,
-    /// It applies the records from the first to the last.
+    /// The server applies the log records from the first zxid to the second, inclusive.
     Replays(Zxid, Zxid),
-    /// It ignores the rest of its log, which follows this zxid.
+    /// The server ignores the rest of its log after this zxid.
     DropsTail(Zxid),
 }
 
@@ -40,7 +40,7 @@ pub(crate) struct Part {
     pub(crate) what: RecoveryPart,
     pub(crate) line: Text,
     pub(crate) tree: DataTree,
-    /// The last record that it replays.
+    /// The last record that is replayed in this part.
     pub(crate) last: Option<Arc<Record>>,
 }
 

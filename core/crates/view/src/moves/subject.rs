@@ -1,4 +1,4 @@
-//! Classifies each step by its subject. Steps with equal subjects can share a move and its line.
+//! Classifies each step by its subject. Steps with equal subjects can share one move, and so be described by one sentence.
 
 use std::collections::BTreeMap;
 
@@ -33,7 +33,7 @@ pub(super) enum Subject {
     /// The leader's own fsync completes a quorum.
     OwnAck(ServerId),
     LateAck(ServerId),
-    /// An ACK reaches a leader that fails before it has acted on it.
+    /// An ACK reaches a leader that fails before it can act on the ACK.
     LastAck(ServerId),
     Commit(ServerId),
     Inform(ServerId),
@@ -49,7 +49,7 @@ pub(super) enum Subject {
         replayed: u64,
         zxid: Zxid,
     },
-    /// One part of a recovery, with its line. `EndOfRecovery` is the rest of that step.
+    /// One part of a recovery, with the sentence that describes it. `EndOfRecovery` is the move that follows the last part.
     PartOfRecovery(Text),
     EndOfRecovery(Zxid),
     /// The leader ends the session of this client.
@@ -69,7 +69,7 @@ pub(super) enum Subject {
     LeaderInfo(ServerId, Epoch),
     AckEpoch(ServerId),
     EmptyDiff(ServerId),
-    /// The DIFF, TRUNC or SNAP for this learner, with the writes that follow it. The sentence is the leader's plan.
+    /// The DIFF, TRUNC or SNAP for this learner, with the writes that follow it. The caption says why the leader chose that mode.
     CatchUp(ServerId, Caption),
     /// Proposals that follow an empty DIFF, because they are not committed yet.
     History(ServerId),
@@ -83,13 +83,13 @@ pub(super) enum Subject {
     SyncDone(ServerId),
     /// In a protocol without a leader, this server sends writes to the others.
     Spread(ServerId),
-    /// Anything else. It is a move of its own, with this sentence.
+    /// Any other event. It gets a move of its own, with this caption.
     Alone(Caption),
     /// The same event happens to these servers at the same instant.
     Together(Alike, Vec<ServerId>),
-    /// Timeouts run down: those of servers, or that of this client's session.
+    /// A timeout runs down: the session timeout of the given client, or the timeouts of servers if there is no client.
     Silence(Option<ClientId>),
-    /// Nothing worth a line happens for this long.
+    /// Nothing worth describing happens for this long.
     Quiet(Duration),
     /// Several moves of one topic.
     Folded(Topic),
@@ -107,25 +107,25 @@ pub(super) enum Topic {
 
 /// The role that a step plays in the moves.
 pub(super) enum Reading {
-    /// It gets no move of its own, because it only sends, connects or repeats something.
+    /// The step gets no move of its own, because it only sends, connects or repeats something.
     LeadsUp,
     Shows(Subject),
-    /// It may affect all servers, like a fault, so no move may collect steps from both sides of it.
+    /// The step may affect all servers, as a fault does. No move may contain steps from both before and after it.
     Interrupts(Subject),
 }
 
-/// Reads steps in order, and remembers what a later line needs.
+/// Classifies steps in order, and remembers the facts that are needed to describe later steps.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Subjects {
     /// The latest vote of each server.
     votes: BTreeMap<ServerId, Vote>,
     /// Why each learner gets the DIFF, TRUNC or SNAP that is on its way.
     plans: BTreeMap<ServerId, Caption>,
-    /// Whether each server's latest snapshot is written while writes continue. Other snapshots are
-    /// part of a start or a synchronisation, and their completion gets no line.
+    /// Whether each server's latest snapshot is written while writes continue. Other snapshots are part of a start or a
+    /// synchronisation, and their completion is not described.
     walks: BTreeMap<ServerId, bool>,
-    /// The candidate and count of each server's last `TooFewVotes` in this round, so that a repeat
-    /// gets no line.
+    /// The candidate and vote count of each server's last `TooFewVotes` in this round, so that a repetition is not described
+    /// again.
     too_few: BTreeMap<ServerId, (ServerId, usize)>,
 }
 
@@ -155,7 +155,7 @@ impl Subject {
         }
     }
 
-    /// Its topic, or `None` if it is never folded, like faults and reads.
+    /// The topic under which moves with this subject can be merged, or `None` if they never are, like faults and reads.
     pub(super) fn topic(&self, facts: &Facts) -> Option<Topic> {
         Some(match self {
             Self::Request(_) | Self::Answer(_) if facts.has_reads => return None,
@@ -217,7 +217,7 @@ impl Subject {
         })
     }
 
-    /// True when its line names the writes that the messages are about.
+    /// Whether the sentence for this subject names the writes that the messages are about.
     pub(super) const fn is_of_writes(&self) -> bool {
         matches!(
             self,
@@ -450,7 +450,7 @@ impl Subjects {
                 Decision::TooFewVotes { leader, votes, .. } => {
                     self.too_few.insert(server, (*leader, *votes));
                 }
-                // The decision does not say whose vote won; what the server sends next does.
+                // `JoinedRound` does not say which vote the server now holds, so take the vote that it sends in this step.
                 Decision::JoinedRound { .. } => self
                     .votes
                     .extend(vote_sent(step).map(|vote| (server, vote))),
@@ -587,7 +587,8 @@ fn interrupts(step: &Step) -> bool {
     let dies = |it: &Outcome| matches!(it, Outcome::Died { .. } | Outcome::Effect(Effect::Halt(_)));
     match &step.cause {
         _ if step.outcomes.iter().any(dies) => true,
-        // A fault that is only scheduled is described when it strikes, so as not to give it away.
+        // A command that only schedules a fault does not count. The fault is described when it happens, so that the reader does
+        // not learn of it early.
         Cause::Command(command) => !matches!(
             **command,
             Command::Client { .. }
@@ -602,8 +603,8 @@ fn interrupts(step: &Step) -> bool {
     }
 }
 
-/// The subject for a server that starts with an empty disk, or for a voter that begins an election
-/// and does nothing else worth a line.
+/// The subject for a server that starts with an empty disk, or for a voter that begins an election and does nothing else worth
+/// describing.
 fn looking(step: &Step, world: &World) -> Option<Subject> {
     let votes = |it: &Decision| matches!(it, Decision::StartedRound { vote, .. } if world.config().ensemble.is_voter(vote.leader));
     let votes = decisions(step).any(votes);
@@ -618,9 +619,9 @@ fn looking(step: &Step, world: &World) -> Option<Subject> {
     }
 }
 
-/// Finds a decision that changes the course of the run. It gets the line, whatever message or timer
-/// caused it. A leader that drops its learners and steps down in one step gets the line about
-/// stepping down.
+/// Finds the caption of a decision that changes the course of the run, such as leaving a leader. The move then describes that
+/// decision instead of the message or timer that caused it. If a leader drops its learners and steps down in one step, stepping
+/// down is chosen.
 fn turn(said: &[Caption]) -> Option<&Caption> {
     let is_drop = |it: &&Caption| matches!(decided(it), Some(Decision::DroppedLearner { .. }));
     said.iter().filter(|it| is_turn(it)).min_by_key(is_drop)
@@ -642,8 +643,8 @@ const fn is_turn(caption: &Caption) -> bool {
     )
 }
 
-/// Whether a caption is worth a line. Connections and repetitions are not, nor are events that are
-/// described when their message arrives.
+/// Whether a caption is worth a move of its own. Connections and repetitions are not, nor are events that are described when
+/// their message arrives.
 const fn is_news(caption: &Caption) -> bool {
     match caption {
         Caption::Decided(_, decision) | Caption::DecidedByHalf(_, decision) => !matches!(

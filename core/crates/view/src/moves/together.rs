@@ -12,17 +12,17 @@ use zablab_sim::world::{Command, CrashKind, DiskFault, VaultEvent};
 use zablab_store::base::ServerId;
 use zablab_store::model::{Epoch, Zxid};
 
-/// The events that one line can describe for several servers.
+/// The events that one sentence can describe for several servers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Alike {
-    /// They die, and their disks lose nothing.
+    /// The servers crash, and their disks lose nothing.
     Die(CrashKind),
     AreWiped,
     GetBackup(String),
     GetEpoch(Epoch),
     Restart,
     BeginSnapshot(Zxid),
-    /// They finish a snapshot that is not fuzzy, because no write happened meanwhile.
+    /// The servers finish a snapshot that is not fuzzy, because no write happened while it was taken.
     EndSnapshot(Zxid),
 }
 
@@ -69,8 +69,8 @@ fn alike(subject: &Subject) -> Option<(Alike, Vec<ServerId>)> {
     Some((what, vec![*server]))
 }
 
-/// If there are too many moves between two stops, merges the moves of each uninterrupted backup
-/// into one, with the line of the last.
+/// If there are too many moves between two stops, merges the moves of each uninterrupted backup into one move, which uses the
+/// sentence of the last.
 pub(super) fn with_short_backups(way: Vec<Draft>) -> Vec<Draft> {
     if way.len() <= WAY_MAX {
         return way;

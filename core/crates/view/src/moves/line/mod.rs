@@ -1,4 +1,4 @@
-//! The line of a move: what happens and why.
+//! Writes the line of a move, which is the sentence that says what happens and why.
 
 mod storage;
 
@@ -13,7 +13,7 @@ use zablab_sim::world::{End, World};
 use zablab_store::base::Duration;
 use zablab_store::model::{Request, Zxid};
 
-/// The maximum number of servers that are named. More are only counted.
+/// The maximum number of servers that a sentence lists by name. If there are more, it gives their number instead.
 const NAMED_MAX: usize = 3;
 
 /// Servers or clients as the subject of a sentence.
@@ -53,7 +53,7 @@ impl Names {
     }
 }
 
-/// The line of a move with that subject.
+/// The sentence that describes a move with this subject.
 pub(super) fn of(subject: &Subject, facts: &Facts, world: &World) -> Text {
     let line = Line {
         facts,
@@ -75,7 +75,8 @@ pub(super) fn of(subject: &Subject, facts: &Facts, world: &World) -> Text {
     let text = text.or_else(|| line.of_waiting(subject));
     let text = text.or_else(|| line.of_folded(subject));
     let text = text.unwrap_or_else(|| line.of_one_event(subject));
-    // A count of servers ends in a Chinese word, so the space after it is removed.
+    // The Chinese sentences put a space after a name such as `S1`. Remove that space where the subject is a count of servers,
+    // which ends in a Chinese character.
     Text::new(text.en, text.zh.replace("台服务器 ", "台服务器"))
 }
 

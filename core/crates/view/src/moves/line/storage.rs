@@ -1,6 +1,6 @@
-//! The lines of recoveries, backups and restores, and of what happens to several machines at once.
+//! The sentences for moves about recoveries, backups and restores, and about events on several machines at once.
 //!
-//! A backup is always written as `backup NAME`, which a story replaces with its own name for it.
+//! A backup must always be written as `backup NAME`, because the stage searches for that form to insert the lesson's name for it.
 
 use super::{Line, NAMED_MAX, Names};
 use crate::Text;
@@ -78,8 +78,8 @@ impl Line<'_> {
         }
     }
 
-    /// The line for a hot backup. The step also writes a snapshot to the server's disk, but the
-    /// line leads with the backup.
+    /// The sentence for a hot backup. The step also writes a snapshot to the server's disk, but the sentence names the backup
+    /// first.
     pub(super) fn of_stream(&self) -> Option<Text> {
         match &self.facts.first.as_ref()?.cause {
             Cause::Command(command)
