@@ -1,4 +1,5 @@
-//! The differences between the trees of two servers, as their clients would see them.
+//! The differences between the trees of two servers, as their clients would see them. In this example, the trees of S1 and S3 at
+//! the left give the three rows at the right:
 //!
 //! ```text
 //!   S1  /a "1"   /b "2"            /a  differs   data "1" | "3", dataVersion 0 | 1
@@ -27,12 +28,12 @@ pub const ROWS: usize = 500;
 pub struct TreeDifference {
     /// The two servers, each with the last transaction that it has applied.
     pub sides: [Side; 2],
-    /// The one that is behind, and by how many committed transactions.
+    /// The server that is behind, if any, and by how many committed transactions.
     pub behind: Option<Behind>,
-    /// The server that is behind has applied transactions that the other's history lacks: an
-    /// uncommitted tail that it replayed from its own log.
+    /// Whether the server that is behind has applied transactions that the other's history lacks. These are uncommitted records
+    /// that it replayed from its own log.
     pub forked: bool,
-    /// Paths in which they differ, ascending.
+    /// The paths at which the trees differ, in ascending order.
     pub rows: Vec<DifferenceRow>,
     /// The number of rows that were left out.
     pub more: u64,
@@ -42,16 +43,16 @@ pub struct TreeDifference {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Side {
     pub server: ServerId,
-    /// The last transaction that it has applied.
+    /// The last transaction that the server has applied.
     pub last: Zx,
 }
 
 /// How far one server is behind the other.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Behind {
-    /// Index of the one that is behind.
+    /// The index, in `TreeDifference::sides`, of the server that is behind.
     pub side: usize,
-    /// The number of committed transactions.
+    /// The number of committed transactions by which the server is behind.
     pub by: u64,
 }
 
@@ -67,9 +68,9 @@ pub struct DifferenceRow {
 pub enum Differs {
     /// Only one side has the node.
     Only {
-        /// Index of that side.
+        /// The index, in `TreeDifference::sides`, of the server that has the znode.
         side: usize,
-        /// The beginning of its data there.
+        /// The beginning of the znode's data on that server.
         data: Option<DataView>,
     },
     /// Both sides have the znode, but these values differ.
@@ -81,7 +82,7 @@ pub enum Differs {
 pub struct ValuePair {
     /// `data`, `acl`, or the name of a statistic in `zkCli`.
     pub name: &'static str,
-    /// The values; `None` is null data.
+    /// The value on each of the two servers. `None` stands for null data.
     pub values: [Option<String>; 2],
 }
 
@@ -126,7 +127,7 @@ impl TreeDifference {
         (rows, differing.count() as u64)
     }
 
-    /// The trees are the same.
+    /// Whether the two trees are equal.
     pub fn is_equal(&self) -> bool {
         self.rows.is_empty()
     }

@@ -1,9 +1,8 @@
 //! An imported data directory: its files, and how a server of a given release recovers from them.
 //!
-//! ```text
-//!   Image     ──► DiskView      names, sizes, where the data ends
-//!   Recovery  ──► VerdictView   starts or not, at which zxid, and the report line by line
-//! ```
+//! [`DiskView`] lists the names and sizes of the files. [`VerdictView`] says whether a server starts from them and at which zxid,
+//! and contains the recovery report.
+//!
 //! The verdict is the same as that of `zablab recover`. It ignores the epoch files, because a
 //! standalone server does not read them. Whether a member of an ensemble would accept them is
 //! reported separately.
@@ -18,11 +17,11 @@ use zablab_store::tree::Database;
 /// An imported disk.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DiskView {
-    /// Its name in scripts.
+    /// The name by which scripts refer to the disk.
     pub name: String,
-    /// The number of the server it was taken from.
+    /// The id of the server that the disk was taken from.
     pub myid: Option<u8>,
-    /// Its files, by name.
+    /// The files on the disk, by name.
     pub files: Vec<FileView>,
     /// The result of recovery, or `None` while that is still running.
     pub verdict: Option<VerdictView>,
@@ -32,9 +31,9 @@ pub struct DiskView {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FileView {
     pub name: String,
-    /// In bytes.
+    /// The length of the file in bytes.
     pub len: u64,
-    /// Its length without the zeros at its end.
+    /// The length of the file without the zeros at its end.
     pub data_end: u64,
 }
 
@@ -43,11 +42,11 @@ pub struct FileView {
 pub struct VerdictView {
     /// Whether a server starts from these files.
     pub starts: bool,
-    /// In one sentence: where it starts, or why it does not.
+    /// A sentence that says from which state the server starts, or why it does not start.
     pub text: Text,
-    /// The last transaction, as `0x93`.
+    /// The zxid of the last recovered transaction, formatted like `0x93`.
     pub zxid: Option<String>,
-    /// The snapshot it starts from.
+    /// The name of the snapshot that recovery loads.
     pub snapshot: Option<String>,
     /// The number of transactions replayed after the snapshot.
     pub replayed: u64,
@@ -55,9 +54,9 @@ pub struct VerdictView {
     pub mismatches: usize,
     /// `acceptedEpoch` and `currentEpoch`, where there are such files.
     pub epochs: [Option<String>; 2],
-    /// Why a member of an ensemble does not start with these epochs.
+    /// Why a member of an ensemble would refuse to start with these epoch files, if it would.
     pub epochs_refused: Option<Text>,
-    /// What to do when it does not start.
+    /// Advice for the operator if the server does not start.
     pub next: Option<Text>,
     /// The findings of the recovery, in order.
     pub report: Vec<ReportLine>,
@@ -67,7 +66,7 @@ pub struct VerdictView {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReportLine {
     pub text: Text,
-    /// Whether it is anything other than a normal step of recovery.
+    /// Whether the line reports anything other than a normal step of recovery.
     pub unusual: bool,
 }
 

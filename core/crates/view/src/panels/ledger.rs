@@ -38,7 +38,7 @@ pub struct LedgerView {
     pub kept: u64,
     /// The number of confirmed writes that are lost.
     pub lost: u64,
-    /// The number of lost writes that a restore declared and discarded on purpose.
+    /// The number of lost writes that a restore discarded on purpose, after announcing that it would.
     pub given_up: u64,
     /// The number of writes whose outcome is unknown.
     pub unknown: u64,
@@ -47,26 +47,26 @@ pub struct LedgerView {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct LedgerRow {
     pub client: ClientId,
-    /// Index in the client's history.
+    /// The index of the request in the client's history.
     pub entry: u32,
     pub name: String,
     /// A short description, like `create /orders/2`.
     pub request: String,
-    /// Its zxid, when it has one.
+    /// The write's zxid, if it has one.
     pub zxid: Option<Zx>,
     /// The server that confirmed the write, or `None` if the connection broke first.
     pub told: Option<ServerId>,
-    /// When the client was told, or lost its connection.
+    /// The time at which the client got the reply or lost its connection, in microseconds.
     pub at_us: u64,
-    /// What became of it.
+    /// What became of the write.
     pub fate: Fate,
-    /// Its state on each server, in id order.
+    /// The write's state on each server, in id order.
     pub slots: Vec<Slot>,
-    /// The number of voters that hold it durably.
+    /// The number of voters that hold the write durably.
     pub durable: u8,
     /// The number of voters in the ensemble.
     pub voters: u8,
-    /// Servers that have it in their tree.
+    /// The servers that have the write in their tree.
     pub applied: Vec<ServerId>,
     /// Whether the znode has since been deleted on all servers that applied the write.
     pub deleted: bool,

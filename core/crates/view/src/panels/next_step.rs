@@ -1,8 +1,8 @@
-//! What an operator does next when a server does not start from its files.
+//! Advice for an operator whose server does not start from its files.
 //!
-//! ```text
-//!   Refusal, EpochRefusal ──► one sentence: the repair that loses least, and when it applies
-//! ```
+//! For each reason to refuse the data or the epoch files, one sentence names the repair that loses the least data, and says when
+//! that repair applies.
+//!
 //! The reason for the refusal is described by `findings`.
 
 use zablab_store::base::Text;

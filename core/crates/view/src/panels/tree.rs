@@ -3,10 +3,9 @@
 //! The view is a flat list of the expanded rows in tree order, ready to render. It is expensive for
 //! a large tree, so it is not part of the frame and is computed only while its panel is open.
 //!
-//! ```text
-//!   World at a moment, the step that led there ──► TreeView    rows, and what the step removed
-//!                                              ──► ZnodeView   one node in full
-//! ```
+//! A [`TreeView`] is built from the world at one moment and from the step that led there, so that it can mark what the step
+//! changed or removed.
+//!
 //! At most [`ROWS`] rows are built, and the rest are counted. A server that is down has no tree. To
 //! compare two servers, see [`super::difference`].
 //!
@@ -30,7 +29,7 @@ const MANY: usize = 100;
 /// The tree of a server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TreeView {
-    /// The last transaction that it applied.
+    /// The last transaction that the server has applied.
     pub last: Zx,
     /// Whether the server is serving clients from this tree.
     pub serves: bool,
@@ -48,20 +47,20 @@ pub struct TreeView {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TreeRow {
     pub path: String,
-    /// Its name; that of the root is `/`.
+    /// The last segment of the path, or `/` for the root.
     pub name: String,
-    /// Its depth in the tree. The root is at 1.
+    /// The znode's depth in the tree. The root is at 1.
     pub level: u32,
     /// The number of children.
     pub children: u64,
-    /// Whether the rows of its children follow.
+    /// Whether the znode is expanded, so that the rows of its children follow.
     pub open: bool,
     pub kind: NodeKind,
-    /// The beginning of its data. `None` is null, which is not the same as empty.
+    /// The beginning of the znode's data. `None` is null, which is not the same as empty.
     pub data: Option<DataView>,
     /// ZooKeeper's `dataVersion`.
     pub version: i32,
-    /// How the current step changed it on this server.
+    /// How the current step changed the znode on this server.
     pub touched: Option<Touch>,
 }
 
@@ -70,7 +69,7 @@ pub struct TreeRow {
 pub enum Touch {
     Created,
     Data,
-    /// Its access control list changed.
+    /// The znode's access control list changed.
     Acl,
     /// A child was created or deleted.
     Children,

@@ -1,13 +1,10 @@
 //! The data of the vault panel: the backups with their ranges and verification results, the backup
 //! policy, and the cost of the last disaster.
 //!
-//! ```text
-//!   name   kind          from ▐████████▌ to    fuzzy ░░    parent ◄──    progress, verdict
-//!   b1     full                ▐███░░▌                                   ✓ restorable e1·4 … e1·9
-//!   b2     incremental               ▐███▌                 b1            62 %
-//!   gap                                   ╌╌╌╌╌╌ 14 writes no backup holds
-//! ```
-//! It is plain data for the moment that is shown, computed when the panel asks for it.
+//! The panel draws each backup as a bar over the zxids that it covers, and marks the part in which its snapshot is fuzzy. It also
+//! shows each backup's parent, its progress and its verification result, and the committed writes that no backup covers.
+//!
+//! The view is plain data for the moment that is shown, computed when the panel asks for it.
 
 use std::sync::Arc;
 
@@ -24,7 +21,7 @@ use zablab_store::storage::backup::{CopyOrder, Manifest, State, Tail, Warning, W
 pub struct VaultView {
     /// The moment that is shown, in microseconds since the start of the run.
     pub now_us: u64,
-    /// Oldest first.
+    /// The backups, oldest first.
     pub backups: Vec<VaultBackup>,
     /// The backup policy.
     pub policy: Option<PolicyView>,
@@ -38,54 +35,53 @@ pub struct VaultView {
     pub cut: bool,
     /// A restore of the whole ensemble that is in progress.
     pub restoring: Option<RestoringView>,
-    /// What the last disaster cost.
+    /// The data loss and the downtime that the last disaster caused.
     pub toll: Option<DisasterCostView>,
     /// How servers recovered, automatically or with an operator's help, oldest first.
     pub recoveries: Vec<RecoveryView>,
     /// The committed writes that no backup covers.
     pub gap: Option<GapView>,
-    /// The number of confirmed writes in the gap that are already lost.
+    /// The number of confirmed writes that no backup covers and that are already lost.
     pub lost_in_gap: usize,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct VaultBackup {
-    /// Its name; `Target::Backup` of it can be inspected.
+    /// The backup's name, which also identifies it in `Target::Backup`.
     pub name: String,
     pub server: ServerId,
     pub kind: BackupKind,
-    /// How it was taken, in words.
+    /// How the backup was taken, in words.
     pub way: Text,
     /// For an incremental backup, the backup that it continues.
     pub parent: Option<String>,
-    /// When it was started, in microseconds since the start of the run.
+    /// When the backup was started, in microseconds since the start of the run.
     pub begun_us: u64,
-    /// When it was completed, or else when it last made progress.
+    /// When the backup was completed, or else when it last made progress.
     pub taken_us: u64,
-    /// The first transaction in its own files, or `None` if it covers the history from the
-    /// beginning.
+    /// The first transaction in the backup's own files, or `None` if the backup covers the history from the beginning.
     pub from: Option<Zx>,
-    /// The last transaction in it.
+    /// The last transaction in the backup.
     pub to: Zx,
-    /// The zxid of its snapshot, and the end of the snapshot's fuzzy range.
+    /// The zxid of the backup's snapshot and, if the snapshot is fuzzy, the last transaction that it may contain.
     pub snapshot: Option<(Zx, Option<Zx>)>,
-    /// Its size in bytes, without its parents.
+    /// The backup's size in bytes, without its parents.
     pub bytes: u64,
-    /// Its size in bytes, including all its parents.
+    /// The backup's size in bytes, including all its parents.
     pub chain_bytes: u64,
-    /// Its files with their lengths.
+    /// The backup's files with their lengths.
     pub files: Vec<(String, u64)>,
     pub state: VaultState,
-    /// Its last transactions may be uncommitted, so the ensemble may still discard them.
+    /// Whether the backup's last transactions may be uncommitted, so that the ensemble may still discard them.
     pub tail_may_go: bool,
-    /// What the last verification said.
+    /// The result of the last verification, if there was one.
     pub verdict: Option<VerdictView>,
 }
 
 /// The progress of a backup.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum VaultState {
-    /// It is being copied.
+    /// The backup is being copied.
     Taking {
         /// The number of bytes copied so far.
         done: u64,
@@ -93,10 +89,10 @@ pub enum VaultState {
         all: u64,
         /// The file that is being copied.
         file: String,
-        /// The estimated time until it is complete, in microseconds.
+        /// The estimated time until the backup is complete, in microseconds.
         eta_us: u64,
     },
-    /// It stopped halfway; it can be resumed.
+    /// Copying stopped before the end, and can be resumed.
     Stopped {
         /// The number of bytes copied.
         done: u64,
@@ -105,16 +101,16 @@ pub enum VaultState {
         why: Text,
     },
     Whole,
-    /// It can never be completed, for this reason.
+    /// The backup can never be completed, for the given reason.
     Broken(Text),
 }
 
 /// The result of verifying a backup.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct VerdictView {
-    /// The first and last zxid to which it can be restored, or `None` if it cannot be restored.
+    /// The first and last zxid to which the backup can be restored, or `None` if it cannot be restored.
     pub range: Option<(Zx, Zx)>,
-    /// The result as a sentence: the range, or why there is none.
+    /// A sentence that gives the restorable range, or says why the backup cannot be restored.
     pub words: Text,
     /// Problems that do not prevent a restore.
     pub warnings: Vec<Text>,
@@ -127,7 +123,7 @@ pub struct PolicyView {
     pub words: Text,
     /// When the next backup is due, in microseconds from now.
     pub next_us: Option<u64>,
-    /// Expired backups that are kept because a child needs them, as pairs of parent and child.
+    /// Expired backups that are kept because an incremental backup still depends on them, as pairs of parent and child.
     pub held: Vec<(String, String)>,
 }
 
@@ -151,16 +147,16 @@ pub struct RestoringView {
     pub servers: Vec<ServerId>,
     /// The servers whose restored files are ready.
     pub staged: Vec<ServerId>,
-    /// The confirmed writes that the restore declared it will discard.
+    /// The confirmed writes that the restore has announced it will discard.
     pub lost: Vec<Zx>,
 }
 
-/// What a disaster cost.
+/// The data loss and the downtime that a disaster caused.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DisasterCostView {
     /// Confirmed writes that are gone.
     pub lost: Vec<Zx>,
-    /// The number of lost writes that no restore declared.
+    /// The number of lost writes that no restore had announced it would discard.
     pub undeclared: u64,
     /// The recovery point: the time from the last kept write to the last lost one, in microseconds.
     pub rpo_us: Option<u64>,
@@ -176,22 +172,22 @@ pub struct DisasterCostView {
 pub struct RecoveryView {
     pub server: ServerId,
     pub means: Means,
-    /// How the leader synchronized it afterwards, if an operator had restored its files.
+    /// If an operator restored the server's files, how the leader synchronized the server afterwards.
     pub then: Option<Means>,
-    /// When it served again, in microseconds of the run.
+    /// When the server served clients again, in microseconds since the start of the run.
     pub at_us: u64,
-    /// The time from its start until it served again, in microseconds.
+    /// The time from the server's start until it served clients again, in microseconds.
     pub took_us: u64,
-    /// Bytes that were sent to it, or put on its disk.
+    /// The number of bytes that were sent to the server or put on its disk.
     pub bytes: u64,
 }
 
 /// The way in which a server got its data back.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Means {
-    /// The leader sent the transactions that it lacked.
+    /// The leader sent the transactions that the server lacked.
     Diff,
-    /// The leader made it truncate transactions that the leader does not have.
+    /// The leader made the server truncate transactions that the leader does not have.
     Trunc,
     /// The leader sent the whole tree.
     Snap,
@@ -391,7 +387,7 @@ fn cost(toll: &DisasterCost) -> Text {
         (_, Some(rpo)) => text!(
             "RPO: {lost} lost, the last {last}.", "RPO：丢失 {lost}，即最后 {last} 的数据。"; lost = writes(count), last = length(rpo)
         ),
-        // Zxids were reused, so "the last" writes would be meaningless.
+        // Writes were lost, but no time span can be given for them because zxids were reused.
         (_, None) if toll.left > 0 => {
             text!("RPO: {lost} lost.", "RPO：丢失 {lost}。"; lost = writes(count))
         }
