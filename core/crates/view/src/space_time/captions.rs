@@ -1,4 +1,4 @@
-//! The text and the symbol of a column.
+//! The text and the symbol of an event in the space-time diagram, where each event has a column.
 
 use super::super::caption::{self, Caption};
 use super::Mark;
@@ -30,7 +30,7 @@ pub(super) fn label(step: &Step, world: &World, mark: Mark) -> Option<Text> {
             });
             died.map(|text| text.without_stop())
         }
-        // For an order to the whole ensemble, such as a restore, name the order and not the servers that it stops.
+        // For a command to the whole ensemble, such as a restore, name the command and not the servers that it stops.
         Mark::Fence | Mark::Death => said().first().map(|caption| caption.short().without_stop()),
         _ => None,
     }

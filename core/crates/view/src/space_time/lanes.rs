@@ -21,7 +21,7 @@ const DISK: u32 = 27;
 /// The margin above and below all lanes.
 const MARGIN: u32 = 6;
 
-/// A client: its end, its name.
+/// A client's endpoint and name.
 type Who = (EndView, String);
 
 /// The lanes for the servers and clients of `world`.
@@ -103,7 +103,7 @@ impl Pen {
     }
 }
 
-/// The line of one end: its own, or the one it shares.
+/// The lane on which a server or client is drawn. A client may share its lane with others.
 pub fn lane_of(lanes: &[Lane], end: EndView) -> Option<&Lane> {
     let mut lanes = lanes.iter();
     lanes.find(|lane| lane.who == end || lane.others.contains(&end))

@@ -1,10 +1,12 @@
-//! The path of one write, from the client's request to a backup.
+//! Traces one write from the client's request to a backup. For a client `a` connected to follower S3, with leader S1, the path
+//! is:
 //!
 //! ```text
 //!   a asks ─► S3 forwards ─► S1 proposes ─► each server: writes ─► forces, ACK ─► quorum: committed
 //!          ─► each server applies ─► a is told ─► a snapshot holds it ─► a backup holds it
 //! ```
-//! A station is a step together with what it did for this write. The caller finds the steps, and this module describes them.
+//! A *station* on this path is a step of the run, together with what that step did for the write. The caller finds the steps, and
+//! this module describes them.
 
 use std::collections::BTreeSet;
 
@@ -17,16 +19,16 @@ use zablab_sim::world::{Actor, Cause, End, Message, Outcome, Payload, Step, Worl
 use zablab_store::base::{ServerId, Text};
 use zablab_store::model::Zxid;
 
-/// The stations of a write, in order.
+/// The stations of a write, which are the steps of the run that did something for it, in order.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Life {
     pub zxid: Zx,
     pub stations: Vec<Station>,
-    /// The ids of the messages that carried it before it had a zxid.
+    /// The ids of the messages that carried the write before it had a zxid.
     pub messages: BTreeSet<u64>,
 }
 
-/// One step of a write's life.
+/// A step of the run that did something for the write, such as proposing or applying it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Station {
     /// The step's number. Its result is visible after `step + 1` steps.
@@ -39,25 +41,25 @@ pub struct Station {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum StationKind {
     Asked,
-    /// A server passes it on to the leader.
+    /// A server forwards the request to the leader.
     Forwarded,
-    /// The leader assigns its zxid and proposes it.
+    /// The leader assigns a zxid to the write and proposes it.
     Proposed,
-    /// A server appends it to its log.
+    /// A server appends the write to its log.
     Written,
-    /// A server's fsync makes it durable.
+    /// A server's fsync makes the write durable.
     Forced,
-    /// A quorum holds it.
+    /// A quorum has acknowledged the write, so it is committed.
     Committed,
-    /// A server applies it.
+    /// A server applies the write to its tree.
     Applied,
     /// The client receives the reply.
     Told,
-    /// A server truncates it from its log.
+    /// A server truncates the write from its log.
     Cut,
-    /// A snapshot holds it.
+    /// A snapshot now contains the write.
     Snapshot,
-    /// A backup holds it.
+    /// A backup now contains the write.
     Backup,
 }
 
@@ -67,7 +69,7 @@ impl Life {
         arrow.zxid == Some(self.zxid) || self.messages.contains(&arrow.id)
     }
 
-    /// Whether this step is a station.
+    /// Whether this step did something for the write.
     pub fn has(&self, step: u64) -> bool {
         self.stations.iter().any(|station| station.step == step)
     }
@@ -123,14 +125,14 @@ impl Life {
         self.station(step.id.0, done);
     }
 
-    /// Adds the station at which a server's snapshot holds it.
+    /// Adds the step from which a server's snapshot contains the write.
     pub fn snapshot(&mut self, step: u64, server: ServerId, file: Zxid) {
         let file = format!("snapshot.{:x}", file.0);
         let text = text!("in {file} of {server}", "{server} 的 {file} 包含它"; file, server);
         self.station(step, vec![(StationKind::Snapshot, text)]);
     }
 
-    /// Adds the station at which a backup holds it.
+    /// Adds the step from which a backup contains the write.
     pub fn backup(&mut self, step: u64, name: &str) {
         let text = text!("in backup {name}", "备份 {name} 包含它"; name);
         self.station(step, vec![(StationKind::Backup, text)]);

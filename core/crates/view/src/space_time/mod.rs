@@ -1,15 +1,17 @@
 //! The space-time view: a line per server and client, a column per event, an arrow per message.
 //!
-//! All values are integers, so the diagram is the same at any width. The time axis is counted in half cells: cell `c`
-//! reaches from `2c` to `2c + 2`, and its event is at `2c + 1`. Heights are in thousandths of a percent.
+//! All values are integers, so the diagram is the same at any width. Each event gets one cell of the time axis, and positions on
+//! that axis are counted in half cells: cell `c` reaches from `2c` to `2c + 2`, and its event is at `2c + 1`. Vertical positions
+//! are in thousandths of a percent of the diagram's height.
 //!
-//! ```text
-//!   index of the steps ──► cells ──► tiles of 16 cells, made by replay, once each      tile
-//!   the run            ──► lanes, from top to bottom                                   lanes
-//!   a window           ──► SpaceTime: lanes, now, the tiles in it, what is on the wire beyond them
-//!   a step             ──► Cone: what led to it, what came of it
-//!   a transaction      ──► Life: its way from the client to a backup                   life
-//! ```
+//! The main types are:
+//!
+//! - [`Tile`]: a section of 16 cells, which is computed once by replay.
+//! - [`Lane`]: the horizontal line of a server or client.
+//! - [`SpaceTime`]: the visible part of the diagram, with its lanes, its tiles and the messages still in flight after them.
+//! - [`ConeView`]: the events that led to a step, and the events that followed from it.
+//! - [`Life`]: the path of one transaction from its client to a backup.
+//!
 //! Background steps such as pings ([`zablab_sim::history::classify`]) get no column. An idle stretch of more than three
 //! ticks is collapsed into one cell. The page keeps the selection and the scroll position.
 
@@ -47,39 +49,39 @@ pub struct SpaceTime {
     pub open: Vec<Arrow>,
     /// False if a visible tile is not computed yet. The caller should then ask again.
     pub complete: bool,
-    /// Where this branch diverges from the one it is compared with, in half cells.
+    /// Where this branch of the run diverges from the branch that it is compared with, in half cells.
     pub parts_at: Option<u64>,
 }
 
 /// The moment that is shown.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Now {
-    /// Its position, in half cells.
+    /// The position of this moment on the time axis, in half cells.
     pub at: u64,
     pub us: u64,
-    /// The step of the last column that has happened.
+    /// The step of the last event that has happened by this moment.
     pub step: Option<u64>,
 }
 
-/// A line of the picture.
+/// The horizontal line of a server or client in the diagram.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lane {
     /// The server or client of this line. If several clients share it, the first of them.
     pub who: EndView,
-    /// Like `S1` or `a`.
+    /// The name of the server or client, like `S1` or `a`.
     pub name: String,
     /// Further clients on this line.
     pub others: Vec<EndView>,
-    /// Height of the line.
+    /// The vertical position of the line.
     pub at: u32,
-    /// Height of its disk, for a server.
+    /// For a server, the vertical position of the track that shows its disk activity.
     pub disk: Option<u32>,
 }
 
-/// Sixteen cells of the diagram.
+/// A section of the diagram that is sixteen cells wide. The diagram is computed one tile at a time.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Tile {
-    /// Its number: it begins at cell `16 × index`.
+    /// The tile's number. The tile begins at cell `16 × index`.
     pub index: u64,
     pub columns: Vec<Column>,
     /// The idle stretches that are collapsed.
@@ -90,7 +92,7 @@ pub struct Tile {
     pub spans: Vec<Span>,
     /// The activity of the disks.
     pub disks: Vec<DiskSpan>,
-    /// Messages that end here, in the order of their ends.
+    /// The messages that end in this tile, in the order in which they end.
     pub arrows: Vec<Arrow>,
     /// The messages in flight at the end of the tile.
     pub open: Vec<Arrow>,
@@ -99,16 +101,16 @@ pub struct Tile {
 /// One event in the diagram.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Column {
-    /// Its position, in half cells.
+    /// The event's position on the time axis, in half cells.
     pub at: u64,
     /// The step's number. Its result is visible after `step + 1` steps.
     pub step: u64,
     pub at_us: u64,
-    /// The line that it is on, or `None` for an event of the whole world.
+    /// The server or client on whose line the event is drawn, or `None` for an event of the whole world.
     pub who: Option<EndView>,
     pub mark: Mark,
     pub text: Text,
-    /// A few words beside the mark, for turning points.
+    /// A short label beside the symbol, for crashes and for events of the whole world.
     pub label: Option<Text>,
 }
 
@@ -148,20 +150,20 @@ pub enum Mark {
 /// An idle stretch that is collapsed into one cell.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fold {
-    /// The middle of its cell, in half cells.
+    /// The middle of the stretch's cell on the time axis, in half cells.
     pub at: u64,
-    /// Its duration, like `1.97 s`.
+    /// The duration of the stretch, like `1.97 s`.
     pub lasts: String,
-    /// The number of background steps in it, such as pings.
+    /// The number of background steps in the stretch, such as pings.
     pub quiet: u64,
 }
 
 /// A stretch of time in which the ensemble has the same phase and leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Band {
-    /// Its start, in half cells.
+    /// The start on the time axis, in half cells.
     pub from: u64,
-    /// Its end, in half cells.
+    /// The end on the time axis, in half cells.
     pub to: u64,
     pub era: Era,
 }
@@ -173,7 +175,7 @@ pub struct Era {
     pub phase: Phase,
     /// The leader or prospective leader, or `None` during an election.
     pub leader: Option<ServerId>,
-    /// Its epoch, once it is established.
+    /// The leader's epoch, once it is established.
     pub epoch: Option<i64>,
 }
 
@@ -181,9 +183,9 @@ pub struct Era {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Span {
     pub server: ServerId,
-    /// Its start, in half cells.
+    /// The start on the time axis, in half cells.
     pub from: u64,
-    /// Its end, in half cells.
+    /// The end on the time axis, in half cells.
     pub to: u64,
     pub life: Standing,
 }
@@ -192,16 +194,16 @@ pub struct Span {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Standing {
     Leading,
-    /// It believes that it leads, but another leader is established in a later epoch.
+    /// The server believes that it leads, but another leader is established in a later epoch.
     Claims,
-    /// It follows and votes.
+    /// The server is a follower.
     Following,
     Observing,
-    /// It is in an election.
+    /// The server is in an election.
     Looking,
-    /// Its process is frozen.
+    /// The server's process is frozen.
     Paused,
-    /// It does not run.
+    /// The server is not running.
     Down,
 }
 
@@ -209,9 +211,9 @@ pub enum Standing {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DiskSpan {
     pub server: ServerId,
-    /// Its start, in half cells.
+    /// The start on the time axis, in half cells.
     pub from: u64,
-    /// Its end, in half cells.
+    /// The end on the time axis, in half cells.
     pub to: u64,
     pub work: DiskWork,
 }
@@ -227,30 +229,31 @@ pub enum DiskWork {
 /// What becomes of written bytes at the end of a span.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Written {
-    /// They are still unsynced at the end of the tile.
+    /// The bytes are still not fsynced at the end of the tile.
     GoesOn,
-    /// They are durable, up to this transaction.
+    /// The bytes have become durable, up to this transaction.
     Forced(Zx),
-    /// They are lost, or no process waits for them any more.
+    /// The bytes are lost, or no process waits for their fsync any more.
     Gone,
 }
 
-/// A message on its way.
+/// The arrow of a message, from its sender's line to its receiver's.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Arrow {
-    /// Its number in the run.
+    /// The id of the message in the run.
     pub id: u64,
     pub from: EndView,
     pub to: EndView,
     pub glyph: Glyph,
-    /// Its zxid, if it is about one.
+    /// The zxid that the message is about, if any.
     pub zxid: Option<Zx>,
-    /// Where it is sent, in half cells.
+    /// The position on the time axis at which the message is sent, in half cells.
     pub leaves: u64,
-    /// Where it ends, in half cells. For a message that is still in flight, the end of the run.
+    /// The position on the time axis at which the arrow ends, in half cells. For a message that is still in flight, the end of
+    /// the run.
     pub ends: u64,
     pub end: ArrowEnd,
-    /// The position of its symbol along the arrow, in thousandths.
+    /// The position of the message's symbol along the arrow, in thousandths.
     pub mark_at: u32,
 }
 
@@ -259,9 +262,9 @@ pub struct Arrow {
 pub enum ArrowEnd {
     Arrived,
     Dropped,
-    /// It is lost at this position along the arrow, in thousandths.
+    /// The message is lost at this position along the arrow, in thousandths.
     Lost(u32),
-    /// It is still in flight.
+    /// The message is still in flight.
     Flying,
 }
 
@@ -306,7 +309,7 @@ impl Arrow {
 }
 
 impl Tile {
-    /// The position at which it starts, in half cells.
+    /// The position on the time axis at which the tile starts, in half cells.
     pub const fn starts(&self) -> u64 {
         self.index * TILE * 2
     }

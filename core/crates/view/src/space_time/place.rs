@@ -5,8 +5,8 @@ use crate::full_view::frame::EndView;
 
 /// The positions to try, in thousandths of the arrow's length.
 const PLACES: [u32; 7] = [500, 380, 620, 270, 730, 440, 560];
-/// The distance at which symbols do not overlap: in thousandths of a half cell along the time axis, and of a lane
-/// across it.
+/// The distances at which two symbols no longer overlap: horizontally in thousandths of a half cell, and vertically in
+/// thousandths of a lane.
 const APART: (i64, i64) = (1_200, 520);
 
 /// A point of the picture.
@@ -16,8 +16,8 @@ struct Point {
     across: i64,
 }
 
-/// Positions the symbol of `arrow` so that it avoids those of `others`, which are given newest last. `line` returns the
-/// lane number of an end.
+/// Positions the symbol of `arrow` so that it avoids the symbols of `others`, which are given newest last. `line` returns the
+/// lane number of a server or client.
 pub(super) fn place(arrow: &mut Arrow, others: &[Arrow], line: impl Fn(EndView) -> i64) {
     let at = |arrow: &Arrow, way: u32| {
         let (from, to) = (line(arrow.from) * 1_000, line(arrow.to) * 1_000);

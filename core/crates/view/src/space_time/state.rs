@@ -1,6 +1,8 @@
-//! The state of all lines between two columns, which one tile hands to the next.
+//! The state of all servers and messages between two events of the diagram. It is passed from one tile (a section of the diagram)
+//! to the next.
 //!
-//! It can be read from any world, so a tile can be computed without the tiles before it. Background steps never change it.
+//! The state can also be read from the world at any step, so a tile can be computed without the tiles before it. Background
+//! steps, such as pings, never change the state.
 
 use std::collections::BTreeMap;
 
@@ -27,7 +29,7 @@ pub(super) struct Server {
     pub(super) life: Standing,
     /// The first and last record that are written but not yet fsynced.
     pub(super) written: Option<(Zxid, Zxid)>,
-    /// The snapshot it is writing.
+    /// The zxid of the snapshot that the server is writing, if any.
     pub(super) snapshot: Option<Zxid>,
 }
 
@@ -36,7 +38,7 @@ pub(super) struct Server {
 pub(super) struct Flying {
     pub(super) message: std::sync::Arc<Message>,
     pub(super) leaves: u64,
-    /// It is queued behind a snapshot transfer.
+    /// Whether the message is queued behind a snapshot transfer.
     pub(super) waits: bool,
 }
 
@@ -102,8 +104,8 @@ fn standing(host: &Host, world: &World) -> Standing {
     }
 }
 
-/// The leader or prospective leader: the server that a quorum follows, or else the established leader of the newest epoch,
-/// or else the one in the latest phase.
+/// The phase, leader and epoch of the ensemble. If several servers lead, it prefers the one that a quorum follows, then the one
+/// in the most advanced phase, then the one with the newest epoch.
 pub(super) fn era(world: &World) -> Era {
     // A frozen leader still counts while the others follow it.
     let leads = |id| quorum::is_followed(world, id);

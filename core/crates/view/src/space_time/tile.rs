@@ -23,12 +23,12 @@ use zablab_store::model::Zxid;
 pub struct Weaver {
     tile: Tile,
     state: State,
-    /// For each server, where its open spans began in this tile.
+    /// For each server, where its current role and disk activity began in this tile.
     since: BTreeMap<ServerId, Since>,
     era_since: u64,
 }
 
-/// The starts of a server's open spans, in half cells.
+/// The positions, in half cells, at which a server's current role, unsynced records and running snapshot began.
 #[derive(Clone, Copy, Debug)]
 struct Since {
     life: u64,
