@@ -62,7 +62,7 @@ impl Kind {
         Self::Detail,
     ];
 
-    /// Its name on a command line.
+    /// The name of the kind on the command line.
     pub const fn word(self) -> &'static str {
         match self {
             Self::Script => "script",
@@ -95,7 +95,7 @@ impl Kind {
 pub struct Filter(u32);
 
 impl Filter {
-    /// The kinds that a reader needs to follow a run.
+    /// The kinds of lines that are needed to understand what happens in a run.
     pub fn notable() -> Self {
         let kinds = [
             Kind::Script,

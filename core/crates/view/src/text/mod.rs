@@ -1,4 +1,4 @@
-//! Formats steps as readable lines of text, for `zablab run` and the golden files.
+//! Formats steps as readable lines of text, for `zablab run` and for the expected outputs of tests (golden files). For example:
 //!
 //! ```text
 //!    0.412  S3 looking ⇨ leading discovery
@@ -50,6 +50,7 @@ impl fmt::Display for TextLine {
     }
 }
 
+/// Formats a violation as a line such as:
 /// `!! Guarantee LeaderCompleteness is broken: S2 leads epoch 2 but lacks the committed write 1.7.`
 pub fn violation(v: &Violation, world: &World) -> String {
     let what = breach::what(&v.what, world);
@@ -59,7 +60,7 @@ pub fn violation(v: &Violation, world: &World) -> String {
     format!("!! Guarantee {title} is broken: {}{why}", in_script(&what))
 }
 
-/// The lines of one step, those that `filter` wants. `world` is the world after the step.
+/// The lines of one step that pass `filter`. `world` is the world after the step.
 pub fn step_lines(step: &Step, world: &World, filter: Filter) -> Vec<TextLine> {
     let mut page = Page {
         step,
@@ -251,7 +252,7 @@ impl Page<'_> {
     }
 }
 
-/// `following(3)`, `leading`, `looking`, `observing(3)`.
+/// Formats a role like `following(3)`, `leading`, `looking` or `observing(3)`. The number is the id of the leader.
 fn role(status: Status) -> String {
     match (status.role, status.leader) {
         (Role::Following | Role::Observing, Some(leader)) => {

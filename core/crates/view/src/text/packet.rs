@@ -85,7 +85,7 @@ fn peer(packet: &Packet) -> String {
     }
 }
 
-/// Like `1.7 create /a`.
+/// Formats a transaction like `1.7 create /a`.
 pub fn txn(record: &Record) -> String {
     match &record.txn.body {
         TxnBody::Error { code } => format!("{} error {}", record.zxid(), error((*code).into())),
@@ -110,7 +110,7 @@ fn body(body: &TxnBody) -> String {
     }
 }
 
-/// Like `create /a`.
+/// Formats a request like `create /a`.
 pub fn request(request: &Request) -> String {
     match (request, request.path()) {
         (Request::Multi(operations) | Request::MultiRead(operations), _) => {
