@@ -16,10 +16,10 @@ pub struct Commits {
     commits: Vec<(u64, Zxid)>,
     /// The subset of `commits` that opens or closes a session.
     sessions: Vec<(u64, Zxid)>,
-    /// The forks in history made by restores of the whole ensemble, as of the step count after each
-    /// restore.
+    /// One entry per restore of the whole ensemble: the step count after the restore, and all forks in the history that restores
+    /// have made by then.
     restores: Vec<(u64, vault::HistoryForks)>,
-    /// The step count at which the history on loaded disks became committed, and its last zxid.
+    /// If the run began with imported disks, the step count at which their history counted as committed, and its last zxid.
     inherited: Option<(u64, Zxid)>,
 }
 
@@ -41,8 +41,8 @@ impl Commits {
         }
     }
 
-    /// Records a restore of the whole ensemble. It discards the commits after its point, and may
-    /// bring back ones that an earlier restore discarded.
+    /// Records a restore of the whole ensemble. A restore discards the commits after the zxid that it restores to, and may bring
+    /// back commits that an earlier restore discarded.
     fn take_restores(&mut self, step: &Step) {
         for outcome in &step.outcomes {
             if let Outcome::Vault(VaultEvent::Restored { declared, epoch }) = outcome {
@@ -90,8 +90,7 @@ impl Commits {
         last.unwrap_or_else(|| self.inherited_by(steps))
     }
 
-    /// The last zxid of the history on loaded disks, or zero if it was not committed yet after
-    /// `steps` steps.
+    /// The last zxid of the history on imported disks, or zero if that history was not committed yet after `steps` steps.
     pub(super) fn inherited_by(&self, steps: u64) -> Zxid {
         let known = self.inherited.filter(|(at, _)| *at <= steps);
         known.map_or(Zxid::ZERO, |(_, origin)| origin)

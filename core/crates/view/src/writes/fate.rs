@@ -31,61 +31,61 @@ use zablab_store::storage::{LastLog, scan};
 pub struct WriteState {
     /// Identifies the write, even before it has a zxid.
     pub id: WriteId,
-    /// Its zxid, once it is proposed. Without a leader, this is the first server's.
+    /// The write's zxid, once it is proposed. In a protocol without a leader, this is the zxid that the first server assigned.
     pub zxid: Option<Zxid>,
-    /// The transaction with that zxid, if any copy of it was readable.
+    /// The write's transaction, if any copy of it was readable.
     pub record: Option<Arc<Record>>,
-    /// What became of it.
+    /// What became of the write.
     pub fate: Fate,
-    /// What its client knows.
+    /// What the write's client knows about the outcome.
     pub told: Told,
-    /// One for each server, in id order.
+    /// The write's state on each server, in id order.
     pub places: Vec<Place>,
-    /// The voters on whose disks it would survive a power loss.
+    /// The voters on whose disks the write would survive a power loss.
     pub durable_on: Vec<ServerId>,
-    /// Another write with its zxid is committed.
+    /// Whether a different write with the same zxid is committed.
     pub has_committed_rival: bool,
-    /// The number of steps after which it was proposed, or found on a disk.
+    /// The step count at which the write was proposed, or found on a disk.
     pub proposed_in: Option<u64>,
-    /// The number of steps after which it was committed in this run.
+    /// The step count at which the write was committed in this run.
     pub committed_in: Option<u64>,
-    /// The number of steps after which its client had the answer.
+    /// The step count at which the write's client received the reply.
     pub answered_in: Option<u64>,
 }
 
 /// What became of a write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Fate {
-    /// It has not left its client, which may have given up by now.
+    /// The request has not left its client, which may have given up by now.
     NotSent,
-    /// It is on its way to the server that can give it a zxid.
+    /// The request is on its way to the server that can assign it a zxid.
     OnItsWay,
-    /// It was sent, and no leader has proposed it or is about to.
+    /// The request was sent, but no leader has proposed it or is about to.
     NeverProposed,
-    /// It is not committed, and a leader may still commit it.
+    /// The write is not committed yet, and a leader may still commit it.
     Open,
-    /// It is committed, but durable on too few disks, so a power loss may lose it.
+    /// The write is committed but durable on too few disks, so a power loss may lose it.
     AtRisk,
-    /// It is committed and durable on a majority of disks.
+    /// The write is committed and durable on a majority of disks.
     Kept,
-    /// It was committed and is gone.
+    /// The write was committed and has since been lost.
     Lost(Gone),
-    /// It was never committed and is gone. No client was told that it succeeded.
+    /// The write was never committed and is gone. No client was told that it succeeded.
     Dropped(Gone),
 }
 
 /// Why a write is gone. Except for [`Gone::NoDisk`], a server may still have a copy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Gone {
-    /// No server has it.
+    /// No server has the write.
     NoDisk,
-    /// A restore of the whole ensemble discarded it, and declared that beforehand.
+    /// A restore of the whole ensemble discarded the write, after announcing that it would.
     Declared,
-    /// The servers have another write under its zxid.
+    /// The servers have a different write under the same zxid.
     Replaced,
-    /// In a protocol without a leader, a concurrent write overwrote it.
+    /// In a protocol without a leader, a concurrent write overwrote this one.
     Displaced,
-    /// The history of the newest leader does not contain it.
+    /// The history of the newest leader does not contain the write.
     Overruled {
         leader: ServerId,
         /// The epoch of that leader.
@@ -96,24 +96,24 @@ pub enum Gone {
 /// What the client of a write knows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Told {
-    /// No client of this run waits for it.
+    /// No client of this run is waiting for the write.
     Nobody,
-    /// It waits for the answer.
+    /// The client is waiting for the reply.
     Waiting,
-    /// This server answered OK.
+    /// The client got an OK from this server.
     Ok(ServerId),
-    /// It has the session that this transaction opened.
+    /// The client has the session that this transaction opened.
     Session,
-    /// It was answered with an error.
+    /// The client got this error.
     Refused(ErrorCode),
-    /// Its connection broke, or none could be made. ZooKeeper: `CONNECTIONLOSS`.
+    /// The client's connection broke, or none could be made. ZooKeeper reports this as `CONNECTIONLOSS`.
     Unknown,
-    /// Its session was over before the request was sent. ZooKeeper: `SESSIONEXPIRED`.
+    /// The client's session ended before the request was sent. ZooKeeper reports this as `SESSIONEXPIRED`.
     Expired,
 }
 
 impl Fate {
-    /// Whether it is or was committed.
+    /// Whether the write was ever committed, even if it has been lost since.
     pub const fn was_committed(self) -> bool {
         matches!(self, Self::AtRisk | Self::Kept | Self::Lost(_))
     }
@@ -154,7 +154,7 @@ impl Gone {
 }
 
 impl WriteState {
-    /// Whether it is lost although its client got an OK. A lost `closeSession` does not count.
+    /// Whether the write is lost although its client got an OK. A lost `closeSession` does not count.
     pub fn is_broken_promise(&self) -> bool {
         let is_of_session = self
             .record
@@ -163,7 +163,7 @@ impl WriteState {
         matches!((self.fate, self.told), (Fate::Lost(_), Told::Ok(_))) && !is_of_session
     }
 
-    /// Its state on one server.
+    /// The write's state on one server.
     pub fn on(&self, server: ServerId) -> Place {
         self.places[usize::from(server.0) - 1]
     }
@@ -175,11 +175,11 @@ pub(super) struct Txn<'a> {
     pub(super) zxid: Zxid,
     pub(super) stamp: Option<Stamp>,
     pub(super) record: Option<&'a Arc<Record>>,
-    /// The number of steps after which a server had proposed it.
+    /// The step count at which a server proposed the write.
     proposed_in: Option<u64>,
     was_committed: bool,
     is_given_up: bool,
-    /// It was committed, and no restore has discarded it.
+    /// Whether the write was committed and no restore has discarded it.
     pub(super) is_committed: bool,
     /// The epoch and id of the newest leader, if its initial history does not contain this write.
     pub(super) overruled: Option<(Epoch, ServerId)>,
@@ -262,8 +262,8 @@ impl<'a> Writes<'a> {
         }
     }
 
-    /// The write that a bare zxid refers to. If the zxid was reused, this is the first write that
-    /// got it, until every server has a later one in its tree.
+    /// The write that a zxid refers to. If the zxid was reused, this is the first write that got it, unless every server now has
+    /// a later write with that zxid in its tree.
     pub fn named_by(&self, zxid: Zxid) -> WriteId {
         let mut all: Vec<&Arc<Record>> = self.with_zxid(zxid).collect();
         let first = all.pop();
@@ -279,8 +279,8 @@ impl<'a> Writes<'a> {
         record.map_or(WriteId::Unread(zxid), |record| self.id_of(record))
     }
 
-    /// Whether a backup has a write. A lower zxid alone proves nothing: the leader of a later epoch may have begun without
-    /// the write, and another write may have its zxid.
+    /// Whether a backup contains a write. Comparing zxids is not enough: the leader of a later epoch may have begun without the
+    /// write, and a different write may have the same zxid.
     pub fn is_in_backup(&self, id: WriteId, backup: &Backup) -> bool {
         let Some(record) = self.record(id) else {
             return false;
@@ -340,7 +340,7 @@ impl<'a> Writes<'a> {
         })
     }
 
-    /// A write without a known transaction can only be judged by its zxid.
+    /// Describes a write whose transaction is unknown. Only its zxid is available to decide whether it is committed.
     pub(super) fn unread(&self, id: WriteId, zxid: Zxid) -> Txn<'a> {
         let was_committed = zxid <= self.notes.commits().inherited_by(self.steps());
         self.with_leader(Txn {
@@ -372,8 +372,8 @@ impl<'a> Writes<'a> {
         txn
     }
 
-    /// Whether the leader of this zxid's epoch still has a quorum and has applied it. If two
-    /// leaders can commit at once, each keeps its own writes.
+    /// Whether the leader of this zxid's epoch still has a quorum and has applied the zxid. If two leaders can commit at once,
+    /// each keeps its own writes.
     fn is_kept_by_older_leader(&self, zxid: Zxid) -> bool {
         self.world.hosts().iter().any(|host| {
             let status = host.process.as_ref().map(Peer::status);
@@ -388,7 +388,8 @@ impl<'a> Writes<'a> {
     fn gone(&self, txn: &Txn<'a>, places: &[Place]) -> Option<Gone> {
         let is_anywhere = places.iter().any(Place::stands);
         if !self.has_leader() {
-            // A server that has not received it yet will apply it last, whatever its timestamp is.
+            // When writes are ordered by timestamp, a server that has not received this write yet will still apply it on top of
+            // the others, so the write is not gone yet.
             let is_awaited = self.world.config().protocol == Protocol::ByTimestamp
                 && !places.iter().all(Place::is_held);
             return match places.iter().any(|it| it.displaced) {

@@ -26,15 +26,15 @@ pub(super) struct Contents {
 /// One server at one moment.
 pub(super) struct Holder<'a> {
     pub(super) host: &'a Host,
-    /// `None` if the server is down or has not read its disk yet, because then it knows nothing of
-    /// the writes there.
+    /// The status of the server's process. It is `None` if the server is down or has not read its disk yet, because the process
+    /// then knows nothing about the writes on the disk.
     pub(super) status: Option<Status>,
     pub(super) log: &'a WholeLog,
     /// The snapshot that a recovery after a power loss would begin with.
     pub(super) durable_snapshot: Option<Zxid>,
-    /// Transactions that its process has received and not yet applied or appended.
+    /// The transactions that the server's process has received and not yet applied or appended.
     pub(super) queued: &'a BTreeMap<Zxid, Arc<Record>>,
-    /// The zxids that it recently truncated from its log.
+    /// The zxids that the server recently truncated from its log.
     pub(super) cut: &'a [Zxid],
 }
 
@@ -99,7 +99,7 @@ impl<'a> Holder<'a> {
         self.log.find(zxid).find_map(|it| it.damage)
     }
 
-    /// The transaction with that zxid among the last ones that its process applied.
+    /// The transaction with this zxid, if it is among the last ones that the server's process applied.
     pub(super) fn applied(&self, zxid: Zxid) -> Option<&'a Arc<Record>> {
         let newest = self.peer()?.committed_log().rev();
         let mut newest = newest.take_while(|it| it.zxid() >= zxid);
@@ -119,7 +119,7 @@ impl<'a> Holder<'a> {
         }
     }
 
-    /// Its `currentEpoch`, from the process or else from the disk.
+    /// The server's `currentEpoch`, from its process or else from its disk.
     pub(super) fn current_epoch(&self) -> Epoch {
         let on_disk = || epochs::read(&self.host.disk, Zxid::ZERO, true).ok();
         let current = self.status.map(|status| status.current);
@@ -144,15 +144,15 @@ fn queued(peer: &Peer) -> BTreeMap<Zxid, Arc<Record>> {
         .gather()
 }
 
-/// Whether a write to one znode is in a server's tree. Returns `None` if a later write hides it or
-/// it leaves no trace there.
+/// Whether a write to one znode is in a server's tree. Returns `None` if the tree cannot tell, because a later write has replaced
+/// this one or because this kind of write leaves no trace in the tree.
 pub(super) fn has_in_data(peer: &Peer, record: &Record) -> Option<bool> {
     let (header, body) = (&record.txn.header, &record.txn.body);
     let data = body.data()?;
     // A znode that is missing may have been deleted since.
     let node = peer.db().tree.node(body.path()?)?;
     let stat = &node.stat;
-    // A zxid that was assigned twice can belong to two writes to one znode.
+    // A zxid that was assigned twice can belong to two writes to one znode, so compare the timestamps as well.
     if stat.mzxid == header.zxid {
         Some(stat.mtime == header.time_ms && *data == node.data)
     } else if stat.czxid == header.zxid {

@@ -18,7 +18,7 @@ pub enum WriteId {
         /// The index in that client's history.
         entry: u32,
     },
-    /// A transaction that is in no client's history: a server made it, or it came with a loaded disk.
+    /// A transaction that no client requested in this run: either a server created it, or it was on an imported disk.
     Other(Stamp),
     /// A transaction that no server in this run could read, because it is damaged or only in an
     /// imported snapshot.

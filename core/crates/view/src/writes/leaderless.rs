@@ -1,13 +1,13 @@
-//! The state of a write on a server in protocols without a leader, where each server makes its own
-//! transaction for it.
+//! The state of a write on a server in protocols without a leader, where each server makes its own transaction for the write. In
+//! this example, S1 has your write, S2 has overwritten it with a concurrent write, and S3 has not received it:
 //!
 //! ```text
 //!   S1   … 4 your write                 stands
 //!   S2   … 4 your write │ 5 another      the other knew nothing of it: displaced
 //!   S3   … 4 another                     not here
 //! ```
-//! A later write is a normal overwrite if the server that accepted it already knew this one.
-//! Otherwise the two are concurrent: the later one *displaces* this one, and no client is told.
+//! A later write is a normal overwrite if the server that accepted it already knew the earlier write. Otherwise the two are
+//! concurrent: the later write *displaces* the earlier one, and no client is told.
 
 use std::sync::Arc;
 
@@ -30,8 +30,8 @@ impl<'a> Writes<'a> {
             .unwrap_or(Place::missing(server))
     }
 
-    /// Adjusts a place for these protocols. There is no ensemble-wide commit, so on a server that
-    /// is down a write is at most durable.
+    /// Adjusts the state of a write on one server for protocols without a leader. These have no ensemble-wide commit, so on a
+    /// server that is down a write is at most durable.
     pub(super) fn adjust_without_leader(
         &self,
         holder: &Holder<'a>,

@@ -1,10 +1,11 @@
 //! The state of each write at one moment: where it is, what became of it, and what its client was told.
 //!
-//! ```text
-//!   Step ──► Notes ───┐              log_of(server)     ──► ServerLog    what one server has, as entries
-//!   World ────────────┼──► Writes ── place(server, id)  ──► Place        what one server has of one write
-//!   Monitor ──────────┘              state(id)          ──► WriteState   Fate, Told, and a Place for each server
-//! ```
+//! [`Writes`] combines the simulated world, the monitor (the invariant checker) and the [`Notes`] recorded from earlier steps.
+//! Its main queries are:
+//!
+//! - [`Writes::log_of`]: the newest writes that one server has.
+//! - [`Writes::place`]: the state of one write on one server.
+//! - [`Writes::state`]: what became of a write ([`Fate`]), what its client knows ([`Told`]), and its [`Place`] on each server.
 //!
 //! This is the only module of the views that decides whether a write is held, committed or lost. The others format what
 //! it returns.
@@ -51,7 +52,7 @@ pub struct Writes<'a> {
     world: &'a World,
     monitor: &'a Monitor,
     notes: &'a Notes,
-    /// One for each server, in id order.
+    /// What each server has on disk and in memory, in id order. Each entry is computed on first use.
     contents: Vec<OnceCell<Contents>>,
 }
 
@@ -66,7 +67,7 @@ impl<'a> Writes<'a> {
         }
     }
 
-    /// The world that it describes.
+    /// The world at the moment that is described.
     pub const fn world(&self) -> &'a World {
         self.world
     }
@@ -101,7 +102,8 @@ impl<'a> Writes<'a> {
         seen.map(|(record, _)| record)
     }
 
-    /// The committed sequence of the whole run. Its methods take the number of steps.
+    /// The commits of the whole run, including later ones. To ask about one moment, pass its step count to the methods of
+    /// `Commits`.
     pub(crate) const fn commits(&self) -> &'a Commits {
         self.notes.commits()
     }
@@ -155,5 +157,5 @@ impl<'a> Writes<'a> {
     }
 }
 
-/// The released name of [`HeldWrite`].
+/// An alias of [`HeldWrite`], kept because a released version of the API uses this name.
 pub use HeldWrite as Entry;

@@ -1,8 +1,8 @@
 //! Records the history that is needed to judge writes at any step.
 //!
-//! The monitor at the end of a run cannot answer everything for an earlier step: it forgets a
-//! leader whose epoch is reused, and a loss that a later restore undoes. So each fact is recorded
-//! here with the step count from which it holds.
+//! The monitor (the invariant checker) at the end of a run cannot answer every question about an earlier step. It forgets a
+//! leader whose epoch is reused, and a loss that a later restore undoes. So each fact is recorded here with the step count from
+//! which it holds.
 
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
@@ -25,10 +25,10 @@ use zablab_sim::world::{Actor, Cause, Client, Command, Outcome, Step, World};
 use zablab_store::base::{Gather, ServerId, StepLog};
 use zablab_store::model::{Epoch, Record, TxnHeader, Zxid};
 
-/// One transaction: a write under one zxid.
+/// Identifies a transaction by its zxid and by the write that it carries out.
 pub(super) type Key = (Zxid, Stamp);
 
-/// The notes of a run, written step by step.
+/// The facts about a run's history that are needed to judge its writes. They are recorded step by step.
 #[derive(Clone, Debug, Default)]
 pub struct Notes {
     decisions: PastDecisions,
@@ -36,7 +36,7 @@ pub struct Notes {
     unread: Unread,
     /// The client request of each transaction.
     requests: BTreeMap<Stamp, (u64, WriteId)>,
-    /// The transactions of each write. There are several only without a leader.
+    /// The transactions of each write. A write only has several in protocols without a leader, where each server makes its own.
     records: BTreeMap<WriteId, Vec<(u64, Numbered)>>,
     committed: BTreeMap<Key, u64>,
     commit_order: Vec<(u64, Key)>,
@@ -66,9 +66,9 @@ type Undone = (ServerId, Option<(Zxid, Zxid)>);
 pub(super) struct Leader {
     pub(super) id: ServerId,
     pub(super) epoch: Epoch,
-    /// The last transaction of that history.
+    /// The last transaction of the leader's initial history.
     pub(super) history: Zxid,
-    /// The transactions of earlier epochs that were known at that time but are not in that history.
+    /// The transactions of earlier epochs that existed when the leader was established, but are not in its initial history.
     pub(super) without: Arc<BTreeSet<Key>>,
 }
 
@@ -98,7 +98,8 @@ impl Notes {
         self.commits.note(step, monitor);
         self.unread.note(step, world);
         self.note_undone(at, step);
-        // Only a leader's commit counts. A learner's only means that it has heard of one.
+        // Only a leader's `Commit` effect decides a write. On a learner, that effect only means that it has learned of the
+        // commit.
         let leads = step.before.is_some_and(|it| it.role == Role::Leading);
         let mut committing = None;
         for outcome in &step.outcomes {
@@ -108,8 +109,8 @@ impl Notes {
                     self.note_record(at, Some(server), record);
                 }
                 (Outcome::Effect(Effect::Commit(zxid)), _) if leads => committing = Some(*zxid),
-                // The checker keeps one transaction per zxid, so it misses the commit of a second
-                // one with the same zxid.
+                // Record the commit here, because the monitor keeps one transaction per zxid and would miss the commit of a
+                // second transaction with the same zxid.
                 (Outcome::Effect(Effect::Apply(record)), _)
                     if committing == Some(record.zxid()) =>
                 {

@@ -20,33 +20,32 @@ use zablab_store::model::{Record, Zx, Zxid};
 /// What one server has of one write. Another write with the same zxid does not count.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Place {
-    /// The server that was asked about.
+    /// The server that this state is about.
     pub server: ServerId,
-    /// The zxid of the write. Without a leader, the one that this server assigned, if any.
+    /// The zxid of the write. In a protocol without a leader, this is the zxid that this server assigned, if any.
     pub zxid: Option<Zx>,
-    /// How far it has come, as far as this server knows.
+    /// How far the write has progressed, as far as this server knows.
     pub state: CellState,
-    /// It survives a power loss on this server, in the log or in a snapshot.
+    /// Whether the write survives a power loss on this server, in the log or in a snapshot.
     pub durable: bool,
-    /// Whether its record is whole, damaged, or replaced by a snapshot.
+    /// Whether the write's log record is intact, damaged, or replaced by a snapshot.
     pub record: InLog,
-    /// The tree in memory has it. After a restart this can be true before the server learns of the
-    /// commit.
+    /// Whether the tree in memory contains the write. After a restart this can be true before the server learns of the commit.
     pub in_data: bool,
-    /// The server has applied up to its zxid, but the tree shows something else.
+    /// Whether the server has applied transactions up to this zxid, although its tree does not show the write.
     pub contradicted: bool,
-    /// In a protocol without a leader, a concurrent write has overwritten its data.
+    /// Whether a concurrent write has overwritten this one. This only happens in protocols without a leader.
     pub displaced: bool,
 }
 
 /// The newest writes of one server.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ServerLog {
-    /// In ascending order of zxid.
+    /// The writes, in ascending order of zxid.
     pub entries: Vec<HeldWrite>,
-    /// The first and the last zxid of the records in its log files before these.
+    /// The first and last zxid of the log records that are older than `entries`.
     pub older: Option<(Zxid, Zxid)>,
-    /// The zxid of its newest snapshot that can be read.
+    /// The zxid of the server's newest readable snapshot.
     pub snapshot: Option<Zxid>,
 }
 
@@ -55,16 +54,16 @@ pub struct ServerLog {
 pub struct HeldWrite {
     /// If the zxid was used twice, this is the write that this server has.
     pub id: WriteId,
-    /// Its zxid on this server.
+    /// The write's zxid on this server.
     pub zxid: Zxid,
-    /// `None` for a record on a loaded disk that no server has read yet.
+    /// The write's transaction, or `None` for a record on an imported disk that no server has read yet.
     pub record: Option<Arc<Record>>,
-    /// How far it has come on this server.
+    /// The write's state on this server.
     pub place: Place,
 }
 
 impl Place {
-    /// The place of a write on a server that does not have it.
+    /// The state of a write on a server that does not have it.
     pub const fn missing(server: ServerId) -> Self {
         Self {
             server,
@@ -78,18 +77,18 @@ impl Place {
         }
     }
 
-    /// Whether the server has it anywhere: in memory, in its log or in a snapshot.
+    /// Whether the server has the write anywhere: in memory, in its log or in a snapshot.
     pub fn is_held(&self) -> bool {
         self.state.is_held()
     }
 
-    /// Whether a client can read it from this server now.
+    /// Whether a client can read the write from this server now.
     pub fn is_served(&self, world: &World) -> bool {
         let peer = world.host(self.server).process.as_ref();
         self.in_data && peer.is_some_and(|peer| peer.status().phase == Phase::Broadcast)
     }
 
-    /// Its cell in a row of the frame.
+    /// The cell that shows this state in the server's row of the log table.
     pub(crate) fn cell(&self, told: Told) -> Cell {
         Cell {
             state: self.state,
@@ -102,7 +101,7 @@ impl Place {
         }
     }
 
-    /// Whether it is held and not displaced.
+    /// Whether the server has the write, and no concurrent write has overwritten it.
     pub fn stands(&self) -> bool {
         self.is_held() && !self.displaced
     }
@@ -143,7 +142,7 @@ impl<'a> Writes<'a> {
         }
     }
 
-    /// What a server has of a write. `zxid` is only needed for an [`HeldWrite`] without a record.
+    /// The state of a write on a server. `zxid` is only used for a [`HeldWrite`] without a record.
     pub fn place(&self, server: ServerId, id: WriteId, zxid: Zxid, logs: &mut LogIndex) -> Place {
         let holder = &self.holder(server, logs);
         match self.record(id) {
@@ -153,7 +152,7 @@ impl<'a> Writes<'a> {
         }
     }
 
-    /// The write that a server has under a zxid, and its place there.
+    /// The write that a server has under a zxid, with its state on that server.
     pub fn own(&self, server: ServerId, zxid: Zxid, logs: &mut LogIndex) -> Option<HeldWrite> {
         let holder = &self.holder(server, logs);
         let txn = self.own_txn(holder, zxid)?;
@@ -232,8 +231,8 @@ impl<'a> Writes<'a> {
         let is_shared = self.with_zxid(zxid).nth(1).is_some();
         let is_own = !is_shared || self.own_txn(holder, zxid).is_some_and(|it| it.id == txn.id);
         let undone = self.notes.undone(holder.host.id, self.steps());
-        // After an operator loads an older tree, its snapshot is named after the newest zxid but
-        // lacks the writes that the tree lacks.
+        // After an operator loads an older tree into a server, the server's snapshot is still named after its newest zxid. That
+        // snapshot nevertheless lacks the writes that the older tree lacks.
         let is_undone = |end: Option<Zxid>| {
             undone.is_some_and(|(after, to)| after < zxid && zxid <= to && Some(to) <= end)
         };
@@ -270,13 +269,13 @@ impl<'a> Writes<'a> {
 struct Evidence {
     /// False if the server has a different write under the same zxid.
     is_own: bool,
-    /// If it has an intact record, whether that is durable.
+    /// `None` if the log has no intact record of the write, and otherwise whether that record is durable.
     logged: Option<bool>,
     damage: Option<Damage>,
     in_snapshot: bool,
     in_durable_snapshot: bool,
     queued: bool,
-    /// The process has applied it, and the disk does not have it.
+    /// Whether the process has applied the write although it is in neither the log nor a snapshot.
     applied: bool,
     shown: Option<bool>,
     cut: bool,
@@ -305,7 +304,7 @@ impl Evidence {
         }
     }
 
-    /// The place of a write on a server that has joined a leader whose history lacks it.
+    /// The state of a write on a server that has joined a leader whose history lacks the write.
     fn left_behind(&self, holder: &Holder<'_>, txn: &Txn<'_>) -> Place {
         let missing = Place::missing(holder.host.id);
         // No recovery reads a record that is older than the snapshot.
@@ -343,7 +342,7 @@ impl Evidence {
         }
     }
 
-    /// How far it is stored, whether or not it is committed.
+    /// How safely the write is stored on this server, regardless of whether it is committed.
     fn stored(&self) -> CellState {
         if self.is_durable() {
             CellState::Durable

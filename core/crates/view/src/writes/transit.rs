@@ -71,7 +71,7 @@ impl Unread {
 }
 
 impl Writes<'_> {
-    /// The fate of a request that has no transaction.
+    /// What became of a request that has not been turned into a transaction.
     pub(super) fn before_proposal(&self, id: WriteId) -> Fate {
         let asked = self.invocation(id).filter(|asked| asked.server.is_some());
         let (WriteId::Request { client, .. }, Some(asked)) = (id, asked) else {
