@@ -302,7 +302,7 @@ pub fn what(what: &BreachDetail, world: &World) -> Text {
     }
 }
 
-/// The assumption that did not hold.
+/// Describes the assumption that did not hold, such as a disk that lied or a bug fix that was switched off.
 pub fn assumption(assumption: &BrokenAssumption) -> Text {
     match assumption {
         BrokenAssumption::SwitchOff(switch) => {
@@ -363,7 +363,8 @@ pub fn assumption(assumption: &BrokenAssumption) -> Text {
     }
 }
 
-/// Describes several causes. Corrections are listed in one sentence, since none is enough alone.
+/// Describes several causes. Bug fixes (corrections) that are switched off are listed in one sentence, because only turning all
+/// of them on would keep the guarantee.
 fn several(causes: &[BrokenAssumption]) -> Text {
     let mut names = Vec::new();
     let mut others = Text::default();
@@ -392,7 +393,7 @@ fn several(causes: &[BrokenAssumption]) -> Text {
     }
 }
 
-/// Why the answers to clients were not judged.
+/// Says why the checker did not examine the replies that clients received.
 pub fn unjudged(why: Unjudged) -> Text {
     match why {
         Unjudged::TooLong => text!(

@@ -1,12 +1,11 @@
 //! What the full view shows of clients: sessions, requests, watches, recipes and the external store.
 //!
-//! ```text
-//!   the client      ──► what it asked and knows, its watches, what its recipe believes
-//!   the leader      ──► when the session ends, or that it has ended already
-//! ```
-//! The two sides are kept apart because they may disagree: a paused client believes that it has a
-//! session and a lock long after the leader has ended both. The leader's side comes from the newest
-//! leader that is in broadcast and not paused. While there is none, no session timeout runs.
+//! The client supplies its requests, their outcomes, its watches and the state of its recipe. The leader supplies when the
+//! session will expire, or that it has already ended.
+//!
+//! The client's view and the leader's view are kept apart because they may disagree: a paused client believes that it has a
+//! session and a lock long after the leader has ended both. The leader's view comes from the newest leader that is in broadcast
+//! and not paused. While there is no such leader, no session timeout runs.
 //!
 //! In ZooKeeper: `ClientCnxn` on one side, `SessionTrackerImpl` on the other.
 
@@ -37,40 +36,40 @@ const READ_MAX: usize = 12;
 pub struct ClientView {
     pub id: ClientId,
     pub name: String,
-    /// The server it is connected to, or asked last, or will try.
+    /// The server that the client is connected to, or else the one that it asked last, or else the one that it will try.
     pub server: Option<ServerId>,
     pub state: ClientState,
-    /// The link to its server is cut, though the client may not have noticed yet.
+    /// Whether the link to the client's server is cut, which the client may not have noticed yet.
     pub cut: bool,
-    /// Its process is frozen.
+    /// Whether the client's process is frozen.
     pub paused: bool,
     /// The negotiated session timeout in milliseconds, or the requested one before negotiation.
     pub timeout_ms: u64,
     /// The session that the client believes it has.
     pub session: Option<SessionView>,
-    /// The newest zxid that it has seen. A server that is behind this refuses the connection.
+    /// The newest zxid that the client has seen. A server that is behind this zxid refuses the connection.
     pub seen: Zx,
-    /// Its newest request.
+    /// The client's newest request.
     pub request: Option<RequestView>,
-    /// Requests that wait for an answer.
+    /// The number of requests that wait for a reply.
     pub pending: u32,
-    /// Requests whose outcome it does not know.
+    /// The number of recent requests whose outcome the client does not know.
     pub unknown: u32,
-    /// The number of its watches.
+    /// The number of watches that the client has set.
     pub watches: u32,
     /// The first few watched paths.
     pub watched: Vec<String>,
-    /// The last watch event that it received.
+    /// The last watch event that the client received.
     pub bell: Option<BellView>,
-    /// The recipe that it runs, or ran last.
+    /// The recipe (a program such as a lock or a queue) that the client runs, or ran last.
     pub recipe: Option<RecipeView>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct SessionView {
-    /// Its id, in hex.
+    /// The session id, in hex.
     pub id: String,
-    /// The state of its timeout at the leader.
+    /// The state of the session's timeout at the leader.
     pub clock: ClockView,
 }
 
@@ -84,7 +83,7 @@ pub enum ClockView {
     },
     /// There is no leader, so the timeout does not run.
     Still,
-    /// The transaction that closes it is on its way.
+    /// The leader is closing the session, but the closing transaction has not taken effect yet.
     Closing,
     /// The leader has closed the session, but the client does not know that yet.
     Over,
@@ -108,13 +107,13 @@ impl ClientView {
 pub struct RequestView {
     /// A short description, like `create /orders/2`.
     pub text: String,
-    /// When it was sent.
+    /// When the request was sent.
     pub since_us: u64,
-    /// When its connection broke, if it did before an answer.
+    /// When the connection broke, if that happened before the reply arrived.
     pub ended_us: Option<u64>,
-    /// What the client knows.
+    /// What the client knows about the outcome.
     pub outcome: OutcomeView,
-    /// The data that it read, and from which server.
+    /// For a read, the data that was returned and the server that returned it.
     pub read: Option<(String, ServerId)>,
     /// The client got OK for a write that no server has any more.
     pub lost: bool,
@@ -128,7 +127,7 @@ pub enum OutcomeView {
     Pending,
     /// The request succeeded. A write carries its zxid.
     Confirmed(Option<Zx>),
-    /// It failed with this code.
+    /// The request failed with this error code.
     Failed(String),
     /// The connection broke, so the request may or may not have taken effect.
     Unknown,
@@ -140,10 +139,10 @@ pub enum OutcomeView {
 /// The last watch event that a client received.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct BellView {
-    /// Like `NodeDeleted /lock/a`.
+    /// The event as text, like `NodeDeleted /lock/a`.
     pub event: String,
     pub at_us: u64,
-    /// Whether it arrived in the current step.
+    /// Whether the event arrived in the current step.
     pub rings: bool,
 }
 
@@ -152,30 +151,30 @@ pub struct BellView {
 pub struct RecipeView {
     /// The name of the recipe, like `lock`.
     pub word: String,
-    /// Its state in words, like `holds /lock`.
+    /// The recipe's state in words, like `holds /lock`.
     pub standing: Text,
-    /// When it entered this state.
+    /// When the recipe entered this state.
     pub since_us: u64,
-    /// The fencing token that it presents to the store.
+    /// The fencing token that the client presents to the external store.
     pub token: Option<Zx>,
     /// Whether the recipe has ended.
     pub over: bool,
 }
 
-/// The store outside of the ensemble.
+/// The external store, which is not part of ZooKeeper. Clients write to it while they hold a lock.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct StoreView {
     /// Whether the store refuses writes with a stale fencing token.
     pub fencing: bool,
-    /// The number of writes that it accepted.
+    /// The number of writes that the store accepted.
     pub accepted: u32,
-    /// The number of writes that it refused.
+    /// The number of writes that the store refused.
     pub refused: u32,
     /// Whether the store has accepted a write with a stale token.
     pub out_of_order: bool,
-    /// The highest token that it has seen.
+    /// The highest fencing token that the store has seen.
     pub highest: Option<Zx>,
-    /// The write that reached it last.
+    /// The last write that reached the store.
     pub last: Option<StoreWriteView>,
 }
 
@@ -186,9 +185,9 @@ pub struct StoreWriteView {
     /// The fencing token that the client presented.
     pub token: Zx,
     pub at_us: u64,
-    /// False when it was refused.
+    /// Whether the store accepted the write.
     pub accepted: bool,
-    /// Whether it arrived in the current step.
+    /// Whether the write arrived in the current step.
     pub now: bool,
 }
 

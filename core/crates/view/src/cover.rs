@@ -24,15 +24,15 @@ const BACKUPS: usize = 3;
 /// A snapshot on a disk, written or being written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct SpanView {
-    /// The zxid in its file name. It contains all transactions up to this one.
+    /// The zxid in the snapshot's file name. The snapshot contains all transactions up to this one.
     pub zxid: Zx,
-    /// If it is fuzzy, the last transaction whose effects it may also contain.
+    /// If the snapshot is fuzzy, the last transaction whose effects it may also contain.
     pub fuzzy_to: Option<Zx>,
-    /// It is being written.
+    /// Whether the snapshot is still being written.
     pub writing: bool,
-    /// It survives a power loss.
+    /// Whether the snapshot survives a power loss.
     pub durable: bool,
-    /// It cannot be read.
+    /// Whether the snapshot is unreadable.
     pub damaged: bool,
 }
 
@@ -40,21 +40,21 @@ pub struct SpanView {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct BackupView {
     pub name: String,
-    /// The server that it was taken from.
+    /// The server that the backup was taken from.
     pub source: ServerId,
-    /// Whether it was streamed from the tree instead of copied from the files.
+    /// Whether the backup was streamed from the tree in memory instead of copied from the files.
     pub hot: bool,
-    /// The last transaction in it.
+    /// The last transaction in the backup.
     pub zxid: Zx,
     /// For an incremental backup, the first transaction that it adds.
     pub from: Option<Zx>,
     /// For an incremental backup, the backup that it continues.
     pub parent: Option<String>,
-    /// If its snapshot is fuzzy, the end of the fuzzy range. No earlier point can be restored.
+    /// If the backup's snapshot is fuzzy, the last transaction that it may contain. No earlier point can be restored.
     pub fuzzy_to: Option<Zx>,
-    /// It is complete, and no verification has rejected it.
+    /// Whether the backup is complete and no verification has rejected it.
     pub whole: bool,
-    /// It is being copied.
+    /// Whether the backup is being copied right now.
     pub runs: bool,
     /// The percentage copied so far, while it is being taken.
     pub percent: Option<u8>,
@@ -67,7 +67,7 @@ pub struct GapView {
     pub after: Zx,
     /// The newest committed transaction.
     pub to: Zx,
-    /// The number of such writes. Opening or closing a session does not count.
+    /// The number of committed writes that no backup covers. Opening or closing a session does not count.
     pub count: u64,
 }
 

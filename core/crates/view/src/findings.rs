@@ -1,4 +1,5 @@
-//! A sentence for each finding of recovery. The server is the subject, so its name can be put in front.
+//! A sentence for each thing that recovery can find on a disk. The sentences begin with a verb, so that the caller can put the
+//! server's name in front.
 
 use zablab_store::base::Text;
 use zablab_store::storage::epochs::EpochRefusal;
@@ -136,7 +137,7 @@ pub fn epochs(why: &EpochRefusal) -> Text {
     }
 }
 
-/// Like `4 znodes`.
+/// Formats a count like `4 znodes`.
 pub fn znodes(n: usize) -> Text {
     match n {
         1 => text!("1 znode", "1 个 znode"),
@@ -144,7 +145,7 @@ pub fn znodes(n: usize) -> Text {
     }
 }
 
-/// Like `2 sessions`.
+/// Formats a count like `2 sessions`.
 pub fn sessions(n: usize) -> Text {
     match n {
         1 => text!("1 session", "1 个会话"),

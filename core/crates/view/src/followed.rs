@@ -1,8 +1,8 @@
-//! Tracks the write that a reader follows, from its client to the disks.
+//! Tracks one write, the *followed* write, from its client to the disks, so that the page can show its progress.
 //!
-//! A lesson names this write, and up to two more for comparison, as the newest write of a client to a znode. Outside lessons
-//! it is the write that the full view highlights. It can be followed before it has a zxid and after it is lost, so that a
-//! lesson can describe both.
+//! A lesson selects this write, and up to two more for comparison, by naming a client and a znode: it is that client's newest
+//! write to that znode. Outside lessons, the followed write is the one that the full view highlights. A write can be followed
+//! before it has a zxid and after it is lost, so that a lesson can describe both situations.
 
 use std::sync::Arc;
 
@@ -21,11 +21,11 @@ use zablab_store::model::{ErrorCode, ReplyBody, Request, Zx, Zxid};
 /// Identifies the write that a lesson is about.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Follow {
-    /// The name of its client.
+    /// The name of the client that sends the write.
     pub client: String,
-    /// The node that it writes to.
+    /// The path of the znode that is written.
     pub path: String,
-    /// The data that it writes, or `None` to match any.
+    /// The data that is written, or `None` to match any data.
     pub data: Option<String>,
 }
 
@@ -33,9 +33,9 @@ pub struct Follow {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Followed {
     client: ClientId,
-    /// Before the write is requested, this names the client's next request.
+    /// The id of the write. Until the client has requested the write, this is the id of the client's next request.
     pub(super) id: WriteId,
-    /// The write that deleted the node again.
+    /// The later write that deleted the znode, if any.
     undone: Option<WriteId>,
 }
 
@@ -47,33 +47,33 @@ pub struct FollowedView {
     pub server: Option<ServerId>,
     /// The request, like `create /orders/3`. Empty until the client has sent it.
     pub request: String,
-    /// Its zxid, once a leader has assigned one.
+    /// The write's zxid, once a leader has assigned one.
     pub zxid: Option<Zx>,
-    /// Index of its column.
+    /// The index of the write's column in the log table.
     pub column: Option<usize>,
-    /// It has no column, because it is among the older writes that are collapsed.
+    /// Whether the write has no column of its own, because it is among the older writes that are collapsed.
     pub folded: bool,
-    /// When its client asked for it, in microseconds.
+    /// When the client requested the write, in microseconds.
     pub asked_us: Option<u64>,
-    /// What its client knows.
+    /// What the client knows about the outcome.
     pub answer: ClientOutcome,
     /// The fate of the write. The next three fields summarize it.
     pub fate: Fate,
-    /// It is on its way to the server that assigns its zxid.
+    /// Whether the request is on its way to the server that assigns its zxid.
     pub travels: bool,
-    /// It is committed, and so many servers have it that every future leader will have it too.
+    /// Whether the write is committed, and so many servers have it that every future leader will have it too.
     pub is_final: bool,
-    /// It was sent and will not take effect, or is lost. A server may still have a copy.
+    /// Whether the write was sent but will not take effect, or is lost. A server may still have a copy.
     pub is_gone: bool,
-    /// Servers that have deleted the node again.
+    /// The servers on which a later write has deleted the znode.
     pub undone: Vec<ServerId>,
     /// The state of the write on each server, in id order.
     pub places: Vec<Place>,
-    /// The voters on whose disks it would survive a power loss.
+    /// The voters on whose disks the write would survive a power loss.
     pub durable_on: Vec<ServerId>,
     /// The server that answered OK.
     pub told_by: Option<ServerId>,
-    /// The names of the backups that have it.
+    /// The names of the backups that contain the write.
     pub backups: Vec<String>,
 }
 
@@ -82,11 +82,11 @@ pub struct FollowedView {
 pub struct ReadView {
     pub client: ClientId,
     pub path: String,
-    /// The data that it read, or `None` if the znode does not exist. For a list of children, their number.
+    /// The data that the client read, or `None` if the znode does not exist. For a list of children, their number.
     pub data: Option<String>,
-    /// Whether it listed the children of the znode's parent instead of reading the znode.
+    /// Whether the client listed the children of the znode's parent instead of reading the znode.
     pub is_list: bool,
-    /// The client has sent no request since.
+    /// Whether this read is still the client's newest request.
     pub is_newest: bool,
     pub server: ServerId,
 }
@@ -98,9 +98,9 @@ pub enum ClientOutcome {
     NotSent,
     /// No client requested it: the leader closes an expired session by itself.
     ByLeader,
-    /// It has sent the request, with this outcome so far.
+    /// The client has sent the request, with this outcome so far.
     Asked(OutcomeView),
-    /// It never got an answer, but has since read the data that it wrote.
+    /// The client never got a reply, but has since read the data that it wrote.
     ReadBack,
 }
 
@@ -115,7 +115,7 @@ fn deletes(body: &TxnBody, path: &str) -> bool {
     }
 }
 
-/// The last later write that deletes the znode.
+/// The last write after `id` that deletes the znode at `path`.
 fn undone(writes: &Writes<'_>, id: WriteId, path: &str) -> Option<WriteId> {
     let zxid = writes.record(id)?.zxid();
     let later = writes.transactions().filter(|it| it.zxid() > zxid);
@@ -141,7 +141,7 @@ impl Follow {
         })
     }
 
-    /// Whether `path` is its znode, with or without the suffix of a sequential znode.
+    /// Whether `path` is the znode of this write, with or without the suffix of a sequential znode.
     fn names(&self, path: &str) -> bool {
         let number = path.strip_prefix(&self.path);
         number.is_some_and(|n| n.is_empty() || n.len() == 10 && n.parse::<u32>().is_ok())
@@ -325,7 +325,7 @@ impl FollowedView {
             .unwrap_or_default()
     }
 
-    /// Its zxid on one server.
+    /// The write's zxid on one server.
     pub fn number(&self, server: ServerId) -> Option<Zx> {
         self.on(server)?.zxid
     }
@@ -358,5 +358,5 @@ fn answer(client: &Client, at: usize) -> ClientOutcome {
     }
 }
 
-/// The released name of [`ClientOutcome`].
+/// An alias of [`ClientOutcome`], kept because a released version of the API uses this name.
 pub use ClientOutcome as Answer;

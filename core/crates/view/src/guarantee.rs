@@ -15,9 +15,9 @@ pub fn broken_first(invariants: &[InvariantView]) -> Vec<&InvariantView> {
     invariants.iter().filter(is_first).collect()
 }
 
-/// Whether committed writes were at risk and are now all safe again. The checker cannot tell,
-/// because it keeps a guarantee broken for the rest of the run. Apart from `S9`, only `S1` (one
-/// leader per epoch) may be broken, since the others are about data that may still be wrong.
+/// Whether committed writes were at risk and are now all safe again. The checker cannot tell, because it reports a guarantee as
+/// broken for the rest of the run. The broken guarantees must include `S9`, which protects committed writes, and may include `S1`
+/// (one leader per epoch). Any other violation concerns data that may still be wrong.
 pub fn is_safe_again(invariants: &[InvariantView], ledger: impl FnOnce() -> LedgerView) -> bool {
     let broken = invariants
         .iter()

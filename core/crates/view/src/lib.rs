@@ -4,27 +4,29 @@
 //! however it was reached. Playback and input handling are not in this crate. Every text exists in
 //! both languages, and the front end picks one.
 //!
-//! ```text
-//!   World, Monitor, Notes ──► writes        where each write is, what became of it, what its client was told
-//!   Writes ──► build ──► Frame              what the full view shows at one instant
-//!   Step ──► caption ──► Text               one sentence per thing that happened
-//!   Timeline ──► moves ──► Move              like events together, each with one line
-//!   Move, Writes ──► stage ──► Picture      the picture of a story, as SVG
-//!   Shot, CSS ──► figure ──► Svg            that picture as a file: a moment, a sequence chart, an animation
-//!   Violation ──► breach ──► Text         what is wrong, and which assumption did not hold
-//!   Step ──► text                       the captions, messages and bytes as lines
-//!   Target                                  a name for what a reader points at
-//!   Step ──► past_decisions ──► phase, election_step   why votes changed, how learners are brought up to date
-//!   World, Step ──► backup_transfers        what is on its way between the disks and the vault
-//!   Writes ──► followed                     one write, from its client to the disks
-//!   Columns ──► strip                       as many log columns as a window has room for
-//!   World ──► tree, znode, difference       one server's znodes, or two compared: pulled by a panel
-//!   World, Step ──► space_time              lines, columns, arrows: a window of the run, pulled
-//!   Host, Anatomy ──► disk                  one server's bytes, field by field: pulled by a panel
-//!   Writes ──► ledger                       what clients were told of their writes: pulled by a panel
-//!   World, Monitor ──► vault                backups, what they are worth, what a disaster cost: pulled
-//!   Recovery ──► findings, import          what a real disk holds, and what a server makes of it
-//! ```
+//! The main modules are:
+//!
+//! - `writes`: where each write is, what became of it, and what its client was told.
+//! - `full_view`: the [`Frame`], which is what the full view shows at one instant, including the progress of an election
+//!   (`phase`), the transfers of backups (`backup_transfers`) and the log columns that fit into a window (`strip`).
+//! - `caption`: one sentence for each thing that happened in a step.
+//! - `moves`: groups of similar steps, each described by one sentence.
+//! - `stage`: the animated picture of a run, as SVG.
+//! - `figure`: the stage as a file, which is a still picture, a sequence chart or an animation.
+//! - `breach`: which guarantee was violated, and which assumption did not hold.
+//! - `text`: captions, messages and disk writes as lines of text.
+//! - `target`: names for the things on the page that a reader can inspect.
+//! - `past_decisions`: why votes changed, and how learners were brought up to date.
+//! - `followed`: the progress of one write, from its client to the disks.
+//!
+//! These are computed only when a panel asks for them:
+//!
+//! - `tree`, `znode` and `difference`: the znodes of one server, or a comparison of two servers.
+//! - `space_time`: a diagram with a line per server and client, and an arrow per message.
+//! - `disk`: the bytes on one server's disk, field by field.
+//! - `ledger`: what clients were told about their writes.
+//! - `vault`: the backups, what can be restored from them, and what a disaster cost.
+//! - `findings` and `import`: what a real data directory contains, and what a server recovers from it.
 
 #[macro_use]
 extern crate zablab_store;

@@ -6,8 +6,8 @@
 //! first difference, so stepping back, switching branches, a truncation or a flipped bit cannot
 //! leave stale entries. For snapshots, the cache only holds whether they are readable.
 //!
-//! A record is durable if it ends within the durable part of its file and the file's name is
-//! durable too. Unreadable records are listed separately, with the kind of damage:
+//! A record is durable if it ends within the durable part of its file and the file's name is durable too. Unreadable records are
+//! listed separately, with the kind of damage. This example shows five records of a file, and below each how it is classified:
 //!
 //! ```text
 //!   record │ record │ bad checksum │ record │ cut in the middle
@@ -48,11 +48,11 @@ pub struct LogIndex {
 pub struct Tail {
     /// The newest records that can be read, ascending.
     pub records: Vec<Shelved>,
-    /// The unreadable records among and after them.
+    /// The unreadable records among and after `records`.
     pub damaged: Vec<(Zxid, Damage)>,
     /// The zxid in the name of the oldest log file, if older records were left out.
     pub first: Option<Zxid>,
-    /// The first record that was left out for being too new.
+    /// The first record that was left out because it is newer than the requested limit.
     pub next: Option<Zxid>,
     /// The last record of the log that can be read.
     pub newest: Option<Zxid>,
@@ -60,11 +60,11 @@ pub struct Tail {
     pub snapshots: Vec<Snapshot>,
     /// The newest log file.
     pub file: Option<FileName>,
-    /// The offset at which the data of that file ends.
+    /// The offset at which the data of the newest log file ends.
     pub written: u64,
-    /// The offset at which the durable data of that file ends.
+    /// The offset at which the durable data of the newest log file ends.
     pub durable: u64,
-    /// The end offsets of the newest records in that file.
+    /// The end offsets of the last records in the newest log file.
     pub ends: Vec<u64>,
 }
 
@@ -72,7 +72,7 @@ pub struct Tail {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Shelved {
     pub zxid: Zxid,
-    /// It survives a power loss.
+    /// Whether the record survives a power loss.
     pub durable: bool,
 }
 
@@ -89,7 +89,7 @@ pub(super) struct WholeLog {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Logged {
     pub(super) zxid: Zxid,
-    /// Meaningless if the record is damaged.
+    /// Identifies the write that the record carries out. It is meaningless if the record is damaged.
     pub(super) stamp: Stamp,
     pub(super) durable: bool,
     pub(super) damage: Option<Damage>,
@@ -97,20 +97,20 @@ pub(super) struct Logged {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Snapshot {
-    /// The zxid in its name.
+    /// The zxid in the snapshot's file name.
     pub zxid: Zxid,
-    /// It survives a power loss.
+    /// Whether the snapshot survives a power loss.
     pub durable: bool,
-    /// It can be read.
+    /// Whether the snapshot is readable.
     pub sound: bool,
 }
 
 /// What is wrong with a record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub enum Damage {
-    /// It was only half written: its end is missing.
+    /// The record was only partly written, so its end is missing.
     Torn,
-    /// Its bytes have changed since they were written, so the checksum fails.
+    /// The record's bytes have changed since they were written, so the checksum fails.
     Corrupt,
 }
 
@@ -322,7 +322,7 @@ impl Index {
         let known = self.entries.partition_point(|e| e.end <= same);
         let entries = Arc::make_mut(&mut self.entries);
         entries.truncate(known);
-        // The kind of damage depends on what follows the record, so it is read again.
+        // Damaged records at the end are read again, because the kind of damage depends on the bytes that follow a record.
         while entries.pop_if(|e| e.damage.is_some()).is_some() {}
         self.content = content.clone();
         let at = match self.entries.last() {
@@ -373,7 +373,8 @@ impl Index {
         });
     }
 
-    /// The zxid of an unreadable record: the stored one if it can follow the previous record, or else the next in sequence.
+    /// Guesses the zxid of an unreadable record. The stored zxid is trusted only if it plausibly begins a later epoch. Otherwise
+    /// the next zxid in sequence is used.
     fn number(&self, name: &FileName, at: u64) -> Zxid {
         let bytes = self.content.read(at + ZXID_AT..at + ZXID_AT + 8);
         let own = bytes

@@ -21,7 +21,7 @@ use zablab_store::model::Zxid;
 /// The maximum number of records per truncation that are still drawn, as "ghosts".
 const GHOSTS: usize = 24;
 
-/// How long a ghost stays when nothing else happens.
+/// How long a truncated record stays visible, as a "ghost", when nothing else happens.
 const LINGERS: Duration = Duration::from_s(1);
 
 /// The recorded decisions of a run.
@@ -51,7 +51,7 @@ struct Cut {
     zxids: Vec<Zxid>,
     since: u64,
     when: Instant,
-    /// The step count from which their ghosts are no longer shown.
+    /// The step count from which the truncated records are no longer drawn.
     until: Option<u64>,
 }
 
@@ -196,8 +196,8 @@ impl PastDecisions {
         }
     }
 
-    /// Removes ghosts. They stay until their server is no longer synchronizing, and then until a
-    /// notable step occurs or `LINGERS` has passed since the truncation.
+    /// Stops drawing truncated records. They stay until their server is no longer synchronizing, and then until a notable step
+    /// occurs or `LINGERS` has passed since the truncation.
     fn fade(&mut self, at: u64, step: &Step, world: &World, notable: bool) {
         let newest = self.cuts.iter_mut().rev();
         for cut in newest.take_while(|cut| cut.until.is_none()) {
@@ -268,7 +268,7 @@ impl<'a> Recall<'a> {
         election_steps[..known].iter().rev()
     }
 
-    /// The last plan of a leader for a learner.
+    /// The leader's most recent choice of how to synchronize this learner: by DIFF, TRUNC or SNAP.
     pub(super) fn plan(&self, leader: ServerId, learner: ServerId) -> Option<&'a Plan> {
         let plans = &self.memory.plans;
         let known = plans.partition_point(|plan| plan.at <= self.at);

@@ -1,7 +1,7 @@
 //! How many voters are enough in this run: a majority, unless `strict-quorum` is off or another protocol runs.
 //!
-//! This is what the servers wait for, which may not be safe. The checks and the list of writes
-//! always require a majority.
+//! This is the number that the servers actually wait for, even if it is too low to be safe. The invariant checks and the Writes
+//! panel always require a real majority.
 
 use std::collections::BTreeSet;
 
@@ -22,7 +22,7 @@ pub(super) fn votes_needed(world: &World) -> usize {
     world.config().ensemble.majority_size() - usize::from(half_decides(world))
 }
 
-/// How many disks a write waits for.
+/// The number of voters that must have a write on disk before it is committed.
 pub(super) fn disks_needed(world: &World) -> usize {
     match world.config().protocol {
         Protocol::Zab => votes_needed(world),

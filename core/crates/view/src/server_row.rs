@@ -12,49 +12,49 @@ use zablab_store::model::Zx;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct ServerRow {
     pub id: ServerId,
-    /// Whether it is an observer, which follows the leader but never votes.
+    /// Whether the server is an observer, which follows the leader but never votes.
     pub observer: bool,
     pub power: Power,
-    /// The reason why it refused to start, if it did.
+    /// The reason why the server refused to start, if it did.
     pub refusal: Option<Text>,
     /// `None` while the server is down.
     pub role: Option<Role>,
     /// `None` while the server is down.
     pub phase: Option<Phase>,
-    /// The leader that it follows.
+    /// The leader that the server follows.
     pub leader: Option<ServerId>,
-    /// It leads, but no quorum follows it any more.
+    /// Whether the server acts as leader although no quorum follows it any more.
     pub claims: bool,
-    /// The protocol has no leader, so it neither leads nor follows.
+    /// Whether the protocol has no leader, so that the server neither leads nor follows.
     pub alone: bool,
     /// `acceptedEpoch`, from the process if there is one, or else from the disk.
     pub accepted: i64,
     /// `currentEpoch`, from the process if there is one, or else from the disk.
     pub current: i64,
-    /// Its vote, while it is LOOKING.
+    /// The server's vote, while it is LOOKING.
     pub vote: Option<VoteView>,
-    /// The votes that it has received, while it is LOOKING.
+    /// The votes that the server has received, while it is LOOKING.
     pub ballot: Option<Ballot>,
-    /// Its synchronisation with the leader, while that runs.
+    /// The server's synchronisation with the leader, while that is in progress.
     pub sync: Option<SyncView>,
     /// For a leader, the number of voters in broadcast, itself included.
     pub quorum: Option<u8>,
-    /// A snapshot it is writing.
+    /// The snapshot that the server is writing, if any.
     pub snapshot: Option<SnapshotView>,
-    /// Its snapshots, newest first.
+    /// The server's snapshots, newest first.
     pub spans: Vec<SpanView>,
     /// One cell per column.
     pub cells: Vec<Cell>,
     /// One cell that summarizes the collapsed columns.
     pub fold: Cell,
-    /// The newest transaction in its log or snapshots.
+    /// The newest transaction in the server's log or snapshots.
     pub reaches: Option<Zx>,
-    /// The state of its newest log file.
+    /// The state of the server's newest log file.
     pub disk: DiskRow,
 }
 
 impl ServerRow {
-    /// How many of the writes shown it has received and not yet added to its log.
+    /// The number of shown writes that the server has received but not yet added to its log.
     pub fn queued(&self) -> usize {
         let waits = |cell: &&Cell| cell.state == CellState::Proposed && cell.record == InLog::No;
         self.cells.iter().filter(waits).count()
@@ -92,14 +92,14 @@ impl ServerRow {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub enum Power {
     Up,
-    /// Its process is frozen.
+    /// The server's process is frozen.
     Paused,
     PowerLost,
-    /// Its process died; the machine runs.
+    /// The server's process died, but its machine still has power.
     Killed,
     /// The process exited by itself.
     Halted(Text),
-    /// It has never run.
+    /// The server has never been started.
     NotStarted,
 }
 
@@ -124,11 +124,11 @@ pub struct VoteView {
 pub struct Ballot {
     /// For each voter, whom it votes for as far as this server knows.
     pub heard: Vec<(ServerId, Option<ServerId>)>,
-    /// The number of votes that match its own.
+    /// The number of votes that match the server's own vote.
     pub agree: u8,
     /// The matching votes form a quorum, and the server waits briefly for a better vote.
     pub decided: bool,
-    /// The reason for its current vote.
+    /// The reason for the server's current vote.
     pub why: Text,
 }
 
@@ -137,9 +137,9 @@ pub struct Ballot {
 pub struct SyncView {
     /// DIFF, TRUNC or SNAP.
     pub mode: SyncMode,
-    /// Like `DIFF e1·6–e1·7`.
+    /// The mode and the range of zxids, like `DIFF e1·6–e1·7`.
     pub what: String,
-    /// Like `gets 2 writes`.
+    /// A short explanation, like `gets 2 writes`.
     pub why: Text,
     /// The mode, the range and the reason as a full sentence.
     pub told: Text,
@@ -160,17 +160,17 @@ pub struct SnapshotView {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Cell {
     pub state: CellState,
-    /// It survives a power loss on this server, in a log or in a snapshot.
+    /// Whether the transaction survives a power loss on this server, in a log or in a snapshot.
     pub durable: bool,
-    /// This server confirmed it to a client.
+    /// Whether this server confirmed the transaction to a client.
     pub told: bool,
-    /// Its record in this server's log.
+    /// The state of the transaction's record in this server's log.
     pub record: InLog,
-    /// This server has applied it, but its tree shows different data.
+    /// Whether this server has applied this zxid, but its tree shows different data.
     pub other: bool,
     /// This server has a different write with the same zxid.
     pub rival: bool,
-    /// In a protocol without a leader, a concurrent write has overwritten its data.
+    /// Whether a concurrent write has overwritten this one. This only happens in protocols without a leader.
     pub displaced: bool,
 }
 
@@ -179,7 +179,7 @@ pub struct Cell {
 pub enum InLog {
     #[default]
     No,
-    /// The log has no record of it, but a snapshot contains it.
+    /// The log has no record of the transaction, but a snapshot contains it.
     Purged,
     /// A record that can be read.
     Whole,
@@ -192,13 +192,13 @@ pub enum InLog {
 pub enum CellState {
     #[default]
     Missing,
-    /// It was recently truncated from this log, and is still drawn as a ghost.
+    /// The transaction was recently truncated from this log, and is still drawn to show that.
     Truncated,
-    /// Its effect is in this server's data, although the ensemble's history does not contain it.
+    /// The transaction's effect is in this server's data, although the ensemble's history does not contain the transaction.
     Stray,
     /// Only in memory or not yet fsynced, so a power loss would lose it.
     Proposed,
-    /// Forced to disk.
+    /// Fsynced to disk.
     Durable,
     /// Known to be committed.
     Committed,
@@ -215,13 +215,14 @@ impl CellState {
 /// The newest log file of a server.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct DiskRow {
-    /// Its log holds writes that recovery will never replay, because a newer snapshot lacks them.
+    /// Whether the log holds writes that recovery will never replay, because recovery starts from a newer snapshot that lacks
+    /// them.
     pub replaced: bool,
-    /// Its name, once there is one.
+    /// The name of the file, or `None` if the server has no log yet.
     pub file: Option<String>,
     /// Bytes of whole records and header that survive a power loss.
     pub durable: u64,
-    /// Bytes written and not yet forced.
+    /// The number of bytes that are written but not fsynced yet.
     pub pending: u64,
     /// While the server is down, the number of log bytes that its power loss discarded.
     pub lost: u64,

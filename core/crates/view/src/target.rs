@@ -19,7 +19,7 @@ pub enum Target {
     Message(u64),
     /// A transaction in the log of one server.
     Entry(ServerId, Zx),
-    /// A transaction on all servers: its column, its quorum.
+    /// A transaction across all servers, which is one column of the log table.
     Transaction(Zx),
     /// A file on the disk of a server, by its name.
     File(ServerId, String),
@@ -38,7 +38,8 @@ pub enum Target {
 }
 
 impl Target {
-    /// The target that a lesson author's word names in this frame, or `None` if there is none.
+    /// Parses the word with which a lesson points at something, or returns `None` if this frame has no such target. These are the
+    /// forms, each with what it names below it:
     ///
     /// ```text
     ///   S2      e1·3      S2/e1·3      S2/log.100000001      S1-S3      a      I1         b1
@@ -72,7 +73,7 @@ impl Target {
         Some(Self::Client(client.id))
     }
 
-    /// The server it belongs to, if it belongs to one.
+    /// The server that the target belongs to, if any.
     pub const fn server(&self) -> Option<ServerId> {
         match self {
             Self::Server(server)

@@ -36,21 +36,21 @@ pub enum Glyph {
 /// A message on the wire.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct MessageView {
-    /// Its number in the run.
+    /// The id of the message in the run.
     pub id: u64,
     pub from: End,
     pub to: End,
     pub glyph: Glyph,
-    /// What it says, in a word or two.
+    /// The content of the message in a word or two.
     pub label: Text,
-    /// What it is about, in one sentence.
+    /// A sentence that describes the message.
     pub title: Text,
-    /// Its zxid, if it is about one.
+    /// The zxid that the message is about, if any.
     pub zxid: Option<Zx>,
     pub sent_us: u64,
-    /// When it arrives, if nothing happens to it.
+    /// When the message arrives, unless it is lost or delayed.
     pub due_us: u64,
-    /// What happens to it.
+    /// Whether the message is on time, late or lost.
     pub fate: MessageFate,
 }
 
@@ -60,14 +60,14 @@ pub enum MessageFate {
     /// The message is in flight.
     #[default]
     Flies,
-    /// It takes much longer than usual.
+    /// The message takes much longer than usual.
     Late,
-    /// It was lost in this step.
+    /// The message was lost in this step.
     Lost,
 }
 
 impl MessageView {
-    /// The part of its way that it has traveled at `now_us`, in thousandths.
+    /// How far the message has traveled at `now_us`, in thousandths of its way.
     pub fn progress(&self, now_us: u64) -> u32 {
         let way = self.due_us.saturating_sub(self.sent_us).max(1);
         let gone = now_us.saturating_sub(self.sent_us).min(way);

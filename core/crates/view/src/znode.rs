@@ -1,9 +1,8 @@
 //! Describes one znode as `zkCli` does: its kind, stat, access control list and data.
 //!
-//! ```text
-//!   Znode, the tree's table of lists, the clients ──► ZnodeView   what `stat`, `getAcl` and `get` print
-//!                                                 ──► DataView    text, or hex when it is no text
-//! ```
+//! [`ZnodeView`] contains what the commands `stat`, `getAcl` and `get` print. [`DataView`] shows the data as text, or in hex if
+//! it is not printable.
+//!
 //! The tree does not record whether a create was sequential, so the view can only say that a name
 //! looks like it ([`ZnodeView::looks_sequential`]).
 //!
@@ -33,37 +32,37 @@ pub struct ZnodeView {
     pub kind: NodeKind,
     /// Whether its name ends like that of a sequential znode.
     pub looks_sequential: bool,
-    /// Its statistics, in the order of `zkCli`.
+    /// The fields of the znode's stat, in the order of `zkCli`.
     pub stat: Vec<StatLine>,
-    /// Its access control list as `scheme:id:perms`; `None` when the server has lost it.
+    /// The znode's access control list as `scheme:id:perms`, or `None` if the server has lost the list.
     pub acl: Option<Vec<String>>,
-    /// Its data. `None` is null, which is not the same as empty.
+    /// The znode's data. `None` is null, which is not the same as empty.
     pub data: Option<DataView>,
 }
 
-/// What kind of node it is, as far as a tree knows.
+/// The kind of a znode, as far as the tree records it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NodeKind {
-    /// It stays until it is deleted.
+    /// The znode stays until it is deleted.
     Persistent,
-    /// It is deleted when its session ends.
+    /// The znode is deleted when its session ends.
     Ephemeral {
         /// The session, in hex.
         session: String,
         /// The client that owns the session, if it is a client of this run.
         client: Option<String>,
     },
-    /// It is deleted automatically once its last child is gone.
+    /// The znode is deleted automatically once its last child is gone.
     Container,
-    /// It is deleted once it has no children and was not changed for this many milliseconds.
+    /// The znode is deleted once it has no children and was not changed for this many milliseconds.
     Ttl(i64),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StatLine {
-    /// Its name in `zkCli`: `cZxid`.
+    /// The name of the field in `zkCli`, such as `cZxid`.
     pub name: &'static str,
-    /// Its value as `zkCli` prints it, except that dates have another format.
+    /// The value as `zkCli` prints it, except that dates have another format.
     pub value: String,
     /// The value in ZabLab's notation: `e1·7`, or a client's name.
     pub also: Option<String>,
