@@ -12,11 +12,11 @@ use crate::words::Word;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Layout {
-    /// From 1280 by 640 pixels: everything at once.
+    /// For windows of at least 1280 by 640 pixels: all parts of the full view are visible at once.
     Cockpit,
-    /// From 640 wide: the server table, and one panel at a time.
+    /// For other windows that are at least 640 pixels wide: the server table, and one panel at a time.
     Embed,
-    /// Below 640 wide: one column.
+    /// For windows narrower than 640 pixels: a single column.
     Phone,
 }
 

@@ -1,5 +1,5 @@
-//! The status chip of the six invariants, which counts those that broke first and opens their list. The state is shown
-//! by shape as well as colour.
+//! The status chip for the six invariants. It counts the invariants that were violated in the earliest step, and opens a
+//! list of all six when pressed. Its state is shown by shape as well as by colour.
 
 use yew::prelude::*;
 use zablab_view::frame::InvariantView;

@@ -10,8 +10,8 @@
 //! | `stage`, `motion`, `figure` | the picture of a run: mounted, animated, and saved as a file |
 //! | `server_table`, `space_time`, `panels`, `inspect`, `transport` | the parts of the full view |
 //! | `gallery`, `lesson_source`, `editor` | the list of lessons, where a lesson comes from, and where one is written |
-//! | `share`, `upload` | links and files that go out, and files that come in |
-//! | `help` | what the page explains of itself, and its keys |
+//! | `share`, `upload` | exported links and files, and imported files |
+//! | `help` | the help dialog, first-visit hints and keyboard shortcuts |
 //! | `widgets`, `browser` | small components and browser interfaces that the others share |
 
 #[macro_use]

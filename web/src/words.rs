@@ -200,7 +200,7 @@ phrases! {
     slow_disk(times: u32): "disk {times} times slower", "磁盘慢 {times} 倍";
     /// `lost 110 B`.
     lost_bytes(bytes: u64): "lost {bytes} B", "丢失 {bytes} B";
-    /// `snapshot 4/9, e1·30`: where there is little room, the end is cut.
+    /// `snapshot 4/9, e1·30`. The zxid comes last, because the end of the text is cut off where there is little room.
     snapshot(done: u64, total: u64, zxid: Zx): "snapshot {done}/{total}, {zxid}", "快照 {done}/{total}，{zxid}";
     /// `, 0 to 640 B`.
     byte_range(from: u64, to: u64): ", {from} to {to} B", "，{from} 至 {to} B";
@@ -210,14 +210,14 @@ phrases! {
     cut_from(others: &str): "cut: {others}", "断开：{others}";
     /// `line 3, column 1:`.
     position(line: u32, column: u32): "line {line}, column {column}:", "第 {line} 行第 {column} 列：";
-    /// `after #235`: time may have passed since.
+    /// `after #235`, for a moment that may be later than that step.
     after_step(step: u64): "after #{step}", "#{step} 之后";
-    /// `Back at #235, 1.256 s: `, in front of what broke at an earlier step.
+    /// `Back at #235, 1.256 s: `, the prefix for a violation that happened in an earlier step.
     back_then(step: u64, time: &str): "Back at #{step}, {time} s: ", "当时（#{step}，{time} s）：";
     back_to_break(step: u64): "Back to step {step}, where it broke", "回到出问题的第 {step} 步";
     /// `+2 more`.
     more(n: u32): "+{n} more", "另有 {n} 句";
-    /// What `+2 more` means.
+    /// The tooltip that explains the `+2 more` button.
     more_long(n: u32): "{n} more: press to see all of this step", "另有 {n} 句：点击查看整个步骤";
 }
 

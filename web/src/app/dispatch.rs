@@ -116,7 +116,7 @@ impl App {
         }
     }
 
-    /// Starts the lab's pending work, and lets the features follow what has changed.
+    /// Starts the lab's pending work, saves the reader's edits, and updates the selected server and the visible panel.
     pub(super) fn begin_work(&mut self) {
         self.session.begin_work();
         self.keep_edits();
@@ -174,7 +174,7 @@ impl App {
         message.is_some_and(|message| self.dispatch(link, message))
     }
 
-    /// Closes one open thing. If nothing is open, removes the focus.
+    /// Handles the Escape key: closes one open item, such as a notice. If nothing is open, removes the keyboard focus.
     fn on_escape(&mut self) -> bool {
         if self.session.place.ui == Ui::Present {
             return self.on_story(StoryRequest::View(Ui::Story));
@@ -225,7 +225,8 @@ impl App {
                 place::remember("view", ui.view());
                 self.write_address();
                 if self.session.shows_stage() {
-                    // The URL now names the full view, which defaults to the table unless a picture is remembered.
+                    // The URL now names the full view. After a reload, such a URL shows the server table unless local
+                    // storage asks for the stage, so store that choice.
                     place::remember("picture", self.session.place.picture.word());
                 }
             }
@@ -329,7 +330,7 @@ impl App {
         self.session.place.look_like(lang, theme);
     }
 
-    /// Takes dropped or picked files as hand-ins, as a lesson or as disks.
+    /// Opens dropped or picked files as homework hand-ins, as a lesson or as server disks, depending on what they are.
     fn on_files(&mut self, link: &Scope<Self>, picked: Picked) {
         self.is_dragging = false;
         // An embedded page opens no dropped lesson, because its host chooses what it shows.

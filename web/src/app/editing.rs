@@ -1,4 +1,4 @@
-//! The page while a lesson is being written: the story view is then the editor's preview.
+//! The state of the page while the lesson editor is open. The story view then serves as the editor's preview.
 
 use std::rc::Rc;
 
@@ -57,7 +57,7 @@ impl Editing {
         (self.first, self.lang) = (Some(Rc::new(draft)), None);
     }
 
-    /// The draft stays in the browser, and the page goes on showing its lesson.
+    /// Closes the editor. The draft stays in the browser's storage, and the page keeps showing the drafted lesson.
     pub(super) fn close(&mut self) {
         if self.first.take().is_some() {
             storage::note_open(None);

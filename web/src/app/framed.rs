@@ -15,7 +15,7 @@ pub(super) struct HostFrame {
 }
 
 impl HostFrame {
-    /// Makes the next report complete, as the answer to a request.
+    /// Notes that the host page has sent a request, so that the next report has the full state instead of only the changes.
     pub(super) const fn note_request(&mut self) {
         self.reported.ask();
     }
@@ -28,7 +28,7 @@ impl HostFrame {
         unit: &UnitState,
         homework: &HomeworkState,
     ) {
-        // While the script of a link runs, the lab still shows another run.
+        // While the lab is still loading the script from a link, it shows a different run, which must not be reported.
         if host::window().is_none() || lab.working().is_some() {
             return;
         }
@@ -38,7 +38,8 @@ impl HostFrame {
         }
     }
 
-    /// The message for one step of the host: a chapter in the story view, and otherwise a step of the run.
+    /// The message for a host page's request to step: by one chapter in the story view, and otherwise by one step of the
+    /// run.
     pub(super) fn step(ui: Ui, is_forward: bool) -> Msg {
         match (ui.view(), is_forward) {
             ("story", true) => Msg::Act(Action::NextChapter),

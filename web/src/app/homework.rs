@@ -1,4 +1,5 @@
-//! Homework in the page: a link locks it to one student's work, and dropped hand-ins open the teacher's table.
+//! The page's homework state. A homework link restricts the page to one student's work, and dropping hand-in files opens
+//! the teacher's grading table.
 
 use std::rc::Rc;
 

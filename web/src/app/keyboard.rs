@@ -20,7 +20,7 @@ use crate::motion::is_still;
 use crate::story::{asks, is_on_the_way};
 use crate::top;
 
-/// The dialogs that keys open. Each is a count of requests, and its component opens whenever the count grows.
+/// Counts the requests for the dialogs that have a keyboard shortcut. Each dialog opens whenever its count grows.
 #[derive(Default)]
 pub(super) struct Keyboard {
     help_requests: u32,
@@ -36,7 +36,8 @@ impl Keyboard {
         self.help_requests += 1;
     }
 
-    /// Each view has its own Help component, which would open again if it saw the count of the previous view.
+    /// Resets the count of help requests. Each view has its own Help component, which would open at once if it saw the
+    /// count from the previous view.
     pub(super) const fn reset_help(&mut self) {
         self.help_requests = 0;
     }
@@ -65,7 +66,7 @@ pub(super) fn take_shortcut(event: &KeyboardEvent, session: &Session) -> Option<
     let shortcut = match shortcuts::shortcut(ui, &event.key(), event.shift_key(), ctrl)? {
         // The browser also needs Escape, to close a dialog or to leave the full screen.
         Shortcut::Leave => return Some(Shortcut::Leave),
-        // F is also the letter of a sixth answer.
+        // F usually toggles the full screen, but it selects answer F if the open question has six or more answers.
         Shortcut::FullScreen if ui.view() == "story" && open_answers(&lab) > 5 => {
             Shortcut::Story(StoryRequest::Choose(5))
         }

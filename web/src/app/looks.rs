@@ -64,7 +64,8 @@ impl Looks {
         self.panel = panel;
     }
 
-    /// The panel at the side of the cockpit. Until the reader chooses one, it depends on the scenario's group.
+    /// The panel at the side of the wide (cockpit) layout. Until the reader chooses one, it depends on the scenario's
+    /// group.
     pub(super) fn side_panel(&self, lab: &Lab) -> Panel {
         match self.panel {
             Panel::Caption | Panel::Events | Panel::Time => match lab.group() {

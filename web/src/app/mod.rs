@@ -1,5 +1,8 @@
 //! The root component, which connects the features of the page and composes their views.
 //!
+//! A click or a key press becomes a message, which changes the lab (the simulator's interface) and causes a render. During
+//! playback, the clock advances the lab. After each render, the animations are synchronized with the lab:
+//!
 //! ```text
 //!   click, key ──► Msg::Act ──► lab.dispatch, a slice of lab.work ──► render
 //!   clock ──► lab.advance ──► Msg::Stepped ──► render, when a step was shown
@@ -266,7 +269,8 @@ impl App {
         }
     }
 
-    /// The practice question that was opened last. In the editor it is a draft like any other.
+    /// The state of practice mode, or `None` while the editor is open, which shows a practice question like any other
+    /// draft.
     fn practising(&self) -> Option<&Practising> {
         (!self.editing.is_open()).then_some(&self.practice)
     }

@@ -113,7 +113,7 @@ impl App {
         self.with_current_visit(Visits::begin);
     }
 
-    /// Begins a visit of a bundled lesson.
+    /// Prepares to open a bundled lesson: leaves the current lesson and adds an entry to the browser's history.
     pub(super) fn begin_visit_of(&mut self, id: &str) {
         let starts_in_story = self.visits.starts_in_story(id, self.session.place.ui);
         self.leave_lesson();
@@ -169,7 +169,8 @@ impl App {
             self.session.place.at = Some(at.clone());
             self.go_to(at);
             if self.origin(&self.session.lab.borrow()).is_teachers() {
-                // The moment has replaced the lesson in the URL fragment, so write the lesson back.
+                // A link to a moment has overwritten the URL fragment that held the teacher's lesson, so write the lesson
+                // back.
                 self.write_address();
             }
         }
@@ -257,7 +258,7 @@ impl App {
         self.begin_work();
     }
 
-    /// Asks for the student's name, unless the tab was only reloaded.
+    /// Opens a homework. The page asks for the student's name, unless the tab was reloaded and still knows it.
     fn open_homework(&mut self, homework: Rc<Homework>) {
         let mut assigned = Assigned::new(homework);
         let position = saved_run::read().and_then(|it| assigned.resume(&it));

@@ -22,13 +22,14 @@ pub(super) struct Practising {
 
 /// What the page has to do after a request from the practice view.
 pub(super) enum PracticeEffect {
-    /// Gives this answer to the lab, and plays on.
+    /// Submits the answer with this index to the lab, and continues playback.
     Answer(usize),
     Open(Practice),
 }
 
 impl Practising {
-    /// The question that the URL names, if any. For an invalid name it is a random one, with a complaint.
+    /// The practice question that the URL names, if any. An invalid name gives a random question and a message for the
+    /// reader.
     pub(super) fn named_in_address() -> Option<(Practice, Option<Complaint>)> {
         Some(match Practice::named(&place::named_practice()?) {
             Ok(practice) => (practice, None),
@@ -45,7 +46,7 @@ impl Practising {
     pub(super) fn open(&mut self, practice: Practice, session: &Session) {
         session.time.catch_up();
         let mut lab = session.lab.borrow_mut();
-        // Two seeds can give the same lesson, which would keep its answer.
+        // Two seeds can generate the same question, and the lab would then show it as already answered.
         lab.forget_answers();
         lab.dispatch(Action::OpenLesson(practice.lesson().clone()));
         self.practice = Some(practice);
@@ -76,7 +77,8 @@ impl Practising {
         Some(PracticeEffect::Open(next))
     }
 
-    /// Breaks for the shortcuts that mean something else in practice than in a story, with their request if they have one.
+    /// Returns `Break` for a shortcut that practice mode handles itself, with the resulting request if there is one.
+    /// Returns `Continue` if the story view should handle the shortcut.
     pub(super) fn intercept(
         &self,
         shortcut: Shortcut,
@@ -124,7 +126,8 @@ impl Practising {
         })
     }
 
-    /// The other views show a practice question like any lesson.
+    /// The practice question, if `ui` is a view that has a practice mode. The other views show the question as a normal
+    /// lesson.
     fn shown_in(&self, lab: &Lab, ui: Ui) -> Option<&Practice> {
         self.shown(lab)
             .filter(|_| matches!(ui, Ui::Story | Ui::Embed))

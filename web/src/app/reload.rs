@@ -1,5 +1,5 @@
-//! What a reload needs to show the same thing again: the URL, the run in the browser's storage, and a link for the
-//! case that the wasm fails.
+//! Keeps the state that lets a reload show the same thing again: the URL, the run in the browser's storage, and a recovery
+//! link that is offered if the wasm crashes.
 
 use std::cell::Cell;
 
@@ -85,9 +85,9 @@ impl Origin<'_> {
 
 /// Tracks what has been saved in the browser's storage.
 pub(super) struct Autosave {
-    /// The edition of the lab that was saved last.
+    /// The lab's edit counter ([`Lab::edition`]) at the last save.
     edition: u64,
-    /// The cache key under which its disks were saved.
+    /// The key under which the run's imported disks were saved in the browser's cache.
     disks: Option<String>,
 }
 
@@ -132,7 +132,7 @@ impl Autosave {
 /// panicked can no longer be asked.
 #[derive(Default)]
 pub(super) struct RecoveryLink {
-    /// The lab's edition and version, and the language, that the link was built from.
+    /// The lab's edit counter, the lab's version and the language at the time when the link was built.
     built_from: Cell<Option<(u64, u64, Lang)>>,
 }
 
@@ -156,7 +156,8 @@ impl RecoveryLink {
             .built_from
             .get()
             .is_none_or(|(edition, ..)| edition != now.0);
-        // A story continues at a chapter. Naming other moments would also need code from the second wasm.
+        // Keep the old link between two chapters, because a story resumes at a chapter. Building a link to any other moment
+        // would also force the page to load its second wasm file.
         let is_between_chapters = place.ui.view() == "story" && !story.own && !story.here;
         let has_paused =
             self.built_from.get() != Some(now) && !lab.is_playing() && !is_between_chapters;

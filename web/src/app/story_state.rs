@@ -11,7 +11,8 @@ use crate::motion::{grow, is_still};
 use crate::story::{InUnit, asks, is_on_the_way};
 use crate::widgets::progress::now_ms;
 
-/// A press within this many milliseconds after playback stopped by itself was meant for the previous move.
+/// A press within this many milliseconds after playback stopped by itself is ignored, because the reader aimed it at the
+/// move that was still playing.
 const LATE_PRESS_MS: f64 = 400.0;
 
 /// A request from the reader in the story view.
@@ -67,7 +68,7 @@ pub enum StoryRequest {
     ClearAnswers,
     /// Opens the list of all lessons.
     AllLessons,
-    /// Goes back one move between chapters, and otherwise one chapter.
+    /// Goes back one move if the story is between two chapters, and otherwise one chapter.
     Previous,
     /// In lecture mode, toggles the black screen.
     Blank,
@@ -107,7 +108,8 @@ pub(super) struct StoryState {
     is_blank: bool,
     /// The focused button is about to disappear, so the main button must get the focus.
     refocus: Cell<bool>,
-    /// A view transition has started, so the repeated request must be carried out instead of starting another.
+    /// Whether a view transition has started. The transition sends its request a second time, and that request must be
+    /// carried out instead of starting another transition.
     grows: bool,
     /// Whether the story was playing at the last render.
     was_playing: Cell<bool>,
@@ -119,14 +121,14 @@ pub(super) struct StoryState {
 pub(super) enum StoryEffect {
     Ignore,
     Render,
-    /// Handles this request in its place.
+    /// Handles the given request instead of the original one.
     Replace(StoryRequest),
     Pause,
     OpenList,
     ShowView(Ui),
     /// Returns to the moment that the page was opened with.
     GoHome,
-    /// Switches to the story view, which alone shows a task, and then plays the request.
+    /// Switches to the story view, the only view that can show a task, and then carries out the request.
     ShowTask,
     /// Passes the request on to the unit, or else plays it with [`StoryState::actions`].
     Play,
@@ -195,8 +197,8 @@ impl StoryState {
         }
     }
 
-    /// Starts the view transition that a request needs. The browser first captures the old page, and `again` then repeats
-    /// the request. Returns false for that repetition, which must be carried out.
+    /// Starts an animated view transition if the request needs one. The browser first captures the old page, and then
+    /// `again` sends the request a second time. Returns false for that second request, which the caller must carry out.
     pub(super) fn begin_transition(
         &mut self,
         request: StoryRequest,
@@ -279,7 +281,7 @@ impl StoryState {
         }
     }
 
-    /// The actions that play a request in the lab. There are none if it does not apply at this moment.
+    /// The lab actions that carry out a request. The list is empty if the request does not apply at this moment.
     pub(super) fn actions(&mut self, request: StoryRequest, lab: &Lab) -> Vec<Action> {
         let (story, watch) = (lab.story_view(), !is_still());
         let Some(action) = action(request, &story, self.chosen, watch, lab.is_playing()) else {
@@ -293,7 +295,7 @@ impl StoryState {
         self.arrived_ms = None;
         let mut actions = vec![action];
         if request == StoryRequest::Answer && story.question.is_some_and(|it| !it.then.is_empty()) {
-            // The run itself shows the answer, so play on.
+            // Continue playback after the answer, because the run then shows whether it was right.
             actions.push(Action::Next { watch });
         }
         actions
@@ -336,7 +338,7 @@ fn action(
         let chapter = story.chapters.get(at)?;
         let step = chapter.step?;
         let namesakes = story.chapters.iter().filter(|it| it.id == chapter.id);
-        // A script may use one name twice.
+        // A script may give two chapters the same id, which is then ambiguous, so seek by step in that case.
         Some(match namesakes.count() {
             1 => Action::SeekBeat(chapter.id.clone()),
             _ => Action::Seek(step),

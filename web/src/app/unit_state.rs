@@ -25,8 +25,8 @@ pub(super) struct UnitState {
 struct Progress {
     unit: Rc<Unit>,
     record: Record,
-    /// Whether the host page stores the record. The browser must not store it then, because several learners may share
-    /// it.
+    /// Whether the host page stores the reader's progress. If so, it is kept out of local storage, because several learners
+    /// may share one browser.
     is_hosted: bool,
 }
 
@@ -75,7 +75,7 @@ impl UnitState {
         Some(Arc::clone(&part.lesson))
     }
 
-    /// Whether a URL fragment refers to this unit, because it contains either this one or no lesson at all.
+    /// Whether a URL fragment refers to the open unit: the fragment either contains this unit or contains no lesson at all.
     pub(super) fn is_meant_by(&self, fragment: &str) -> bool {
         let is_meant =
             |it: &Progress| !place::carries_lesson() || fragment.ends_with(&it.unit.fragment);

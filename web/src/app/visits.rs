@@ -1,9 +1,8 @@
 //! Navigation between lessons: the lesson list, and the browser's Back and Forward buttons.
 //!
-//! ```text
-//!   history   lesson A ── list over A ── lesson B ── lesson C
-//!   visit        1             1            2           3
-//! ```
+//! A visit lasts from opening one lesson to opening the next. Each visit has an entry in the browser's history. Opening the
+//! lesson list adds another entry, which belongs to the visit of the lesson behind the list.
+//!
 //! The state of each visit is saved when the reader leaves it, so Back returns to the same chapter with the same
 //! answers.
 
@@ -106,7 +105,7 @@ impl Visits {
         }
     }
 
-    /// Closing the list is the same as going back, so it leaves no entry behind.
+    /// Closes the lesson list by going back in the browser's history, so that Back does not lead to the list later.
     pub(super) fn close_list(&mut self) {
         let is_on_entry = self.entry.as_ref().is_some_and(|it| it.is_list);
         if std::mem::take(&mut self.shows_list) && is_on_entry {
@@ -151,7 +150,7 @@ impl Visits {
     fn keep(&mut self, current: Current) {
         // While a lesson is being opened, the lab still shows the one before.
         let is_settled = current.lab.working().is_none();
-        // Homework is restored from its URL instead, which also locks it again.
+        // Homework is not saved here. It is restored from its URL, which also restricts the page to the homework again.
         let Some(entry) = self
             .entry
             .as_ref()
@@ -189,7 +188,7 @@ impl Visits {
             (None, _) if is_same || !address_names_another_lesson(lab) => HistoryMove::Fragment,
             (Some(_), _) if is_same => HistoryMove::Done,
             (_, Some(left)) => HistoryMove::Return(left),
-            // The visit was left before a reload, so only its URL says what it showed.
+            // The state of this visit was lost in a reload, so reload the page to rebuild the visit from its URL.
             (_, None) => {
                 self.is_reloading = gloo_utils::window().location().reload().is_ok();
                 HistoryMove::Done

@@ -21,8 +21,8 @@ pub(crate) fn listen<E: JsCast>(
     })
 }
 
-/// Whether a key belongs to an input method. Safari ends the composition before it reports the Enter that ends it, and
-/// only the key code tells.
+/// Whether a key press belongs to an input method, such as one for Chinese. Safari ends the composition before it reports
+/// the final Enter, so that key can only be recognized by its key code, 229.
 pub(crate) fn is_composing(event: &KeyboardEvent) -> bool {
     event.is_composing() || event.key_code() == 229
 }

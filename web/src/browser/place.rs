@@ -93,8 +93,8 @@ impl Ui {
         }
     }
 
-    /// The view for a link to a moment or a run of this scenario. Outside the lessons, such links have always meant the
-    /// full view.
+    /// The view that opens for a link to a moment or a run of this scenario: the story view for a lesson, and otherwise the
+    /// full view, as in earlier releases.
     fn for_moment_in(scenario: &str) -> Self {
         match bundled::card(scenario).is_some_and(|it| it.is_lesson()) {
             true => Self::Story,
@@ -131,7 +131,7 @@ impl Picture {
 /// A problem to report to the reader, usually an invalid value in the URL.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Complaint {
-    /// There is no scenario of that id. Holds the title of the nearest one, if one is near.
+    /// No scenario has this id. The second field is the title of a scenario with a similar id, if there is one.
     Scenario(String, Option<Text>),
     /// A bundled lesson could not be fetched.
     NotFetched,
@@ -188,7 +188,8 @@ impl Place {
         let hash = hash();
         let is_lesson = carries_lesson() || lesson_files().is_some() || named_practice().is_some();
         let bare = scenario.is_none() && at.is_none() && hash.len() < 2;
-        // A link to the full view or to a moment in it may date from a release that had only the table.
+        // A link to the full view or to a moment in it defaults to the server table, because the link may date from a
+        // release in which the full view had no stage.
         let is_of_table = !is_lesson && (ui == Some(Ui::Full) || at.is_some() || hash.len() > 1);
         let picture = asked(
             "picture",
@@ -290,7 +291,7 @@ fn search() -> String {
         .unwrap_or_default()
 }
 
-/// The fragment of the URL, with the same fallback.
+/// The fragment of the URL. A page that was saved as one file falls back to `<meta name="zablab">`.
 pub(crate) fn hash() -> String {
     let own = gloo_utils::window().location().hash();
     let own = own.ok().filter(|hash| hash.len() > 1);
@@ -433,7 +434,7 @@ pub(crate) fn write_address(shown: &Shown, ui: Ui) {
         query.delete("translation");
     }
     match ui {
-        // The host has chosen the view, so leave its key alone.
+        // The host page has chosen the view, so leave the `ui` key of the URL unchanged.
         Ui::Embed | Ui::Min => {}
         ui if usual_ui == Some(ui) => query.delete("ui"),
         ui => query.set("ui", ui.word()),

@@ -1,8 +1,8 @@
 //! `?density=projector`: everything 1.4 times as large, for the last row of a lecture hall.
 //!
-//! ```text
-//!   window of 1440 pixels ──► the style sheet and the layout believe in 1028 ──► `zoom` draws them over all 1440
-//! ```
+//! In a window that is 1440 pixels wide, for example, the page is laid out for 1028 pixels, and CSS `zoom` scales the
+//! result up to 1440.
+//!
 //! The style sheet is rewritten once: lengths in media queries are scaled up, and viewport units are scaled down. Only
 //! code that compares screen coordinates with the layout needs to know about this: [`own`] converts to layout pixels.
 //! Safari before 26.4 and Chrome before 128 implement an older `zoom`, so its effect is measured first.
@@ -25,7 +25,7 @@ thread_local! {
     static ZOOM: Cell<Option<Zoom>> = const { Cell::new(None) };
 }
 
-/// What this browser's `zoom` applies to. In the standard it applies to both.
+/// Which measurements this browser's CSS `zoom` affects. In the CSS standard it affects both of these.
 #[derive(Clone, Copy)]
 struct Zoom {
     /// The boxes that `getBoundingClientRect` reports.
@@ -77,7 +77,8 @@ pub(crate) fn own_box(pixels: f64) -> f64 {
     }
 }
 
-/// Zooms a body as wide as the window, and compares it with the root element and with the window.
+/// Finds out what CSS `zoom` affects in this browser. It zooms a body that is as wide as the window, and compares the
+/// body's width with that of the root element and of the window.
 fn measure() -> Result<Zoom, JsValue> {
     adopt(&format!(":root{{zoom:{LARGER}}}body{{width:100vw}}"))?;
     let window = gloo_utils::window().inner_width()?.as_f64();
@@ -111,7 +112,7 @@ fn enlarge() -> Result<Zoom, JsValue> {
     let zoom = measure()?;
     let text = resized(&text, zoom.viewport_units);
     large.replace(&format!("{text}:root{{zoom:{LARGER}}}"))?;
-    // This also removes the sheet of the measurement.
+    // Replacing the list also removes the style sheet that `measure` has added.
     Reflect::set(&document, &"adoptedStyleSheets".into(), &Array::of1(&large))?;
     for sheet in &sheets {
         sheet.set_disabled(true);

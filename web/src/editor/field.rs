@@ -87,7 +87,7 @@ const fn class(kind: LineKind) -> Option<&'static str> {
     })
 }
 
-/// Highlights the parts of a line that students do not see: the id of a chapter, and the claims of an answer.
+/// Highlights the parts of a line that students do not see: the id of a chapter, and the `expect` conditions of an answer.
 fn marked(text: &str, kind: LineKind) -> Html {
     let hidden = match kind {
         LineKind::Chapter => text.rfind("{#"),
@@ -99,7 +99,7 @@ fn marked(text: &str, kind: LineKind) -> Html {
 }
 
 pub(super) fn select(area: &HtmlTextAreaElement, range: Range<u32>) {
-    // It fails only for fields that hold no text.
+    // This call fails only for form fields that hold no text, so the result can be ignored.
     let _ = area.set_selection_range(range.start, range.end);
 }
 

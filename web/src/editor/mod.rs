@@ -1,9 +1,9 @@
 //! The editor: a lesson's Markdown beside the story view, which is its preview.
 //!
-//! ```text
-//!   typing ──► saved ── a pause ──► read, played in slices ──► Request::Preview ── a longer pause ──► checked
-//!   the cursor moves ──► Request::Preview          the preview moves ──► the cursor follows
-//! ```
+//! Typed text is saved at once. After a pause in typing, it is parsed, its script is run in time slices, and the preview is
+//! updated. After a longer pause, the lesson is checked. Moving the cursor moves the preview to that part of the lesson,
+//! and moving through the preview moves the cursor.
+//!
 //! [`zablab_lab::editor`] parses the text and decides what each button inserts.
 
 mod drafts;
@@ -36,7 +36,7 @@ use crate::widgets::progress::now_ms;
 
 /// The text is parsed after a pause in typing of this length.
 const READ_AFTER_MS: u32 = 250;
-/// The check cannot be interrupted, so it waits for a longer pause.
+/// The lesson is checked after a pause in typing of this length. The pause is longer because a check blocks the page.
 const CHECK_AFTER_MS: u32 = 700;
 const SLICE_MS: f64 = 8.0;
 
@@ -81,7 +81,7 @@ fn confirms(question: &str) -> bool {
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
-    /// The draft with which it opens.
+    /// The draft that the editor opens with.
     pub(crate) first: Rc<Stored>,
     pub(crate) lab: LabHandle<u64>,
     /// A handle for the Share button, which should not be rendered again at every step.
@@ -145,7 +145,7 @@ pub(crate) struct Editor {
     moment: Option<Moment>,
     /// The language that the preview was last asked for.
     preview_lang: Option<Lang>,
-    /// The lab's edition when the preview was last requested.
+    /// The lab's edit counter when the preview was last requested.
     asked_at: u64,
     line: u32,
     in_translation: bool,
@@ -468,7 +468,8 @@ impl Editor {
         }
     }
 
-    /// The cursor's line for the purpose of claims. A translation has no claims, so there it is 1.
+    /// The line of the lesson file at which the editor looks up and inserts facts for `expect` conditions. It is the
+    /// cursor's line, or 1 while the translation, which has no such conditions, is being edited.
     const fn line_in_lesson(&self) -> u32 {
         if self.in_translation { 1 } else { self.line }
     }

@@ -176,7 +176,8 @@ pub(crate) fn Chooser(props: &Props) -> Html {
             Chosen { range, ..chosen }
         });
         let value = if is_first { first } else { last }.to_string();
-        // A `<select>` that the reader has used ignores `selected`, so the key recreates it when the other end changes.
+        // Once the reader has used a `<select>`, it ignores the `selected` attribute. So key it by the other end of the
+        // range, which makes Yew recreate it when that end changes.
         let key = if is_first { last } else { first };
         html! {<>
             <span>{ word.get(lang) }</span>

@@ -17,7 +17,7 @@ pub(super) fn tool(context: &PageContext) -> Html {
     }
 }
 
-/// The button below the first course, whose readers can already answer this kind of question.
+/// The practice button below the first course. That course teaches enough to answer the questions that the button opens.
 pub(super) fn after_course(context: &PageContext, course: Group) -> Html {
     let (kind, lang) = (Kind::Survival, context.lang);
     html! {

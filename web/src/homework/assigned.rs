@@ -23,9 +23,10 @@ pub(crate) struct Assigned {
     work: Option<Rc<Work>>,
     /// The content of the name field, and why it was rejected.
     typed: (String, Option<Text>),
-    /// Set if the host page stores the work. The browser must not store it then, because several students may share it.
+    /// Set if the host page stores the work. The work is then kept out of local storage, because several students may share
+    /// one browser.
     hosted: Option<Hosted>,
-    /// How often it was handed in.
+    /// How many times the student has handed the work in.
     hand_ins: u32,
 }
 
@@ -132,8 +133,8 @@ impl Assigned {
         self.hand_ins += 1;
     }
 
-    /// The label of the main button at the end of the current part. `None` while the task is unsolved, because it has
-    /// its own button.
+    /// The label of the main button at the end of the current part. It is `None` while the lesson's task is unsolved,
+    /// because the task has its own button.
     pub(crate) fn onward(&self, lab: &Lab) -> Option<Word> {
         let work = self.work.as_ref()?;
         let is_in_lesson = work.part_in(lab)? == 0;

@@ -276,7 +276,8 @@ async fn read(files: Rc<Files>) -> Step {
     Step::Read(read, Some(homework))
 }
 
-/// The homework of these hand-ins: that of the open link, the open lesson, or a bundled lesson with their title.
+/// Finds the homework that these hand-ins belong to. It tries the open homework link, the open lesson, and a bundled lesson
+/// with the title that the hand-ins name.
 async fn find(
     typical: Option<HandIn>,
     assigned: Option<Rc<Homework>>,

@@ -30,7 +30,7 @@ pub(super) struct Player {
 }
 
 impl Component for Player {
-    /// `None` means that the clock has advanced to another move.
+    /// An action for the lab, or `None` to report that the playback clock has advanced to another move.
     type Message = Option<Action>;
     type Properties = Props;
 

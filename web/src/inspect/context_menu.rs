@@ -155,7 +155,8 @@ fn long_press(
     wanted: UseStateSetter<Option<Wanted>>,
 ) -> Vec<EventListener> {
     let document = gloo_utils::document();
-    // Dropping the timer cancels it. The listener exists from the opening of the menu to the next press.
+    // Dropping `timer` cancels the long press. `lifted` holds a listener that suppresses the click, from the opening of the
+    // menu to the next press.
     let timer = Rc::new(RefCell::new(None));
     let lifted = Rc::new(RefCell::new(None));
     // A finger that scrolls causes `pointercancel`.

@@ -62,7 +62,8 @@ impl Found {
     pub(crate) fn has_saved_run(&self, saved: &str) -> bool {
         let parts = self.unit.iter().flat_map(|it| &it.course.parts);
         let mut lessons = parts.map(|it| &it.lesson).chain([&self.lesson]);
-        // Homework keeps its own record, and a restored run would not be locked.
+        // Never restore a saved run for homework. Homework stores its own progress, and a restored run would not be
+        // restricted to it.
         self.homework.is_none() && lessons.any(|it| it.has_saved_run(saved))
     }
 }

@@ -1,9 +1,8 @@
 //! The playback clock: it advances the lab's time, and sleeps until the next change is due.
 //!
-//! ```text
-//!   rest ──start──► frame ──► time passes, Next::After ──► timer ──► frame ──► …
-//!                        └──► Next::Rest ──► rest
-//! ```
+//! While the clock runs, it ticks in animation frames. After each tick, a [`Next`] value tells it to tick again in the next
+//! frame, to set a timer for a longer wait, or to stop.
+//!
 //! Time advances in each animation frame, and before each action so that the action applies to the moment on screen.
 //! All elapsed time counts, even that of a slow frame, because the marks have kept moving and the lab must keep up.
 

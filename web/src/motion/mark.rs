@@ -14,7 +14,8 @@ use super::{is_still, way};
 
 /// The animation time for the whole path, so one unit is a thousandth of the path.
 pub(super) const WHOLE: f64 = 1_000.0;
-/// Times that differ by less count as equal. It is under two pixels at the highest speed.
+/// Times that differ by less than this count as equal. Even at the highest speed, a mark moves less than two pixels in this
+/// time.
 const SAME_MS: f64 = 0.5;
 
 #[derive(Default)]
@@ -150,10 +151,11 @@ impl Drop for Mark {
     }
 }
 
-/// Creates an animation along a path, which holds its first and last position before and after.
+/// Creates an animation that moves an element along a path. The element rests at the start before it, and at the end after
+/// it.
 ///
-/// Its second half only holds the end position. A browser updates the page in the frames in which an animation is about
-/// to finish, and this way the mark is gone before that happens.
+/// The movement takes only the first half of the animation, and the second half holds the end position. Browsers update the
+/// page in the frames in which an animation is about to finish, so this lets the mark be removed before that cost arises.
 fn animation(element: &Element, ends: [String; 2]) -> Result<Animation, JsValue> {
     let [from, to] = ends.map(JsValue::from);
     transforming(element, &Array::of3(&from, &to, &to))

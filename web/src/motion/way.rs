@@ -1,7 +1,7 @@
-//! The path of a mark.
+//! The path along which the mark of a message moves.
 //!
-//! A mark is an HTML box with the height of its column and no width. Percentages are therefore relative to the column,
-//! and a path stays correct when the window is resized.
+//! A mark is an HTML box with the height of its column and no width. Percentages are therefore relative to the column, and
+//! a path stays correct when the window is resized.
 
 use std::fmt;
 

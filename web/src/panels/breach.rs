@@ -1,5 +1,5 @@
-//! The card that explains which invariant broke first, and why. The witness steps and other violations are in its
-//! details.
+//! The card that explains which invariant was violated first, and why. Its expandable details list the steps that show the
+//! violation, and any other violations.
 
 use yew::prelude::*;
 use zablab_lab::{Action, Breach};
@@ -12,7 +12,7 @@ use crate::words::{self, Word};
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
     pub(crate) lab: LabHandle,
-    /// The violations: those of an invariant first, then in order of time.
+    /// The violations. Those of the six invariants come first, and the rest follow in order of time.
     pub(crate) breaches: Vec<Breach>,
     /// The current step.
     pub(crate) step: u64,
@@ -29,13 +29,14 @@ pub(crate) fn BreachCard(props: &Props) -> Html {
         return Html::default();
     };
     let find = |is: &dyn Fn(&Breach) -> bool| props.breaches.iter().find(|it| is(it));
-    // Playback pauses where another invariant breaks, so the card must explain that one.
+    // Playback pauses in each step in which another invariant is violated, so prefer the violation of the current step.
     let just_now = find(&|it| it.at == props.step && it.lamp.is_some());
     let breach = find(&|it| it.property == *chosen)
         .or(just_now)
         .unwrap_or(first);
     let head = match (&breach.lamp, &breach.why) {
-        // No invariant is violated, and an action on a server explains the finding.
+        // This finding violates none of the six invariants and was caused by an action on a server, so call it a side
+        // effect.
         (None, Some(_)) => Word::SideEffect,
         _ if is_safe_again => Word::BrokenEarlier,
         _ if breach.at > first.at => Word::BrokenLater,
@@ -98,7 +99,8 @@ fn witnesses(context: &PageContext, breach: &Breach, step: u64) -> Html {
     }
 }
 
-/// `I1 “commits are safe”`. Without the quotation marks the name would read as if it held.
+/// The name of a violated invariant, such as `I1 “commits are safe”`. Without the quotation marks, the name would read as a
+/// statement that commits are safe.
 fn name(lang: Lang, breach: &Breach) -> String {
     let invariant = breach.lamp.as_deref().unwrap_or_default();
     format!("{invariant} “{}”", breach.name.get(lang))

@@ -10,8 +10,8 @@ use zablab_view::znode::{DataView, NodeKind};
 
 use crate::words;
 
-/// Up to this many servers, those that applied a write are all named. With more, the others are named if they are
-/// fewer.
+/// Up to this many servers, the text names all that have applied a write. In a larger ensemble, it names the servers that
+/// have not applied the write if that list is shorter.
 const FEW: usize = 5;
 
 words::words! {
@@ -55,7 +55,7 @@ words::phrases! {
     tree_of(server: ServerId): "Znodes of {server}", "{server} 的 znode";
     /// What an ephemeral znode is.
     ends_with_client(client: &str): "Ephemeral: it is deleted when the session of client {client} ends.", "临时节点：客户端 {client} 的会话结束时被删除。";
-    /// The same when its client is not known.
+    /// What an ephemeral znode is, for a session whose client is not known.
     ends_with_session(session: &str): "Ephemeral: it is deleted when session {session} ends.", "临时节点：会话 {session} 结束时被删除。";
 }
 
@@ -301,7 +301,7 @@ pub(super) fn place(lang: Lang, row: &LedgerRow) -> String {
         Fate::NeverProposed => return Word::NeverProposed.get(lang).to_owned(),
         Fate::Kept | Fate::AtRisk => vec![lang.pick("committed", "已提交").to_owned(), disks],
         Fate::Open => vec![lang.pick("not committed", "未提交").to_owned(), disks],
-        // Its record stays in the log.
+        // A displaced write is lost although its record stays in the log, so do not list the disks that hold it.
         Fate::Lost(Gone::Displaced) => return Word::Displaced.get(lang).to_owned(),
         Fate::Lost(Gone::NoDisk) | Fate::Dropped(Gone::NoDisk) => vec![disks],
         Fate::Lost(gone) | Fate::Dropped(gone) => vec![overruled(lang, gone), disks],
@@ -346,7 +346,7 @@ fn disks(lang: Lang, row: &LedgerRow) -> String {
     }
 }
 
-/// The servers that have applied it, or the few that have not.
+/// Names the servers that have applied a write or, if that is shorter in a large ensemble, the servers that have not.
 fn applied(lang: Lang, row: &LedgerRow) -> String {
     let all = row.slots.iter().map(|slot| slot.server);
     let missing: Vec<ServerId> = all.filter(|id| !row.applied.contains(id)).collect();
@@ -354,8 +354,8 @@ fn applied(lang: Lang, row: &LedgerRow) -> String {
         words::server_names(&row.applied),
         words::server_names(&missing),
     );
-    // Say "applied" only if the cells show that state. A write can also get into the data by a restart, or be displaced
-    // there.
+    // Say "applied" only if the cells beside the text show the same servers as applied. The two can differ, because a write
+    // can also enter a server's data through a restart, or be displaced by a later write.
     let drawn = row.slots.iter().filter(|it| it.state == CellState::Applied);
     if have.is_empty() {
         lang.pick("not applied", "目前没有服务器应用").to_owned()

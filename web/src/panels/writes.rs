@@ -103,7 +103,7 @@ const fn class(row: &LedgerRow) -> &'static str {
     }
 }
 
-/// One slot per server: what the log columns of the server table would show of this write.
+/// Draws one box per server with the state of this write, as the log columns of the server table would show it.
 fn slots(row: &LedgerRow) -> Html {
     let many = row.slots.len() > 5;
     let pitch = if many { 20 } else { 23 };

@@ -114,7 +114,7 @@ fn remembered_streak(kind: Kind) -> Streak {
         .unwrap_or_default()
 }
 
-/// Five digits are enough for all cases, and can be read out in class.
+/// A random seed for a question. Five digits give enough variety, and are short enough to read out in class.
 fn new_seed() -> u32 {
     (js_sys::Math::random() * 100_000.0) as u32
 }

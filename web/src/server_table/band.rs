@@ -33,8 +33,8 @@ pub(super) fn PhaseBand(props: &Props) -> Html {
     }
 }
 
-/// A slot for each voter with its name and what it says. Those that count come first, and reach the tick when they form
-/// a quorum.
+/// Draws a slot for each voter, with its name and what it has sent. The voters that count towards the quorum come first, so
+/// their slots reach the tick mark when they form a quorum.
 fn bar(view: &PhaseView, lang: Lang) -> Html {
     let names: Vec<String> = view.slots.iter().map(|slot| say::say(lang, slot)).collect();
     let pitch: u32 = match (view.slots.len(), view.phase) {

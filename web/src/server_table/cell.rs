@@ -1,10 +1,12 @@
 //! Draws one log entry. Its state is never shown by colour alone, but also by outline, hatching or a symbol.
 //!
+//! The cells look like this:
+//!
 //! ```text
 //!   ┌╌╌┐ proposed   ┌──┐ committed   ┌──┐ applied    ┌─◥┐ client told
 //!   └╌╌┘            └──┘             └▂▂┘            └▂▂┘
 //!   ┌//┐ on disk    ╌╌╌╌ truncated   ┌──⟩ torn       ┌⚡─┐ checksum fails    ··· missing, purged
-//!   ╔══╗ stray: in the data of a server, although the ensemble went on without it
+//!   ╔══╗ stray: in the data of a server, although the ensemble has discarded the write
 //! ```
 
 use yew::prelude::*;

@@ -2,9 +2,9 @@
 //! vault's backups under all rows.
 //!
 //! ```text
-//!   └─ snapshot e1·30 ────────┘▨▨      hatched: effects up to there may be in it
-//!   └─ snapshot e1·30 ────────╳         it cannot be read
-//!   └─ B3 ───────────┘┌╌ 7 not backed up ╌┐
+//!   └─ snapshot e1·30 ────────┘▨▨      hatched: later writes that the fuzzy snapshot may include
+//!   └─ snapshot e1·30 ────────╳         a cross: the snapshot is unreadable
+//!   └─ B3 ───────────┘┌╌ 7 not backed up ╌┐   a backup, and the writes that no backup has
 //! ```
 
 use yew::prelude::*;
@@ -29,7 +29,8 @@ fn end(strip: &Strip, m: Metrics, zx: Zx) -> Option<u32> {
     }
 }
 
-/// The newest column up to `zx` that a server holds. Its leader may have started its epoch without some of the columns.
+/// The newest zxid up to `zx` that a server holds. A server can lack some of the columns, because its leader may have
+/// started its epoch without those transactions.
 fn held(strip: &Strip, row: &ServerRow, zx: Zx) -> Zx {
     let mut columns = strip.columns.iter().zip(strip.cells(row)).rev();
     let found = columns.find(|(column, cell)| **column <= zx && cell.state.is_held());
@@ -279,7 +280,8 @@ const fn room(context: &PageContext, m: Metrics) -> u32 {
 struct Gap {
     x1: u32,
     x2: u32,
-    /// No bracket overlaps the gap from this position on. That of an incomplete backup may overlap its start.
+    /// The position from which no bracket overlaps the gap. The bracket of an incomplete backup may overlap the gap's
+    /// start.
     free: u32,
     text: String,
     width: u32,

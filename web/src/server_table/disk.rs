@@ -58,7 +58,8 @@ pub(super) fn DiskCell(props: &Props) -> Html {
         _ => None,
     };
     let (accepted, current) = words::epochs(context.lang);
-    // Until a server serves again, its epochs decide what happens, and nothing else in its row shows them.
+    // Show a server's epochs until it serves again, because they decide how it rejoins and nothing else in its row shows
+    // them.
     let serves = row.phase == Some(Phase::Broadcast);
     let own_file = disk
         .file
@@ -93,8 +94,8 @@ pub(super) fn DiskCell(props: &Props) -> Html {
     }
 }
 
-/// Whether the server's newest write is only in a snapshot. After receiving one, a server is up to date with a short
-/// log or none.
+/// Whether the server's newest write is only in a snapshot. A server that has received a snapshot from its leader is up to
+/// date although its log is short or missing.
 fn is_ahead_of_log(row: &ServerRow) -> bool {
     let newest = row.cells.iter().rfind(|cell| cell.state.is_held());
     row.phase == Some(Phase::Broadcast) && newest.is_some_and(|cell| cell.record == InLog::Purged)
@@ -113,7 +114,8 @@ fn bar(disk: &DiskRow, scale: &ByteScale) -> Html {
         .filter(|end| **end > scale.from && **end < disk.durable);
     html! {
         <svg class="dbar" width="100%" height="16" aria-hidden="true">
-            // The scale is not the size of the disk, so only a full disk is drawn to its end.
+            // The end of the bar does not stand for the disk's capacity, so the bar is filled completely only if the disk
+            // is full.
             if disk.full {
                 <rect class="lossb" x="0" y="2.5" width="100%" height="11" />
             }

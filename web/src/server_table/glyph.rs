@@ -35,8 +35,8 @@ pub(crate) fn Definitions() -> Html {
     }
 }
 
-/// A message in flight: a moving mark with a button that inspects it, and `words` beside it. Marks cross each other, so
-/// they are not tab stops. Their group is one, and the arrow keys move into it.
+/// A message in flight: a moving mark with a button that inspects it, and `words` beside it. Single marks are not tab
+/// stops, because they pass each other as they move. Their group is one tab stop, in which the arrow keys select a mark.
 pub(super) fn flight(context: &PageContext, message: &MessageView, way: Way, words: Html) -> Html {
     let number = message.id;
     let title = message.title.get(context.lang).to_owned();

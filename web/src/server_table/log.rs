@@ -1,9 +1,9 @@
 //! The log columns: one column per zxid, the same in every row.
 //!
 //! ```text
-//!        ‹ 1–60    ┌ epoch e1, led by S1 ─────┐          brackets
-//!                   61    62    63    64   ▐65▌          numbers; a bar where the fate is open
-//!   S1  [ 1–60 ]   [61]  [62]  [63]  [64]  ▐65▌          cells: buttons
+//!        ‹ 1–60    ┌ epoch e1, led by S1 ─────┐          a bracket for each epoch
+//!                   61    62    63    64   ▐65▌          zxid counters; a quorum bar if the write is undecided
+//!   S1  [ 1–60 ]   [61]  [62]  [63]  [64]  ▐65▌          one server's entries, each a button
 //!       └ snapshot e1·62 ──┘▨▨                           what a snapshot holds
 //! ```
 //! Older columns are folded at the left. Clicking the fold shows them and folds the newer ones at the right. All cells
@@ -78,14 +78,14 @@ impl Props {
         !context.asks && self.strip.given_up.contains(&at)
     }
 
-    /// The left edge and the width of the lens.
+    /// The left edge and the width of the lens, which is the highlight on the column of the undecided write.
     fn lens(&self) -> Option<(u32, u32)> {
         let (m, at) = (self.metrics, self.strip.lens?);
         Some((m.middle(&self.strip, at) - m.pitch / 2, m.pitch))
     }
 }
 
-/// The head of the log columns: epochs, numbers, the top of the lens.
+/// The header of the log columns: the epoch brackets, the zxid counters, and the top of the undecided write's highlight.
 #[component]
 pub(super) fn LogHead(props: &Props) -> Html {
     let context = use_page_context();
@@ -220,7 +220,7 @@ fn next_epoch(strip: &Strip, metrics: Metrics) -> Html {
     </>}
 }
 
-/// The cells of all rows, over one shared background so that the lens spans all of them.
+/// The cells of all rows. They share one background, so that the highlight on the undecided write spans all rows.
 #[component]
 pub(super) fn LogColumns(props: &Props) -> Html {
     let context = use_page_context();

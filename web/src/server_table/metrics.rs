@@ -16,11 +16,11 @@ pub(crate) struct Metrics {
     pub(crate) pitch: u32,
     /// Log columns that fit.
     pub(crate) slots: usize,
-    /// Size of a server's token.
+    /// Size of a server's icon.
     pub(crate) token: u32,
-    /// Lines of text beside a token.
+    /// The number of text lines beside a server's icon.
     pub(crate) lines: usize,
-    /// Whether there is room for labels on the wire.
+    /// Whether there is room for labels beside the messages in flight.
     pub(crate) labels: bool,
     /// Height of the bracket of a snapshot.
     pub(crate) span: u32,

@@ -1,9 +1,7 @@
 //! Data in transit between the disks and the vault, drawn as parcels over the server table.
 //!
-//! ```text
-//!   server │ log columns │ disk ▭ +1,024 B      a row of the server table
-//!          └─ b1 ──────┘◄──╯                    the row of the vault, under it
-//! ```
+//! Each parcel moves between a server's row and the row of the vault (the backup store), which is below all servers.
+//!
 //! A parcel is animated like a message: its element holds the path, and the browser moves it (see `motion`). The layer
 //! covers the log columns of all rows, so positions are fractions of its size and nothing has to be measured. With
 //! reduced motion a parcel is drawn at the server's end of its path: at the disk, or left of the columns if it goes

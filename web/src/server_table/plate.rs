@@ -162,7 +162,8 @@ fn running(row: &ServerRow, role: Role, lang: Lang) -> Vec<String> {
         Role::Leading => {
             let quorum = row.quorum.map(|n| words::in_step(lang, n));
             let leads = match row.phase {
-                // It does not lead an epoch until a quorum has its log.
+                // An elected server does not lead its epoch until a quorum has synchronized with it, so call it only
+                // "elected".
                 Some(Phase::Discovery | Phase::Synchronization) => word(Word::Elected),
                 _ => words::leads(lang, row.current.max(row.accepted)),
             };

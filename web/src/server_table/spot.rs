@@ -30,7 +30,7 @@ impl Spot {
         Self(chosen.filter(|target| drawn(target)).cloned().collect())
     }
 
-    /// The class of the server table.
+    /// The CSS class that marks the server table as having a spotlight, if any target is highlighted.
     pub(super) fn class(&self) -> Option<&'static str> {
         (!self.0.is_empty()).then_some("spot")
     }
@@ -39,7 +39,7 @@ impl Spot {
         self.0.iter().any(is).then_some("lit")
     }
 
-    /// The class of a server's plate.
+    /// The CSS class that highlights a server's name plate, if the spotlight is on it.
     pub(super) fn server(&self, id: ServerId) -> Option<&'static str> {
         self.lit(|target| match target {
             Target::Link(a, b) => *a == id || *b == id,
@@ -47,7 +47,7 @@ impl Spot {
         })
     }
 
-    /// The class of a cell.
+    /// The CSS class that highlights a log cell, if the spotlight is on it.
     pub(super) fn cell(&self, id: ServerId, zx: Zx) -> Option<&'static str> {
         self.lit(|target| match target {
             Target::Entry(server, at) => (*server, *at) == (id, zx),

@@ -45,7 +45,8 @@ pub(crate) fn ServerTable(props: &Props) -> Html {
     let strip = Rc::new(Strip::fit(&frame.columns, metrics.slots));
     let density = if rows > 5 { "many" } else { "few" };
     let narrow = context.layout != Layout::Cockpit;
-    // The footer has room for one line here, and a client with an unknown outcome has priority.
+    // In a narrow layout the footer has room for one line, and a client whose request has an unknown outcome gets that
+    // line.
     let waits = narrow && rows <= 5 && frame.clients.iter().any(|client| client.unknown > 0);
     let spot = Spot::of(&context, frame, &props.spotlight);
     let whole = &props.frame;
@@ -142,7 +143,7 @@ struct ClientWireProps {
     children: Html,
 }
 
-/// The wire between a server and its clients: one tab stop, arrows go from message to message.
+/// The messages between a server and its clients. They form one tab stop, in which the arrow keys move between messages.
 #[component]
 fn ClientWire(props: &ClientWireProps) -> Html {
     let roving = use_roving(1, Callback::noop());

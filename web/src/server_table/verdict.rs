@@ -1,4 +1,5 @@
-//! The verdict line below the lens: the zxid, the servers that hold it, its status and the reason.
+//! The verdict line below the log columns. It shows the zxid of the highlighted write, the servers that hold that write,
+//! its status and the reason.
 
 use yew::prelude::*;
 use zablab_view::Target;

@@ -128,7 +128,8 @@ impl Drawing<'_> {
         </>}
     }
 
-    /// The marks of a bracket. Marks with the same label share one, beside the last of them.
+    /// Draws the marks of the messages that move along one bracket. If several have the same label, only the last one shows
+    /// it.
     fn flights(&self, bracket: &Bracket) -> Vec<Html> {
         let outermost = bracket.lane + 1 == self.lanes.width;
         let room = self.lanes.width <= 2 || self.lanes.width == 3 && outermost;

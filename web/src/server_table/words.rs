@@ -27,7 +27,7 @@ phrases! {
     older(range: &str): "Show older entries, {range}", "显示更早的条目，{range}";
     /// The folded range on the right.
     newer(range: &str): "Show newer entries, {range}", "显示更新的条目，{range}";
-    /// `, 2 more`: backups without a line.
+    /// `, 2 more`: the number of backups for which there is no room to draw a bracket.
     more(count: usize): ", {count} more", "，另 {count} 份";
     /// `round 2 · 2 of 3`: how many of the votes received match the server's own.
     agree(round: u64, agree: u8, of: usize): "round {round} · {agree} of {of}", "第 {round} 轮 · {agree}/{of} 票";

@@ -329,7 +329,7 @@ pub(crate) fn Share(props: &Props) -> Html {
                 if link.len() > LINK_MAX { <li><span>{ unit.map_or(Word::MayBeCut, |_| Word::UnitMayBeCut).get(lang) }</span></li> }
                 { text("article", Word::Article, Word::AboutArticle, article) }
                 { text("notebook", Word::Notebook, Word::AboutNotebook, notebook) }
-                // A slide steps through the chapters of one lesson.
+                // A slide steps through the chapters of one lesson, so none is offered for a whole unit.
                 if unit.is_none() || !wanted.begin { { text("slide", Word::Slide, Word::AboutSlide, slide) } }
             }
             { picture }
@@ -355,7 +355,7 @@ fn on_site(address: String, site: Option<&str>) -> String {
     format!("{site}{asked}")
 }
 
-/// The form that asks for that site and remembers it. The browser validates the URL.
+/// The form that asks for the site where students find ZabLab, and remembers it. The browser validates the URL.
 fn site_row(lang: Lang, site: &UseStateHandle<Option<String>>) -> Html {
     let onsubmit = callback!([site], move |event: SubmitEvent| {
         event.prevent_default();

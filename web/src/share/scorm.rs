@@ -2,7 +2,7 @@
 //!
 //! ```text
 //!   imsmanifest.xml   what is in the zip
-//!   index.html        speaks with the platform, and by messages with the lesson in its frame (see [`crate::browser::host`])
+//!   index.html        relays between the platform's API and the lesson in its frame (see [`crate::browser::host`])
 //!   lesson.html       the page as one file
 //! ```
 //! The files are deflated, because many platforms keep PHP's limit of 2 MB for an upload.

@@ -2,7 +2,7 @@
 //!
 //! ```text
 //!   served page   style, code, wasm and lessons are fetched and packed   ─┐
-//!   saved file    they stand in its own elements                           ├──► one text, offered as a file
+//!   saved file    the same parts are read from its own elements            ├──► one text, offered as a file
 //!   what to show  `?s=…&lang=…#at=…` in <meta name="zablab">               ─┘
 //! ```
 //! The wasm of a release page is split into two files, see `static/rest.js`. A saved file contains both and needs both

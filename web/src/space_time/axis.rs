@@ -1,7 +1,8 @@
-//! Which way time goes, and how far a step is.
+//! The time axis of the space-time diagram: its direction, and the conversion of positions to SVG coordinates.
 //!
-//! Along the time axis places are pixels from the start of the slab, across it thousandths of a
-//! percent: so a picture gets higher or lower without being drawn anew.
+//! Time is counted in halves, that is, half columns, so that the middle of a column is a whole number. Coordinates along
+//! the time axis are pixels from the start of the slab, the element that holds the rendered tiles. Coordinates across it
+//! are thousandths of a percent, so the diagram can change its height without being rendered again.
 
 use yew::prelude::*;
 use zablab_view::frame::EndView;
@@ -10,18 +11,18 @@ use zablab_view::space_time::{Lane, lanes};
 use crate::context::{Layout, PageContext};
 use crate::motion::percent;
 
-/// A direction and a width.
+/// The direction, scale and origin of the time axis.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Axis {
-    /// Time goes from top to bottom.
+    /// Whether time runs from top to bottom instead of from left to right.
     pub(super) down: bool,
-    /// Pixels of a column; even.
+    /// The width of a column in pixels. It is even, so that half a column is a whole number of pixels.
     pub(super) pitch: u64,
-    /// The half at which the slab starts.
+    /// The position at which the first rendered tile starts, in half columns.
     pub(super) start: u64,
 }
 
-/// A point: pixels along, thousandths of a percent across.
+/// A point: pixels along the time axis, and thousandths of a percent across it.
 pub(super) type Point = (i64, u32);
 
 impl Axis {
@@ -39,7 +40,7 @@ impl Axis {
         }
     }
 
-    /// The class that makes columns as wide.
+    /// The CSS class that gives the columns the width `pitch`.
     pub(super) const fn class(self) -> &'static str {
         match self.pitch {
             34 => "p34",
@@ -48,22 +49,22 @@ impl Axis {
         }
     }
 
-    /// Pixels of the names of the lines.
+    /// The room for the names of the servers and clients in front of their lines, in pixels along the time axis.
     pub(super) const fn names(self) -> u64 {
         if self.down { 28 } else { 46 }
     }
 
-    /// Pixels of so many halves.
+    /// Converts a length in half columns to pixels.
     pub(super) const fn px(self, halves: u64) -> u64 {
         halves * self.pitch / 2
     }
 
-    /// Where a half stands in the slab.
+    /// Converts a position in half columns to pixels from the start of the first rendered tile.
     pub(super) fn along(self, half: u64) -> i64 {
         (half as i64 - self.start as i64) * self.pitch as i64 / 2
     }
 
-    /// Across the page and down, of what is given along the time axis and across it; or the other way round.
+    /// Converts values along and across the time axis to `[x, y]`. The same swap converts `x` and `y` to `[along, across]`.
     pub(super) fn turned<T>(self, along: T, across: T) -> [T; 2] {
         if self.down {
             [across, along]
@@ -83,19 +84,19 @@ impl Axis {
         html! { <line {class} {x1} {y1} {x2} {y2} marker-end="url(#ah)" /> }
     }
 
-    /// A small drawing around a point.
+    /// Places a small drawing with its origin at `point`.
     pub(super) fn at(self, point: Point, drawing: Html) -> Html {
         let [x, y] = self.place(point);
         html! { <svg class="ov" {x} {y} width="1" height="1">{ drawing }</svg> }
     }
 
-    /// A drawing that is defined once, around a point.
+    /// Places the shared SVG definition `href` at `point`, with a `<use>` element.
     pub(super) fn stamp(self, point: Point, href: &'static str, class: Classes) -> Html {
         let [x, y] = self.place(point);
         html! { <use {href} {x} {y} {class} /> }
     }
 
-    /// A box over all lines.
+    /// A rectangle that covers all lines of the diagram between the pixel positions `from` and `to` on the time axis.
     pub(super) fn across(self, class: Classes, from: i64, to: i64) -> Html {
         let [x, y] = self.turned(from.to_string(), "0".to_owned());
         let [width, height] = self.turned((to - from).max(0).to_string(), "100%".to_owned());
@@ -107,7 +108,7 @@ impl Axis {
     }
 }
 
-/// Height of the line of an end; off the picture when it has none.
+/// The position of a server's or client's line across the time axis, or 0 if it has no line.
 pub(super) fn height(all: &[Lane], end: EndView) -> u32 {
     lanes::lane_of(all, end).map_or(0, |lane| lane.at)
 }

@@ -1,4 +1,5 @@
-//! Above the plot: who leads in which epoch, or what the servers are about while nobody does.
+//! The bands above the space-time plot. Each names the leader and its epoch, or the protocol phase while there is no
+//! leader.
 
 use std::ops::Range;
 
@@ -10,7 +11,8 @@ use zablab_view::space_time::{Band, Tile};
 use super::axis::Axis;
 use super::space_time_words as words;
 
-/// The bands of a tile. Their names make room for the badge that covers these pixels along the axis.
+/// Draws the bands of a tile. `badge` is the pixel range of the badge with the current time, and a label that would overlap
+/// it is moved after it.
 pub(super) fn bands(tile: &Tile, axis: Axis, lang: Lang, badge: Range<i64>) -> Html {
     let last = tile.bands.len().saturating_sub(1);
     let one = |(at, band): (usize, &Band)| {
@@ -53,7 +55,7 @@ fn label(axis: Axis, text: String, width: i64) -> Html {
     }
 }
 
-/// About how wide a label is, in pixels.
+/// Estimates the width of a label in pixels.
 fn width(text: &str) -> i64 {
     let halves = text.chars().map(|c| if c.is_ascii() { 13 } else { 26 });
     halves.sum::<i64>() / 2

@@ -1,7 +1,7 @@
-//! The columns as buttons: one goes to the moment of its event.
+//! The buttons of the space-time diagram, one for each column. Pressing a button goes to the column's event.
 //!
-//! For the keyboard they are one stop: arrows go from column to column. The button of the moment shown
-//! is the stop; a second press on it picks its causes and effects out.
+//! The buttons form one tab stop, normally on the current event, and the arrow keys move between them. Pressing the button
+//! of the current event highlights that event's causes and effects.
 
 use std::sync::Arc;
 
@@ -13,17 +13,16 @@ use super::axis::Axis;
 use super::space_time_words as words;
 use crate::words::instant;
 
-/// Properties of [`TileColumns`].
 #[derive(Clone, Properties)]
 pub(super) struct Props {
     pub(super) tile: Arc<Tile>,
     pub(super) axis: Axis,
     pub(super) lang: Lang,
-    /// The step of the moment shown, if it is here.
+    /// The current step, if it is in this tile.
     pub(super) now: Option<u64>,
-    /// The step that the keyboard stops at, if it is here.
+    /// The step whose button is the tab stop, if it is in this tile.
     pub(super) stop: Option<u64>,
-    /// The step that is picked out, if it is here.
+    /// The step whose causes and effects are highlighted, if it is in this tile.
     pub(super) picked: Option<u64>,
     pub(super) on_press: Callback<u64>,
 }

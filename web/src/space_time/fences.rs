@@ -1,12 +1,9 @@
-//! The words of what happened to the whole ensemble: a cut network, a restore.
+//! Labels for events that affect the whole ensemble, such as a network partition or a restore. Each such event is drawn as
+//! a line across the diagram, called a fence.
 //!
-//! ```text
-//!          │ network cut            network whole again │ │ S3 wiped
-//!          │                                            │ │
-//! ```
-//! They share one row over all tiles, so each one knows its neighbours: words stand behind their line, before it
-//! where the next line is too close, and give way to those on their left. What is still to come never reaches back
-//! over the cursor.
+//! The labels of all tiles share one row and are laid out together. A label goes after its line, or before it if the next
+//! line is too close. It is left out if it would overlap an earlier label. The label of a future event never extends back
+//! across the cursor that marks the current moment.
 
 use yew::prelude::*;
 use zablab_view::Lang;
@@ -16,17 +13,17 @@ use super::axis::Axis;
 use super::focus::Focus;
 use crate::words;
 
-/// Height of the row.
+/// The position of the row of labels across the time axis, in thousandths of a percent.
 const ROW: u32 = 3_500;
 
-/// Where words stand.
+/// Whether a label is drawn before or after its line on the time axis.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Side {
     Before,
     Behind,
 }
 
-/// The words of a window, each with its place.
+/// The labels of the ensemble-wide events in the rendered tiles, each with the side that it is drawn on.
 pub(super) struct Fences<'a> {
     axis: Axis,
     lang: Lang,
@@ -64,7 +61,7 @@ impl<'a> Fences<'a> {
         }
     }
 
-    /// Draws those that are asked for.
+    /// Draws the labels of the columns for which `wanted` returns true.
     pub(super) fn draw(&self, wanted: impl Fn(&Column) -> bool) -> Html {
         let wanted = self.placed.iter().filter(|(column, _)| wanted(column));
         wanted
@@ -86,8 +83,8 @@ impl<'a> Fences<'a> {
     }
 }
 
-/// The side of each of the words at (line, width), from left to right; none where there is no room. `now` is the
-/// cursor.
+/// Chooses a side for each label, or `None` if it does not fit. `places` holds the position of each line and the width of
+/// its label, from left to right. `now` is the position of the current moment.
 fn lay_out(places: &[(i64, i64)], now: i64) -> Vec<Option<Side>> {
     let mut free = i64::MIN;
     let mut sides = Vec::with_capacity(places.len());

@@ -1,9 +1,9 @@
-//! What is picked out of the picture: causes and effects of a step, or the life of a write.
+//! The highlighted part of the space-time diagram: the causes and effects of a step, or all the steps of one write.
 
 use zablab_view::frame::EndView;
 use zablab_view::space_time::{Arrow, Column, ConeView, DiskSpan, DiskWork, Life};
 
-/// What stays bright while the rest is dimmed.
+/// The part of the diagram that stays bright while the rest is dimmed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Focus {
     Cone(ConeView),
@@ -11,7 +11,7 @@ pub(super) enum Focus {
 }
 
 impl Focus {
-    /// True for an event that belongs to it.
+    /// Whether the event of this column is highlighted.
     pub(super) fn has(&self, column: &Column) -> bool {
         match self {
             Self::Cone(cone) => {
@@ -21,7 +21,7 @@ impl Focus {
         }
     }
 
-    /// True for a message that belongs to it.
+    /// Whether this message is highlighted.
     pub(super) fn has_arrow(&self, arrow: &Arrow) -> bool {
         match self {
             Self::Cone(cone) => cone.has_arrow(arrow),
@@ -29,7 +29,7 @@ impl Focus {
         }
     }
 
-    /// True for work of a disk that belongs to it.
+    /// Whether this disk operation is highlighted.
     pub(super) fn has_disk(&self, disk: &DiskSpan) -> bool {
         match (self, &disk.work) {
             (Self::Cone(cone), _) => cone.has(EndView::Server(disk.server), disk.to),

@@ -1,4 +1,4 @@
-//! The life of a write as a row of stations; pressing one goes there.
+//! The stages of one write, such as proposed, on disk and committed, as a row of buttons. Each button goes to its step.
 
 use yew::prelude::*;
 use zablab_lab::Action;
@@ -7,7 +7,7 @@ use zablab_view::space_time::{Life, Station, StationKind};
 use super::space_time_words as words;
 use crate::context::PageContext;
 
-/// The row.
+/// Renders the row of buttons. `shown` is the current step.
 pub(super) fn life_bar(
     context: &PageContext,
     life: &Life,

@@ -1,4 +1,4 @@
-//! Small drawings that are used many times: the marks of messages, and of events.
+//! The icons for messages and events in the space-time diagram. Each is defined once in SVG and referenced many times.
 
 use yew::prelude::*;
 use zablab_view::frame::Glyph;
@@ -6,7 +6,7 @@ use zablab_view::space_time::Mark;
 
 use crate::server_table::mark;
 
-/// Messages, and the name of each drawing.
+/// For each kind of message, the SVG id of its icon and the `href` that refers to it.
 const GLYPHS: [(Glyph, &str, &str); 14] = [
     (Glyph::Proposal, "gs-p", "#gs-p"),
     (Glyph::Ack, "gs-a", "#gs-a"),
@@ -24,13 +24,13 @@ const GLYPHS: [(Glyph, &str, &str); 14] = [
     (Glyph::Ping, "gs-ping", "#gs-ping"),
 ];
 
-/// The drawing of a message.
+/// The `href` of the icon for a kind of message.
 pub(super) fn glyph(glyph: Glyph) -> &'static str {
     let found = GLYPHS.iter().find(|(known, ..)| *known == glyph);
     found.map_or("#gs-ping", |(_, _, href)| href)
 }
 
-/// The colour of an arrow.
+/// The CSS class that colours the arrow of a message.
 pub(super) const fn hue(glyph: Glyph) -> &'static str {
     match glyph {
         Glyph::Proposal => "vol",
@@ -43,7 +43,7 @@ pub(super) const fn hue(glyph: Glyph) -> &'static str {
     }
 }
 
-/// The drawing of an event.
+/// The `href` of the icon for a kind of event.
 pub(super) const fn event(mark: Mark) -> &'static str {
     match mark {
         Mark::Dot | Mark::Fence => "#ev-dot",
@@ -63,10 +63,10 @@ pub(super) const fn event(mark: Mark) -> &'static str {
     }
 }
 
-/// A question mark in a circle: a text would stand where its font wants.
+/// The question mark for a circular icon. It is an SVG path, because the position of a text would depend on the font.
 const QUESTION: &str = "M-2.400-2.200A2.500 2.500 0 1 1 0 .500V1.600M0 4V4.200";
 
-/// Every small drawing, once per page.
+/// The SVG definitions of all icons. They are rendered once per page.
 pub(crate) fn small_marks() -> Html {
     let small = |(glyph, id, _): &(Glyph, &'static str, &str)| {
         html! { <g id={*id} class="gsm">{ mark(*glyph) }</g> }

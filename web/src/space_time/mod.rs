@@ -1,14 +1,12 @@
-//! The space-time view on the page: a window that slides over a picture of any length.
+//! The space-time diagram, which shows each server and client as a line and each message as an arrow.
 //!
-//! ```text
-//!   scroll box ─ as long as the picture, one empty element         native scrolling
-//!     └ port ─ stays where the box is                               clips
-//!        └ slab ─ the tiles of the window, moved by a transform     a few hundred elements
-//!           ├ band     who leads, above        ├ plot   lines, arrows, marks
-//!           └ columns  a button per event      └ now    the cursor and the veil over what comes
-//! ```
-//! A scroll moves the slab; only when it leaves its tiles are others pulled. A step moves the cursor and
-//! draws those tiles anew that have a message on the wire.
+//! The diagram can have any length, so it is divided into tiles of a fixed number of columns, and only the tiles near the
+//! visible window are rendered. An empty element as long as the whole diagram gives the scroll box a native scroll bar. The
+//! rendered tiles are in one element, called the slab, which a CSS transform moves inside a fixed, clipping viewport. The
+//! slab holds the bands that name the leader, the plot with its cursor at the current moment, and a button for each event.
+//!
+//! Scrolling moves the slab, and requests other tiles from the lab only when the window needs them. A step moves the
+//! cursor, and renders again only the tiles that have a message in flight.
 
 mod axis;
 mod bands;

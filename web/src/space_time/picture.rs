@@ -1,4 +1,4 @@
-//! Drawing the window: what stands above, beside, in and behind the plot.
+//! Renders the parts of the space-time diagram: the toolbar, the line names, the bands, the plot and the column buttons.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -21,7 +21,7 @@ use crate::widgets::icon::Icon;
 use crate::widgets::lists::{keyed, list};
 use crate::words::{Word, instant};
 
-/// Pixels that words can reach beyond the last column.
+/// How many pixels a label can extend beyond the last column.
 const WORDS: i64 = 240;
 
 impl SpaceTimeView {
@@ -77,10 +77,11 @@ impl SpaceTimeView {
         }
     }
 
-    /// Names of the lines, beside the plot.
+    /// Renders the names of the servers and clients at the start of their lines.
     pub(super) fn names(&self) -> Html {
         let down = self.axis.down;
-        // Its word needs a line of its own below the name.
+        // The distance in pixels between a server's line and its disk's line. The disk is labelled only if its label fits
+        // there.
         let apart = |lane: &Lane, disk: u32| u64::from(disk - lane.at) * self.breadth / 100_000;
         let name = |lane: &Lane| {
             let others = lane.others.len();
@@ -108,14 +109,14 @@ impl SpaceTimeView {
         }
     }
 
-    /// As long as the picture: what the scroll bar measures.
+    /// An empty element that stands for the whole diagram, so that the scroll bar has the right range.
     pub(super) fn space(&self) -> Html {
         let long = (self.whole() / self.scale() + self.axis.names()).to_string();
         let [width, height] = self.axis.turned(long, "1".to_owned());
         html! { <svg class="stspace" {width} {height} aria-hidden="true" /> }
     }
 
-    /// Width and height of a drawing on the slab.
+    /// The width and height of an `<svg>` that covers all rendered tiles.
     fn sizes(&self) -> [String; 2] {
         let long = self.axis.px((self.drawn.1 - self.drawn.0) * TILE * 2);
         self.axis.turned(long.to_string(), "100%".to_owned())
@@ -127,7 +128,7 @@ impl SpaceTimeView {
         let at = axis.along(self.picture.now.at);
         let time = format!("{} s", instant(self.picture.now.us));
         let wide = time.len() as i64 * 7 + 8;
-        // It keeps to the past, so that what comes next can be read.
+        // The time badge extends from the cursor towards the past, so that it does not cover what comes next.
         let badge = at + 6 - wide..at + 6;
         let tiles = self.picture.tiles.iter();
         let tiles = tiles.map(|tile| bands(tile, axis, lang, badge.clone()));
@@ -153,7 +154,7 @@ impl SpaceTimeView {
         let now = picture.now.at;
         let along = axis.along(now);
         let ends = axis.along(picture.cells * 2);
-        // Also the words of what has not happened yet are pale.
+        // The future is drawn pale. Extend that area beyond the last column, so that it also covers the last labels.
         let pales = ends
             + if picture.cells * 2 > now + 1 {
                 WORDS
@@ -164,7 +165,7 @@ impl SpaceTimeView {
         html! {
             <svg class="st" {width} {height} role="img" aria-label={name}>
                 { list(self.lanes.iter().filter(|lane| lane.disk.is_none()).map(|lane| self.client(lane, ends))) }
-                // Words reach into the next tile, and lie above its ground.
+                // Draw layer by layer, so that a label that extends into the next tile lies above that tile's background.
                 { list([Part::Ground, Part::Messages, Part::Events].into_iter().flat_map(|part| self.tiles(part))) }
                 { self.open() }
                 { fences.draw(|column| column.at > now) }
@@ -199,7 +200,7 @@ impl SpaceTimeView {
         }
     }
 
-    /// One part of every tile.
+    /// Renders one layer of every tile.
     fn tiles(&self, part: Part) -> impl Iterator<Item = Html> {
         let now = self.picture.now.at;
         self.picture.tiles.iter().map(move |tile| {
@@ -220,18 +221,18 @@ impl SpaceTimeView {
         }
     }
 
-    /// Messages on the wire at the moment shown.
+    /// The messages that are in flight at the current moment, in drawing order.
     fn flying(&self) -> impl Iterator<Item = &Arrow> {
         let now = self.picture.now.at;
         let ended = self.picture.tiles.iter().flat_map(|tile| &tile.arrows);
         let all = ended.chain(&self.picture.open);
         let all = all.filter(move |arrow| arrow.crosses(now));
-        // A letter over a word would spoil both.
+        // Draw the wide icons, which hold a word, last. A single letter on top of a word would make both unreadable.
         let words = all.clone().filter(|arrow| arrow.glyph.is_wide());
         all.filter(|arrow| !arrow.glyph.is_wide()).chain(words)
     }
 
-    /// The mark of a message on the wire, at the cursor.
+    /// The icon of a message in flight, drawn where its arrow crosses the cursor.
     fn riding(&self, arrow: &Arrow) -> Html {
         let (from, to) = (
             height(&self.lanes, arrow.from),
@@ -243,7 +244,7 @@ impl SpaceTimeView {
         self.axis.stamp(here, marks::glyph(arrow.glyph), class)
     }
 
-    /// Where two branches part.
+    /// A labelled line at the point where the two compared branches first differ.
     fn parting(&self) -> Html {
         let Some(at) = self.picture.parts_at else {
             return Html::default();

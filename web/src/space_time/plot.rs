@@ -1,7 +1,7 @@
-//! A tile of the plot: lines, disks, arrows, events.
+//! Draws one tile of the space-time plot: the servers' lines, disk operations, message arrows and events.
 //!
-//! It is drawn anew only when it grew or when something else is picked out; its messages also when one
-//! of them is on the wire at the moment shown.
+//! A tile is rendered again only when its content, its layout or the highlight changes. Its layer of messages is also
+//! rendered at each step while one of those messages is in flight.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -21,23 +21,23 @@ use super::marks;
 use crate::widgets::lists::keyed;
 use crate::words;
 
-/// How far the words of an event reach, in pixels.
+/// The assumed width of an event's label in pixels, used where the real label is in another tile.
 const WORDS: i64 = 90;
-/// Between lines that are closer, words do not fit: a fifth of the picture, in thousandths of a percent.
+/// A label does not fit between two lines that are closer than this. The unit is a thousandth of a percent of the plot's
+/// height.
 const CLOSE: u32 = 20_000;
 
-/// What of a tile is drawn: its messages lie between the ground and the events.
+/// The layers of a tile, from bottom to top.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Part {
-    /// Tints, lines, disks, folds.
+    /// The background: phase colours, lines, disk operations, and zigzags where quiet periods are left out.
     Ground,
-    /// Messages.
+    /// The arrows of messages.
     Messages,
-    /// Events.
+    /// The icons and labels of events.
     Events,
 }
 
-/// Properties of [`TilePlot`].
 #[derive(Clone, Properties)]
 pub(super) struct Props {
     pub(super) tile: Arc<Tile>,
@@ -45,7 +45,8 @@ pub(super) struct Props {
     pub(super) lanes: Rc<Vec<Lane>>,
     pub(super) axis: Axis,
     pub(super) lang: Lang,
-    /// The moment shown, when a message of the tile is on the wire then.
+    /// The current moment, if one of the tile's messages is in flight. Otherwise it is `None`, so that a step causes no
+    /// render.
     pub(super) now: Option<u64>,
     pub(super) focus: Option<Rc<Focus>>,
 }
@@ -64,7 +65,7 @@ impl PartialEq for Props {
     }
 }
 
-/// A part of a tile.
+/// One layer of a tile.
 #[component]
 pub(super) fn TilePlot(props: &Props) -> Html {
     let tile = &*props.tile;
@@ -95,17 +96,18 @@ fn ground(props: &Props) -> Html {
     </>}
 }
 
-/// Messages that end nowhere in the window.
+/// Draws the arrows of messages that do not end in any of the rendered tiles.
 pub(super) fn open_arrows(props: &Props, open: &[Arrow]) -> Html {
     html! { <g>{ props.arrows(open) }</g> }
 }
 
-/// What a server does from a half on, as a key.
+/// A Yew key made from a server and a start position in half columns.
 fn of_server(server: ServerId, from: u64) -> u64 {
     from << 8 | u64::from(server.0)
 }
 
-/// Once more above the veil: the event at the moment shown, and those whose words reach that far.
+/// Draws the current event again, and earlier events whose labels extend past the cursor, so that the overlay that dims the
+/// future does not cover them.
 pub(super) fn events_on_top(props: &Props, now: u64) -> Html {
     let passed = props.tile.columns.iter().filter(|column| column.at <= now);
     let reach =
@@ -118,7 +120,7 @@ impl Props {
         height(&self.lanes, end)
     }
 
-    /// Height of a server's disk; none where there is no room for disks.
+    /// The position of a server's disk line across the time axis, or `None` if there is no room for disk lines.
     fn disk_height(&self, server: EndView) -> Option<u32> {
         let found = self.lanes.iter().find(|lane| lane.who == server);
         found.and_then(|lane| lane.disk)
@@ -129,7 +131,7 @@ impl Props {
         (!belongs(focus)).then_some("dim")
     }
 
-    /// What the ensemble is about is a tint behind everything, unless it simply works.
+    /// The background colour for election, discovery or synchronization. Normal operation (broadcast) has none.
     fn tint(&self, band: &Band) -> Html {
         let class = match band.era.phase {
             Phase::Broadcast => return Html::default(),
@@ -253,7 +255,7 @@ impl Props {
         };
         let here = at_now(axis, arrow, lines, now);
         let ahead = classes!(class.clone(), "est");
-        // Its mark rides on the cursor.
+        // Draw only the line, in two parts that meet at the cursor. `SpaceTimeView::riding` draws the message's icon there.
         html! {<>
             { axis.line(class, start, here) }
             { axis.line(ahead, here, end) }
@@ -277,7 +279,7 @@ impl Props {
                 html! {<>{ axis.line(classes!(class, "est"), start, end) }{ mark }</>}
             }
             ArrowEnd::Lost(_) => {
-                // It stops short of the column in which it was lost.
+                // End the line of a lost message just before the column in which it was lost.
                 let end = between(start, end, 940);
                 html! {<>
                     { axis.line(class, start, end) }{ mark }
@@ -291,26 +293,26 @@ impl Props {
         }
     }
 
-    /// Where the words of an event end, with room for half a mark.
+    /// The pixel position at which an event's label ends, including room for half of the next icon.
     fn ends(&self, column: &Column) -> i64 {
         let label = column.label.as_ref();
         let width = label.map_or(0, |label| words::label_width(label.get(self.lang)));
         self.axis.along(column.at) + width as i64 + 28
     }
 
-    /// The mark of the next event on the same line would stand on the words of this one.
+    /// Whether the icon of the next event on the same line could cover this event's label.
     fn is_followed_closely(&self, column: &Column) -> bool {
         let axis = self.axis;
         let ends = self.ends(column);
-        // What begins the next tile is not known here.
+        // The next tile's events are not known here, so assume an overlap if the label extends into that tile.
         let tile = axis.along((self.tile.index + 1) * TILE * 2);
         let later = self.tile.columns.iter();
         let mut later = later.filter(|c| c.at > column.at && c.who == column.who);
         ends > tile || later.any(|c| axis.along(c.at) < ends)
     }
 
-    /// Its words have no room behind it, nor over it: above the first line stands who leads, and above another one may
-    /// stand the words of an event on the line before.
+    /// Whether an event's label must go below its line, because it fits neither after the icon nor above it. The room above
+    /// the first line is taken by the bands, and the room above another line may be taken by a label from a higher line.
     fn has_words_below(&self, column: &Column) -> bool {
         let Some(who) = column.who.filter(|_| self.is_followed_closely(column)) else {
             return false;
@@ -318,9 +320,9 @@ impl Props {
         let (axis, height) = (self.axis, self.height(who));
         let is_first = |line: u32| self.lanes.iter().all(|lane| line <= lane.at);
         let is_above = |line: u32, room: u32| line < height && height - line < room;
-        // Words below their line reach further down.
+        // A label that is itself below its line needs twice the distance.
         let room = |below: bool| if below { 2 * CLOSE } else { CLOSE };
-        // What ends the tile before is not known here.
+        // The previous tile's labels are not known here, so near the start of this tile assume that they are in the way.
         let begins = axis.along(self.tile.index * TILE * 2);
         if axis.along(column.at) < begins + WORDS {
             let mut lines = self.lanes.iter().map(|lane| self.height(lane.who));
@@ -349,7 +351,7 @@ impl Props {
         })
     }
 
-    /// What happened to the whole ensemble has its words in [`super::fences`].
+    /// Draws an event's icon and label. Returns `None` for an event of the whole ensemble, which [`super::fences`] labels.
     fn event(&self, column: &Column) -> Option<Html> {
         let axis = self.axis;
         let point = (axis.along(column.at), self.height(column.who?));
@@ -360,7 +362,7 @@ impl Props {
                 true => ("12", "-12"),
                 false if !self.is_followed_closely(column) => ("13", ".5"),
                 false if !self.has_words_below(column) => ("9", "-13"),
-                // With no free side the mark stands alone, and the list of events says what it is.
+                // If the label fits nowhere, draw only the icon. The event list still describes the event.
                 false if self.is_blocked_below(column, point.1) => return None,
                 false => ("9", "14"),
             };
@@ -384,7 +386,7 @@ fn ends(axis: Axis, arrow: &Arrow, (from, to): (u32, u32)) -> [Point; 2] {
     [(axis.along(arrow.leaves), from), (axis.along(half), across)]
 }
 
-/// Where a message is at the moment shown.
+/// The point on a message's arrow that the message has reached at the moment `now`.
 pub(super) fn at_now(axis: Axis, arrow: &Arrow, lines: (u32, u32), now: u64) -> Point {
     let [start, end] = ends(axis, arrow, lines);
     let gone = (axis.along(now) - start.0).max(0);
@@ -392,7 +394,7 @@ pub(super) fn at_now(axis: Axis, arrow: &Arrow, lines: (u32, u32), now: u64) -> 
     between(start, end, u32::try_from(way).unwrap_or(1_000))
 }
 
-/// So many thousandths of the way from one number to another.
+/// Interpolates between `from` and `to`. `way` is the fraction in thousandths.
 fn part(from: u32, to: u32, way: u32) -> u32 {
     let (from, to) = (i64::from(from), i64::from(to));
     (from + (to - from) * i64::from(way) / 1_000) as u32

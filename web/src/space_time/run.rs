@@ -1,4 +1,4 @@
-//! What the view asks of the lab.
+//! The queries that the space-time diagram sends to the lab.
 
 use std::cell::RefCell;
 use std::ops::Range;
@@ -10,24 +10,25 @@ use zablab_view::space_time::{ConeView, Life, SpaceTime};
 
 use crate::lab_handle::LabHandle;
 
-/// A branch of the lab at the moment that is shown.
+/// A handle for querying the lab about the branch and the moment that are shown.
 pub(crate) type Run = LabHandle<Drawn>;
 
-/// As long as this is equal nothing else would be drawn.
+/// The state of the lab that the diagram depends on. The diagram is rendered again only when this changes.
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) struct Drawn {
     shown: Shown,
     total: u64,
     pub(super) playing: bool,
     pub(super) step: u64,
-    /// Which branch.
+    /// The index of the branch that is shown.
     branch: usize,
-    /// The first step that it does not share with the branch it is compared with.
+    /// The first step in which this branch differs from the branch that it is compared with.
     differs_from: Option<u64>,
 }
 
 impl Run {
-    /// The branch that is shown; when it is compared with another one, with a mark where they part.
+    /// A handle for the branch that is shown. If the branch is compared with another one, the diagram marks their first
+    /// difference.
     pub(crate) fn of_shown(lab: &Rc<RefCell<Lab>>) -> Self {
         Self::new(lab, |lab| {
             let (shown, transport) = (lab.shown(), lab.transport());
@@ -48,7 +49,8 @@ impl Run {
         self.ask_mut(|lab| lab.space_time(key.branch, cells, key.differs_from))
     }
 
-    /// Says whether causes, effects and lives are still those that were asked for.
+    /// A cache key for the results of `cone` and `life`. It changes when the run is edited or extended, or another branch
+    /// is shown.
     pub(super) fn age(&self) -> (u64, usize, u64) {
         let key = self.key();
         (key.shown.edition, key.branch, key.total)

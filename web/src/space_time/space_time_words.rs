@@ -1,4 +1,4 @@
-//! The view's own words, in both languages.
+//! The space-time diagram's texts in English and Chinese.
 
 use zablab_view::Lang;
 use zablab_view::frame::{Phase, Zx};
@@ -21,15 +21,15 @@ crate::words::words! {
 crate::words::phrases! {
     /// `Life of e1·3`.
     life_of(zxid: Zx): "Life of {zxid}", "{zxid} 的全过程";
-    /// What is folded.
+    /// The tooltip of a quiet period that the diagram has collapsed into one column.
     fold(lasts: &str, quiet: u64): "nothing new for {lasts}, {quiet} heartbeat steps", "{lasts} 内没有新情况，只有 {quiet} 步心跳";
-    /// The name of the picture.
+    /// The accessible name of the diagram.
     picture(first: u64, last: u64):
         "Space-time view of events {first} to {last}. Each server and client is a line, each message an arrow. The list of events has the same in words.",
         "时空图，第 {first} 至 {last} 号事件。每台服务器、每个客户端是一条线，每条消息是一个箭头。事件列表用文字写出同样的内容。";
 }
 
-/// What the ensemble is about.
+/// The label of a band above the plot: the leader and its epoch, or the current phase of the protocol.
 pub(super) fn era(lang: Lang, era: Era) -> String {
     let leader = era.leader.map(|id| id.to_string()).unwrap_or_default();
     match (era.phase, era.epoch) {

@@ -1,4 +1,5 @@
-//! The view: which part of the picture the window shows, and how it is moved.
+//! The component of the space-time diagram. It tracks which part of the diagram is visible, and handles scrolling and
+//! input.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -20,51 +21,50 @@ use crate::motion::{Shift, Size};
 use crate::widgets::progress::in_next_frame;
 use crate::words::Word;
 
-/// Pixels above and below the plot.
+/// The total height in pixels of the bands above the plot and the buttons below it.
 const AROUND: u64 = 42;
-/// Lines that are closer than this have no disks beside them.
+/// If each line has fewer pixels than this across the time axis, the compact layout without disk lines is used.
 const APART: u64 = 17;
-/// A browser scrolls no further than this: longer pictures move several pixels at a time.
+/// Browsers limit the length of a scrollable element. In a longer diagram, one scrolled pixel stands for several pixels.
 const SCROLL_MAX: u64 = 8_000_000;
-/// Pixels by which the scroll bar may lag behind.
+/// During playback, the scroll bar's thumb may lag behind the diagram by this many pixels.
 const LAG: u64 = 12;
-/// Where the moment shown is kept, in hundredths of the window: not before, not behind.
+/// The diagram scrolls to keep the current moment between these two positions, in percent of the window's length.
 const EASY: (u64, u64) = (12, 80);
 
-/// Properties of [`SpaceTimeView`].
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
-    /// What is drawn.
+    /// The branch and the moment to draw.
     pub(crate) run: Run,
-    /// The transaction whose life is offered.
+    /// The transaction for which the toolbar offers a button that highlights all of its steps.
     pub(crate) offers: Option<Zx>,
 }
 
-/// What can happen to it.
+/// The messages of the [`SpaceTimeView`] component.
 pub(crate) enum Msg {
     /// The context has changed.
     PageContext(PageContext),
-    /// The box was scrolled.
+    /// The reader has scrolled the diagram.
     Scrolled,
-    /// Another slice of what is missing.
+    /// The lab has not computed all tiles yet, so request them again.
     Again,
-    /// The box has another size.
+    /// The size of the scroll box may have changed.
     Measured,
-    /// A column was pressed.
+    /// The button of this step's column was pressed.
     Press(u64),
-    /// A key was pressed on the columns.
+    /// A key was pressed while a column's button had the focus.
     Key(KeyboardEvent),
-    /// Shows the present again.
+    /// Scrolls back to the current moment.
     ToNow,
-    /// Goes by most of a window, back or ahead.
+    /// Scrolls by four fifths of the window: forward if true, and otherwise back.
     Page(bool),
-    /// Picks causes and effects out, or no longer.
+    /// Toggles the highlight on the causes and effects of the current step.
     Causes,
-    /// Shows the life of a write, or no longer.
+    /// Highlights all steps of this write, or removes that highlight for `None`.
     Life(Option<Zx>),
 }
 
-/// A step or a transaction that is picked out, and of which run.
+/// The inputs of a highlight: the selected step, the selected transaction, and the run's cache key from `Run::age`.
 type Picked = (Option<u64>, Option<Zx>, (u64, usize, u64));
 
 /// The space-time view.
@@ -73,31 +73,32 @@ pub(crate) struct SpaceTimeView {
     _context: ContextHandle<PageContext>,
     scroll: NodeRef,
     pub(super) slab: NodeRef,
-    /// Where the slab is.
+    /// The transform that positions the slab, the element with the rendered tiles.
     shift: Shift,
-    /// Where the scroll bar was put.
+    /// The last known position of the scroll bar, or -1 if it must be set again.
     bar: Cell<i32>,
-    /// Tells when the window has another size.
+    /// The observer that reports when the scroll box is resized.
     size: Option<Size>,
     pub(super) axis: Axis,
-    /// Pixels of the window along the time axis.
+    /// The size of the visible window along the time axis, in pixels.
     length: u64,
-    /// Pixels across it.
+    /// The size of the plot across the time axis, in pixels.
     pub(super) breadth: u64,
-    /// Pixels before the window.
+    /// The distance from the start of the diagram to the visible window, in pixels.
     pub(super) offset: u64,
-    /// The tiles that are drawn.
+    /// The index of the first rendered tile, and the index after the last one.
     pub(super) drawn: (u64, u64),
-    /// The reader looks elsewhere while the run plays.
+    /// Whether the reader has scrolled during playback. The diagram then stops following the current moment.
     held: bool,
     pub(super) picture: SpaceTime,
     pub(super) lanes: Rc<Vec<Lane>>,
     causes: bool,
     life: Option<Zx>,
     pub(super) focus: Option<Rc<Focus>>,
-    /// What it was made from.
+    /// The inputs that `focus` was computed from, so that it is computed again only when they change.
     picked: Option<Picked>,
-    /// The keyboard has moved the moment: its button gets the focus.
+    /// Whether the current column's button must get the focus after the next render, because a key or a press has moved to
+    /// it.
     refocus: bool,
 }
 
@@ -155,7 +156,7 @@ impl Component for SpaceTimeView {
                 let axis = Axis::of(&self.context);
                 let turned = (axis.down, axis.pitch) != (self.axis.down, self.axis.pitch);
                 if turned {
-                    // The window is measured again where time goes another way.
+                    // The direction or scale of the time axis has changed, so the window must be measured again.
                     self.axis = axis;
                     self.size = None;
                     self.look(run, true);
@@ -170,7 +171,7 @@ impl Component for SpaceTimeView {
                     return false;
                 };
                 (self.length, self.breadth) = size;
-                // In another window the browser may have moved the bar.
+                // The browser may have moved the scroll bar during the resize, so force it to be set again.
                 self.bar.set(-1);
                 self.look(run, !self.held);
             }
@@ -250,10 +251,10 @@ impl Component for SpaceTimeView {
     }
 }
 
-// --- the window ---
+// --- Scrolling and measuring the visible window ---
 
 impl SpaceTimeView {
-    /// Pixels of the whole picture, with room behind its end.
+    /// The length of the whole diagram in pixels, including a margin after its end.
     pub(super) fn whole(&self) -> u64 {
         self.axis.px(self.picture.cells * 2) + self.length / 4
     }
@@ -262,12 +263,12 @@ impl SpaceTimeView {
         self.whole().saturating_sub(self.length)
     }
 
-    /// Pixels of the picture for one pixel of the scroll bar.
+    /// How many pixels of the diagram one scrolled pixel stands for. It is 1 unless the diagram exceeds [`SCROLL_MAX`].
     pub(super) fn scale(&self) -> u64 {
         self.whole() / SCROLL_MAX + 1
     }
 
-    /// Pulls what is shown now; `follow` brings the moment shown into the window first.
+    /// Requests the visible tiles from the lab. If `follow` is true, first scrolls the current moment into view.
     fn look(&mut self, run: &Run, follow: bool) {
         if follow {
             let bare = run.window(0..0);
@@ -348,7 +349,7 @@ impl SpaceTimeView {
         (self.offset..=self.offset + self.length).contains(&now)
     }
 
-    /// Measures the window now, and whenever it has another size.
+    /// Measures the scroll box now, and again whenever it is resized.
     fn watch(&mut self, ctx: &Context<Self>) {
         if let Some(scroll) = self.scroll.cast::<Element>() {
             let measured = ctx.link().callback(|()| Msg::Measured);
@@ -357,7 +358,7 @@ impl SpaceTimeView {
         }
     }
 
-    /// Pixels of the window along the time axis, and of the plot across it.
+    /// Measures the visible window along the time axis and the plot across it, in pixels.
     fn measure(&self) -> Option<(u64, u64)> {
         let scroll = self.scroll.cast::<Element>()?;
         let wide = u64::try_from(scroll.client_width()).ok()?;
@@ -367,8 +368,8 @@ impl SpaceTimeView {
         (length > 0).then(|| (length, across.saturating_sub(AROUND)))
     }
 
-    /// Puts the slab and the scroll bar where they belong. While the run plays, the bar lags
-    /// behind by a few pixels: whoever moves it has the browser lay the page out.
+    /// Moves the rendered tiles and the scroll bar to the current offset. During playback the scroll bar may lag by a few
+    /// pixels, because each change of its position forces the browser to lay out the page.
     fn place(&self, playing: bool) {
         let (Some(slab), Some(scroll)) =
             (self.slab.cast::<Element>(), self.scroll.cast::<Element>())
@@ -392,10 +393,11 @@ impl SpaceTimeView {
     }
 }
 
-// --- input ---
+// --- Mouse and keyboard input ---
 
 impl SpaceTimeView {
-    /// Goes to an event; from the event that is shown, picks its causes and effects out.
+    /// Goes to the event of a pressed column. If that event is already shown, toggles the highlight on its causes and
+    /// effects.
     fn press(&mut self, step: u64, run: &Run) {
         self.refocus = true;
         if step + 1 != run.key().step {
@@ -448,12 +450,12 @@ impl SpaceTimeView {
         if let Some(button) = found.and_then(|found| found.dyn_into::<HtmlElement>().ok()) {
             let options = FocusOptions::new();
             options.set_prevent_scroll(true);
-            // A button that is gone needs no focus.
+            // It does not matter if this fails because the button is gone.
             let _ = button.focus_with_options(&options);
         }
     }
 
-    /// Works out what is picked out of the picture.
+    /// Updates the highlight from the selected or inspected step or transaction, if that or the run has changed.
     fn pick_out(&mut self, run: &Run) {
         let life = match &self.context.inspected {
             Some(Target::Transaction(zx) | Target::Entry(_, zx)) => Some(*zx),

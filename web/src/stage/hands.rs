@@ -239,7 +239,7 @@ pub(super) fn Hands(props: &Props) -> Html {
         });
         let size = if props.layout.is_small { LEAST } else { 32.0 };
         let label = tool.label.get(context.lang);
-        // It is not a tab stop, because the first item of the server's menu does the same.
+        // The power button is not a tab stop, because the first item of the server's menu does the same.
         Some(html! {
             <foreignObject key={server.0} x={whole(x - size / 2.0)} y={whole(y - size / 2.0)} width={whole(size)} height={whole(size)}>
                 <button xmlns={XHTML} type="button" class="power-knob" tabindex="-1" {onclick} title={label.to_owned()} aria-label={format!("{label} {server}")}

@@ -20,7 +20,7 @@ use crate::widgets::popover::on_key;
 
 /// These sizes match `static/styles/story/hands.css`, in pixels. A menu that turns out taller scrolls.
 const WIDTH: f32 = 350.0;
-/// The extra width for showing the cost of a fault.
+/// The extra width for showing how much of a task's fault budget an item uses.
 const COST_WIDTH: f32 = 70.0;
 const HEAD: f32 = 76.0;
 const ROW: f32 = 50.0;
@@ -71,7 +71,7 @@ pub(super) enum Choice {
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
     pub(super) menu: Rc<Menu>,
-    /// Whether to mark the items that cost a fault, as in a task.
+    /// Whether to mark the items that count against a task's fault budget.
     pub(super) shows_costs: bool,
     /// The object's area, in pixels of the stage.
     pub(super) beside: Area,

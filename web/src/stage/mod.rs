@@ -1,9 +1,7 @@
 //! The stage on the page. The library lays it out and draws it; this component measures its box and mounts it.
 //!
-//! ```text
-//!   a move begins ──► Yew renders ──► the shot is laid out for the box
-//!   each frame    ──► Stages::follow ──► the groups that have changed are written, without Yew
-//! ```
+//! When a move begins, Yew renders the component and the move is laid out for the size of the box. In each animation frame
+//! after that, `Stages::follow` writes the SVG groups that have changed directly to the DOM, without Yew.
 
 mod drawing;
 mod hands;

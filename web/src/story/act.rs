@@ -191,7 +191,7 @@ impl Controls<'_> {
             </>};
         }
         if story.is_end {
-            // If no lesson follows, the main button already offers this.
+            // If no lesson follows, the main button already leads to the reader's own run, so this link is not needed.
             return html! {
                 if story.leads_to_list || story.then.is_some() || self.ending_unit().is_some() || (self.lesson.onward.is_some() && story.task.is_some()) { { self.link("next", "story", signed(if story.task.is_some() { Icon::Flag } else { Icon::Power }, self.own_turn()), StoryRequest::FreePlay) } }
             };

@@ -1,7 +1,7 @@
 //! The picture of a story: one stage, or two that compare the same script under different rules.
 //!
-//! Only the first is interactive. An action applies to both, or ends a comparison with a corrected run, which has its
-//! own script.
+//! Only the first stage is interactive, and an action on it applies to both runs. If the second run is a corrected one with
+//! its own script, an action ends the comparison instead.
 
 use std::sync::Arc;
 

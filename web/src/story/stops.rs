@@ -21,8 +21,8 @@ pub(crate) struct Props {
     pub(crate) is_lesson: bool,
     /// Whether the timeline is shown, or `None` if there is no room for it.
     pub(crate) timeline: Option<bool>,
-    /// `Some` in an embedded page, which offers no other views. True once the reader has left the author's moment,
-    /// which shows a button to return.
+    /// `Some` in an embedded page, which offers no other views. The value is true once the reader has left the moment that
+    /// the page opened at, and the bar then shows a button to return there.
     pub(crate) home: Option<bool>,
     pub(crate) on_story: Callback<StoryRequest>,
 }

@@ -61,8 +61,8 @@ pub(super) fn Explained(props: &ExplainedProps) -> Html {
     }
 }
 
-/// Whether a tooltip is open, and the reference for its button. A press elsewhere closes it, because Safari does not
-/// focus a pressed button, which therefore never loses the focus.
+/// Returns whether a tooltip is open, and the node reference for its button. The tooltip closes on a press elsewhere. A
+/// `blur` handler would not be enough, because Safari does not focus a button when it is pressed.
 #[hook]
 pub(super) fn use_tooltip() -> (UseStateHandle<bool>, NodeRef) {
     let (open, button) = (use_state(|| false), use_node_ref());

@@ -1,9 +1,7 @@
 //! The backups under the slider's track: when each was copied, and the gap that none covers.
 //!
-//! ```text
-//!  ────┼─────────┼──────●───   the run
-//!   └b1 e1·4┘ ╵▨▨ the gap ▨    copied from here to there; up to here it reaches; what it lacks
-//! ```
+//! Each backup is a bracket over the time in which it was copied. A hatched area marks the writes that are in no backup.
+//!
 //! The vault panel says the same in words, so this picture is hidden from screen readers.
 
 use yew::prelude::*;

@@ -1,10 +1,7 @@
-//! The slider: the run as a line, with its marks above and the other branches below.
+//! The slider, which shows the run as a line with a thumb at the current step.
 //!
-//! ```text
-//!    elected        writes   power loss        names, that never touch
-//!  ─────┼─────────────┼────⚑────✕──●────────   chapters, flags, deaths, where we are
-//!                      ╲____________○ b2: …    branches that leave this one, or that it left; backups
-//! ```
+//! Marks on the line show chapters, breakpoints and crashes, with labels above them that never overlap. Below the line are
+//! the branches that fork from this one, the parent branch, and the backups.
 
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement};
@@ -21,7 +18,7 @@ use crate::words as page;
 const AROUND: u32 = 720;
 /// Marks of one kind that are closer than this many pixels are merged.
 pub(super) const CLOSE: u64 = 4;
-/// The same distance for crash marks, which are this wide.
+/// Crash marks that are closer than this many pixels are merged. It is the width of one such mark.
 const CRASH: u64 = 17;
 /// The length of the track in thousandths of a percent.
 const WHOLE: u64 = 100_000;

@@ -48,7 +48,8 @@ impl Kind {
         } else if Unpacking::recognises(&inner) {
             Self::GzippedTar
         } else if begins(head, &ZIP) && !name(path).ends_with(".jar") {
-            // A jar is a zip too, but one that comes with ZooKeeper's own directory and holds no data.
+            // A jar has the format of a zip, but it is part of ZooKeeper's installation and holds no data, so it is not
+            // unpacked.
             Self::Zip
         } else if begins(head, &UNSUPPORTED) || begins(&inner, &ZIP) || inner.starts_with(GZIP) {
             Self::Unsupported

@@ -249,7 +249,7 @@ impl Upload {
         Stopped
     }
 
-    /// Ends the import, because a verdict on a disk with a missing file would be wrong.
+    /// Ends the whole import because one file cannot be read. With a file missing, the verdict on its disk would be wrong.
     fn refuse(&self, source: Source<'_>, why: Text) -> Stopped {
         self.lab
             .borrow_mut()

@@ -88,7 +88,8 @@ impl Upload {
                     }
                 }
             }
-            // Report it whatever its name is, because it may stand for a server's directory.
+            // Report a special member, such as a symbolic link, whatever its name, because it may stand for a server's
+            // directory.
             Member::Special { path } => self.skips.add(Skipped::Link, &source.path_of(path)),
             Member::AfterEnd => self.skips.add(Skipped::AfterEnd, source.path),
         }

@@ -1,4 +1,4 @@
-//! Overlays on the run: a notice, such as that a branch was created or a command refused, and the drop zone for files.
+//! Overlays on the run: notices, such as "branch created" or a refused command, and the drop zone for files.
 
 use yew::prelude::*;
 use zablab_view::Lang;
@@ -6,8 +6,8 @@ use zablab_view::Lang;
 use crate::widgets::icon::{Icon, icon_button};
 use crate::words::Word;
 
-/// A notice with an optional button, given by its label, id and callback. `bad` styles it as an error. It stays until it is dismissed or the next
-/// action is taken.
+/// A notice with an optional button, given by its label, id and callback. `bad` styles it as an error. The notice stays
+/// until it is dismissed or the next action is taken.
 pub(crate) fn toast(
     lang: Lang,
     text: String,

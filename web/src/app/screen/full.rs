@@ -85,7 +85,7 @@ impl FullView<'_> {
                 (frame.servers.len() > 5).then_some("crowded")
             ),
         };
-        // When two runs are shown, the invariants and panels belong to the first.
+        // When two runs are compared, the invariants and panels describe the first run, so they are labelled with its name.
         let whose = beside.as_ref().map(|it| it.here.get(lang).to_owned());
         html! {
             <main class="main">
@@ -260,8 +260,8 @@ impl FullView<'_> {
     }
 }
 
-/// The server table and, in a comparison, the table of the same script under other rules below it. Actions in the first
-/// apply to both runs.
+/// The server table. When two runs are compared, a second table below it shows the same script under other rules. Actions
+/// in the first table apply to both runs.
 fn runs(lab: &Lab, frame: &Arc<Frame>, lang: Lang, beside: Option<Beside>) -> Html {
     let table = html! { <ServerTable frame={Arc::clone(frame)} spotlight={spotlight(lab)} /> };
     let Some(beside) = beside else {
@@ -310,7 +310,7 @@ fn events(lab: &Lab, frame: &Frame) -> Html {
     }
 }
 
-/// The text for screen readers at this moment: first the author's, then the engine's.
+/// The text that screen readers announce at this moment: the lesson author's text comes before the engine's caption.
 fn spoken(lab: &Lab, frame: &Frame, lang: Lang) -> String {
     let lesson = lab.story_view();
     if lesson.lesson || lab.is_course_or_teachers() {

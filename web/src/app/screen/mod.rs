@@ -1,4 +1,4 @@
-//! What every view is drawn from, and the parts that several views share.
+//! The data that every view is rendered from, and the parts that several views share.
 
 mod full;
 mod story;
@@ -21,7 +21,7 @@ use crate::panels::Panel;
 use crate::space_time::{Run, SpaceTimeView};
 use crate::story::{Size, Top};
 
-/// The page during one render.
+/// The state of the page that the views read during one render.
 pub(super) struct Screen<'a> {
     pub(super) session: &'a Session,
     pub(super) lab: &'a Lab,
@@ -32,7 +32,7 @@ pub(super) struct Screen<'a> {
     pub(super) help_requests: u32,
     /// Whether files are being dragged over the page.
     pub(super) is_dragging: bool,
-    /// Whether the script panel is open, which shows the errors of a script itself.
+    /// Whether the script panel is open. That panel shows a script's errors itself, so no notice is needed for them.
     pub(super) shows_script: bool,
 }
 

@@ -1,10 +1,9 @@
 //! Throttles the rendering of expensive panes during playback.
 //!
-//! ```text
-//!   step ──► server table, caption, invariants: drawn at once
-//!        ──► space-time, events, panel, controls: drawn at once, if the last time is long enough ago
-//!                                                 else with the next step, or when a timer fires
-//! ```
+//! The server table, the caption and the invariants are rendered at every step. The space-time diagram, the event list, the
+//! side panel and the controls are deferred: if they were rendered only a short time ago, they wait for a later step or for
+//! a timer.
+//!
 //! Steps often come faster than anybody can read. A deferred pane lags by at most [`LEISURE_MS`]. Any change other than
 //! a playback step renders all panes at once, so a paused page is always up to date.
 //!

@@ -1,6 +1,6 @@
-//! What every feature of the page works on: the lab, its clock, the settings, the window and the notices.
+//! The state that all features of the page share: the lab, its clock, the settings, the window and the notices.
 //!
-//! A session knows no feature.
+//! The features depend on this module, but it depends on none of them.
 
 mod deferred_render;
 mod notices;

@@ -36,7 +36,8 @@ impl Notices {
         self.complaints.push(complaint);
     }
 
-    /// Offers the unedited lesson if the lab finds that the link's run is incomplete or has changed.
+    /// Notes that the run came from a link. If the lab then reports that the run is incomplete or has changed, the notice
+    /// offers the unedited lesson instead.
     pub(crate) const fn note_link(&mut self) {
         self.is_from_link = true;
     }

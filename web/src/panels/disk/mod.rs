@@ -1,14 +1,8 @@
 //! The disk panel: a server's files, the parts of one file, the fields and bytes of one part, and what recovery would
 //! do now.
 //!
-//! ```text
-//!   S1 [S2] S3                forceSync on      files    names, bars, durable and pending
-//!   snapshot.0      ████   478      0           outlook  "If it lost power now: …"
-//!   log.100000001   ████▒  530    110           parts    a row of cells, or a list
-//!   If it lost power now: … → e1·6              record   fields, and their bytes below
-//!   ‹ [4][5][6][7] ›
-//!   554 zxid 00 00 00 01 … e1·7
-//! ```
+//! From top to bottom, it shows the files with their durable and pending bytes, a preview of recovery ("If it lost power
+//! now: …"), the parts (records) of the selected file, and the fields and bytes of the selected part.
 //!
 //! The panel follows the newest record of the selected server until the user selects another. Inspecting an entry or a
 //! file in the server table selects it too. Everything shown comes from the engine. Long files are parsed over several
@@ -158,7 +152,7 @@ pub(crate) fn DiskPanel(props: &Props) -> Html {
     }
 }
 
-/// The disk's status: full, lying, or whether `forceSync` is on.
+/// The disk's status: full, lying (it reports an fsync that it has not done), or else whether `forceSync` is on.
 fn state(context: &PageContext, view: &zablab_view::disk::DiskView) -> Html {
     let (class, word) = if view.full {
         ("dstate bad", Page::DiskFull.get(context.lang))

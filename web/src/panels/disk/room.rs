@@ -4,7 +4,7 @@ use crate::context::{Layout, PageContext};
 
 /// The height of the side panel that is not available for files, fields, bytes and the recovery preview.
 const AROUND: u32 = 200;
-/// The same for the `Embed` layout.
+/// The height that is not available for these rows in the `Embed` layout.
 const AROUND_LOW: u32 = 30;
 /// Below this height, the recovery preview is hidden.
 const LOW: u32 = 100;

@@ -1,9 +1,8 @@
 //! The files panel: imports the disks of real servers and exports those of simulated ones.
 //!
-//! ```text
-//!   pickers, a drop anywhere ──► the report of recovery, disk by disk ──► disks of a new ensemble
-//!   the selected server      ──► its disk as an archive                   the run with its disks
-//! ```
+//! Files that are picked or dropped anywhere on the page are read as disks. The panel reports what recovery finds on each
+//! disk, and can start a new ensemble from them. It exports the selected server's disk as an archive, or the whole run with
+//! its disks.
 
 mod words;
 

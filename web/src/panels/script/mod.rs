@@ -121,7 +121,7 @@ pub(crate) fn ScriptBox(props: &Props) -> Html {
                 }
             </p>
             <div class="row2">
-                // It has no `accept`, because iOS then greys out the files whose extension it does not know.
+                // The input has no `accept` attribute, because iOS would grey out files whose extension it does not know.
                 <input ref={file.clone()} class="hide" type="file" onchange={opened}
                     aria-label={context.word(Word::OpenFile)} tabindex="-1" data-kind="script" data-id="file" />
                 <button type="button" class="btn" onclick={pressing(&file)} data-kind="script" data-id="open">{ context.word(Word::OpenFile) }</button>

@@ -1,11 +1,9 @@
 //! The vault panel: the backups, whether they are usable, what a disaster would lose, and the restore wizard.
 //!
-//! ```text
-//!   rule, room, link                          Back up ▾    the vault's actions
-//!   ruler     ┃b1▓▓▓▓▓▓▓▓┃b2▓▓▓▓▓▓┃╌╌╌ gap ╌╌╌┃now
-//!   backups   name, kind, files ──► verdict, progress      its actions, or Restore…
-//!   Restore…  way ──► drill on copies of the moment ──► a branch
-//! ```
+//! The vault is the place where backups are kept. The panel shows its backup policy and size, a timeline of the periods
+//! that the backups cover, and the list of backups. The restore wizard first tries a restore on copies of the run, and then
+//! applies it in a new branch.
+//!
 //! All data comes from the lab, and is not computed while the panel is closed.
 
 mod item;

@@ -48,7 +48,7 @@ pub(super) fn ruler(lang: Lang, view: &VaultView) -> Html {
                     <svg x={at} y="0" overflow="visible"><text {class} x={dx} y={y.to_string()}>{ &backup.name }</text></svg>
                 </>}
             }) }
-            // Drawn after the pins, so that it covers them.
+            // The gap's label is drawn after the backups' pins, so that it lies on top of them.
             if let Some(gap) = gap {
                 <text class="gapl" x={at} {y}>{ gap_words(lang, gap.count) }</text>
             }

@@ -109,7 +109,7 @@ pub(super) fn meaning(plan: &Plan, voters: usize) -> Word {
     }
 }
 
-/// The name of a trial.
+/// The name of one trial of a restore, such as "as planned" or "S2 loses power just then".
 pub(super) fn variation(lang: Lang, variation: Variation) -> String {
     match variation {
         Variation::None => lang.pick("as planned", "按计划").to_owned(),

@@ -1,11 +1,9 @@
 //! A client, in the row of the server it is connected to.
 //!
-//! ```text
-//!   ┌─┐ headline: its recipe's standing, or its newest request   bell and
-//!   │a│ outcome: shape, colour and word                          watches
-//!   └v┘ trouble: frozen, connecting, session over
-//!   ▬▬▬ what is left of its session, by the leader's clock
-//! ```
+//! The box of a client shows its name and up to three lines: the state of its recipe (such as a lock) or its newest
+//! request, the outcome of that request, and any trouble, such as a lost connection. A bell shows its watches, and a bar
+//! shows how much of its session timeout is left by the leader's clock.
+//!
 //! A frozen client is hatched. The tooltip has all details.
 
 pub(super) mod store;
@@ -64,8 +62,8 @@ fn lines(clients: &[&ClientView], room: usize, now_us: u64, context: &PageContex
     </>}
 }
 
-/// Splits the clients into those shown, in order of creation, and the rest. Priority goes to those that hold a token,
-/// are frozen or just got a watch event, then to those with the latest request.
+/// Splits the clients into those shown, in order of creation, and the rest. Priority goes to clients that hold a fencing
+/// token, are frozen or just got a watch event, then to those with the latest request.
 fn most_telling<'a>(
     clients: &[&'a ClientView],
     room: usize,
@@ -239,7 +237,8 @@ fn outcome(client: &ClientView, request: &RequestView, context: &PageContext) ->
         OutcomeView::NeverSent => "never",
     };
     let said = say::outcome(context, request);
-    // The client still believes in its OK, but a tick beside "lost" would contradict the word.
+    // If a confirmed write was lost later, do not show the tick for the client's OK, because it would contradict the word
+    // "lost".
     let (sign, bad) = match (say::is_lost(context, request), request.given_up) {
         (true, true) => ("never", false),
         (true, false) => ("fail", true),
