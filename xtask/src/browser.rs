@@ -55,7 +55,7 @@ pub(crate) const OTHERS: [Other; 2] = [
 ];
 
 impl Other {
-    /// Makes sure that it is installed.
+    /// Makes sure that this browser is installed.
     pub(crate) fn install(&self) -> Result<(), Stop> {
         let on_path = |name: &&str| places::on_path(name).is_some();
         let is_here = || self.programs.iter().all(|names| names.iter().any(on_path));
@@ -83,7 +83,7 @@ pub(crate) fn chromium() -> Result<(), Stop> {
     if root_on_debian() && !(chromium_is_here() && chinese_font_is_here()) {
         apt_get(&packages)?;
     }
-    // Install it together with the other two, so that all three have the same version.
+    // Install the headless shell together with Chromium and its driver, so that all three have the same version.
     if root_on_debian()
         && places::on_path(HEADLESS_SHELL).is_none()
         && apt_get(&[HEADLESS_SHELL, "chromium", "chromium-driver"]).is_err()
@@ -160,7 +160,7 @@ pub(crate) fn program() -> Option<PathBuf> {
         .or_else(|| applications.into_iter().find(|path| path.is_file()))
 }
 
-/// Only checked as root on Debian. Other systems are assumed to have Chinese fonts.
+/// Whether a Chinese font is installed. This is checked only as root on Debian, and other systems are assumed to have one.
 fn chinese_font_is_here() -> bool {
     !root_on_debian() || Path::new("/usr/share/fonts/opentype/noto").is_dir()
 }

@@ -1,10 +1,9 @@
 //! `cargo xtask judge ZOOKEEPER RUN...`: checks whether ZooKeeper's own TLA+ specification of Zab allows a run.
 //!
-//! ```text
-//!   RUN ──zab-trace──► Trace.tla ─┐
-//!   tests/tla/ZabTrace.tla, .cfg ─┼──► TLC ──► accepted, or the first line that nothing explains
-//!   ZOOKEEPER/…/Zab.tla ──────────┘
-//! ```
+//! The program `zab-trace` turns each run into a TLA+ module. The model checker TLC then checks it against `Zab.tla`, using
+//! `tests/tla/ZabTrace.tla`. It either accepts the run, or names the first line of the trace that the specification does
+//! not allow.
+//!
 //! The specification comes from the user's ZooKeeper source tree. It is not part of this project, so this check is not
 //! part of the tests. `tests/tla/README.md` explains what a verdict proves.
 
@@ -42,7 +41,7 @@ enum Verdict {
     Refused(String),
     /// TLC timed out or failed.
     Undecided(String),
-    /// The specification does not cover such runs.
+    /// The run contains something that the specification does not model.
     Beyond(String),
 }
 
@@ -82,7 +81,7 @@ pub(crate) fn run(args: &[String]) -> Result<(), String> {
     }
 }
 
-/// Expands the arguments into single runs. `seed=1..4` gives three.
+/// Expands the arguments into single runs. For example, `seed=1..4` gives the seeds 1, 2 and 3.
 fn every(runs: &[String]) -> Result<Vec<String>, String> {
     let mut all = Vec::new();
     for run in runs {

@@ -7,25 +7,25 @@
 //! ```text
 //! places   the paths of the repository, the tools and the build caches
 //! shell    print and run one command, and report its failure
-//! files    read, write and copy them
+//! files    read, write and copy files
 //! tools    wasm target, wasm-bindgen, trunk: the user's own, prebuilt, or built here
 //! packages Debian packages
-//! browser  Chromium, chromedriver, fonts, axe-core: installed or asked for
-//! oracle   a real ZooKeeper: installed or asked for
+//! browser  Chromium, chromedriver, fonts, axe-core: installs them, or prints how to
+//! oracle   a real ZooKeeper: installs it, or prints how to
 //! page     the release page in dist/
-//! lessons  the bundled lessons, as it fetches them
+//! lessons  the bundled lessons, as the files that the page fetches
 //! hook     what trunk runs after each build
 //! manual   the README and docs/ as HTML
-//! split    its wasm in two files: the first lesson, and the rest
-//! single   that page as one HTML file
+//! split    the page's wasm in two files: the first lesson, and the rest
+//! single   the page as one HTML file
 //! publish  packages, binaries and the public site
-//! outside  both kinds of package, installed as people do it
+//! outside  tests `cargo install` and `npm install` outside of the repository
 //! serve    trunk serve
 //! test     the steps of a test run, their order and their times
 //! shot     pictures of the page, and its figures
 //! animation  the picture at the top of the README
 //! fuzz     mutated inputs for every parser
-//! judge    ZooKeeper's own specification
+//! judge    checks runs against ZooKeeper's TLA+ specification
 //! ```
 
 mod animation;

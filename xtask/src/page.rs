@@ -38,8 +38,8 @@ pub(crate) fn build(tools: &Toolbox) -> Result<(), String> {
     manual::add(&places::dist())
 }
 
-/// Builds the page as `serve` does, sharing its build, and then gives it the layout of the release page. Its wasm stays
-/// in one piece. Returns its folder.
+/// Builds the development page, reusing the build output of `serve`, and arranges its files like those of the release page.
+/// The wasm is not split. Returns the folder of the page.
 pub(crate) fn build_quickly(tools: &Toolbox) -> Result<PathBuf, String> {
     let folder = places::root().join("target/quick-page");
     run_trunk(&mut tools.trunk(&["build"])?, &folder)?;
@@ -69,7 +69,8 @@ pub(crate) fn expect_in(folder: &Path) -> Result<(), String> {
     }
 }
 
-/// Tells the page of a file beside it. Help links only to what is announced, so it needs no request to find out.
+/// Adds a `<meta>` element to the page that gives the address of a file beside it. The Help dialog links only to files
+/// announced this way, so it needs no request to find out whether they exist.
 pub(crate) fn announce(folder: &Path, name: &str, address: &str) -> Result<(), String> {
     let index = folder.join("index.html");
     let html = files::read(&index)?;

@@ -5,10 +5,9 @@ use std::env;
 use crate::places;
 use crate::tools::Toolbox;
 
-/// Installs what is missing, then hands over to `trunk serve`.
+/// Installs missing tools, then hands over to `trunk serve`.
 ///
-/// `--no-open` keeps the browser closed; it stays closed too where there is none to open.
-/// All other arguments go to trunk.
+/// The page opens in a browser, unless `--no-open` is given or the machine has no display. All other arguments go to trunk.
 pub(crate) fn run(args: &[String]) -> Result<(), String> {
     let tools = Toolbox::for_serving()?;
     let mut trunk = tools.trunk(&["serve"])?;

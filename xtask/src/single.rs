@@ -1,7 +1,7 @@
 //! Saves the page as one HTML file.
 //!
-//! The page knows how to save itself, so it is opened in Chromium. A small server here offers the built page with one
-//! more script, which asks for the file and sends it back.
+//! The code that builds this file is part of the page, so the page is opened in Chromium. A small local server serves the
+//! built page with an extra script, which calls that code and sends the result back.
 
 use std::fs;
 use std::io::{self, BufRead, BufReader, Read, Write};
@@ -52,7 +52,7 @@ pub(crate) fn save(dist: &Path) -> Result<(), String> {
         .spawn()
         .map_err(|error| format!("{}: {error}", chromium.display()))?;
     let saved = receiver.recv_timeout(PATIENCE);
-    // Both fail only when the browser has ended already.
+    // `kill` and `wait` fail only if the browser has already exited.
     let _ = window.kill();
     let _ = window.wait();
     let saved = saved.map_err(|_| format!("the page did not save itself in {PATIENCE:?}"))?;
@@ -62,7 +62,7 @@ pub(crate) fn save(dist: &Path) -> Result<(), String> {
 
 fn serve(listener: &TcpListener, folder: &Path, saved: &Sender<Saved>) {
     for stream in listener.incoming().flatten() {
-        // A browser opens connections in advance and may never use them, so none may block the others.
+        // Handle each connection in its own thread, because a browser opens connections in advance and may never use them.
         let (folder, saved): (PathBuf, _) = (folder.to_owned(), saved.clone());
         thread::spawn(move || answer(&stream, &folder, &saved));
     }

@@ -1,11 +1,9 @@
 //! Splits the page's wasm into two files: what the first lesson calls, and the rest.
 //!
-//! ```text
-//!   trunk's page ─┬─► marked, in Chromium: it plays the first lesson ──► which functions ran
-//!                 └─► cut ──► …_bg.wasm     fetched before the page starts
-//!                        └──► …_rest.wasm   the other functions, and their data: fetched when the reader leaves the lesson,
-//!                                           or when one of them is missed (`static/rest.js`)
-//! ```
+//! An instrumented copy of the wasm plays the first lesson in Chromium and records which functions ran. Those go into
+//! `…_bg.wasm`, which is fetched before the page starts. The other functions and their data go into `…_rest.wasm`, which
+//! `static/rest.js` fetches when the reader leaves the lesson or when one of those functions is called.
+//!
 //! If Chromium cannot play the lesson, the wasm stays in one piece and the page works the same. The splitter itself is
 //! in `xtask/wasm-bindgen`.
 
@@ -52,10 +50,13 @@ const JOINTS: [(&str, &str); 3] = [
     ),
 ];
 
-/// The compiler flags for a wasm that will be split. The linker's relocations say which numbers are addresses. A
-/// function with only one caller must not be inlined unless it is short, or code that the lesson never runs would end
-/// up in functions that it calls. LLVM has no option for that, so every other inlining cost and threshold is a hundred
-/// times the default.
+/// The compiler flags for a wasm that will be split.
+///
+/// `--emit-relocs` keeps the linker's relocations, which tell the splitter which numbers are addresses.
+///
+/// The other flags stop LLVM from inlining a long function just because it has only one caller. That would move code that
+/// the first lesson never runs into functions that it does run. LLVM has no option to turn this rule off, so the flags
+/// outweigh it by setting every other inlining cost and threshold to a hundred times its default.
 const RUSTFLAGS: &str = "-Clink-arg=--emit-relocs -Cllvm-args=-inline-instr-cost=500 \
     -Cllvm-args=-inline-call-penalty=2500 -Cllvm-args=-inline-threshold=500 -Cllvm-args=-inlinehint-threshold=10000";
 

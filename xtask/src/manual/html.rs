@@ -45,7 +45,7 @@ impl Document {
                 Event::End(TagEnd::Link | TagEnd::Image) if links_kept.pop() == Some(false) => {
                     continue;
                 }
-                // What scrolls sideways must be reachable by keyboard.
+                // Make code blocks focusable, so that keyboard users can scroll them sideways.
                 Event::Start(Tag::CodeBlock(_)) => {
                     event = Event::Html("<pre tabindex=\"0\"><code>".into());
                 }
@@ -82,7 +82,8 @@ impl Document {
             ],
         };
         let Self { title, body, .. } = self;
-        // The style sheet shows one of the two lists, because it cannot open a closed `<details>` in wide windows.
+        // The table of contents is written twice, once inside a `<details>` for narrow windows. The style sheet shows one
+        // of the two, because CSS cannot open a closed `<details>` in a wide window.
         let list = format!("<ul>{}</ul>", self.sections.concat());
         let nav = match self.sections.len() < SECTIONS_MIN {
             true => String::new(),
@@ -154,7 +155,8 @@ fn heading_text(events: &[Event]) -> String {
     texts.collect()
 }
 
-/// The anchor that GitHub gives a heading, so that one link works in both places. `used` counts the earlier ones.
+/// The anchor that GitHub gives a heading, so that the same link works on GitHub and in the manual. `used` counts how often
+/// each anchor has occurred, because repeated ones get a number.
 fn anchor(heading: &str, used: &mut BTreeMap<String, usize>) -> String {
     let mut anchor = heading.to_lowercase().replace(' ', "-");
     anchor.retain(|c| c.is_alphanumeric() || "-_".contains(c));

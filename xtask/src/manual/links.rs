@@ -9,7 +9,8 @@ pub(super) enum Kind {
     /// The licence and lessons, which are shown as they are written.
     Text,
     Image,
-    /// The page has these already, and they work only there.
+    /// A file in `static/examples/`. It is not copied into the manual, because the built page already has it and it works
+    /// only there.
     Example,
     /// Source code and folders, which are not published.
     Code,
@@ -48,7 +49,7 @@ pub(super) struct Links<'a> {
     sources: Option<String>,
     /// The files that links lead to.
     pub(super) reached: Vec<String>,
-    /// The links whose file does not exist, each with the file that has it.
+    /// The links whose target does not exist, each with the file that contains the link.
     pub(super) missing: Vec<String>,
 }
 
@@ -69,7 +70,7 @@ impl<'a> Links<'a> {
         }
         let (path, anchor) = link.split_at(link.find(['#', '?']).unwrap_or(link.len()));
         let path = joined(from, &decoded(path));
-        // On GitHub, a link such as `../../releases` leaves the files and reaches the repository's other pages.
+        // On GitHub, a link such as `../../releases` leads out of the source tree to another page of the repository.
         let is_outside = path.starts_with("..");
         if !is_outside && !self.root.join(&path).exists() {
             self.missing.push(format!("{from}: {link}"));

@@ -76,7 +76,7 @@ fn write(root: &Path, page: &Path, sources: Option<String>) -> Result<Vec<String
     Ok(links.missing)
 }
 
-/// A page that shows a file as it is. The fence is longer than any in a lesson.
+/// Wraps a file in a Markdown page that shows it verbatim. The code fence is longer than any fence inside a lesson.
 fn as_code(path: &str, text: &str) -> String {
     let (name, fence) = (path.rsplit('/').next().unwrap_or(path), "~".repeat(12));
     format!("# {name}\n\n{fence}\n{}\n{fence}\n", text.trim_end())

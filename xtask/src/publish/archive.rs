@@ -21,7 +21,7 @@ pub(super) fn tar(parent: &Path, folder: &str, file: &Path) -> Result<(), String
     shell::run(tar.arg("-czf").arg(file).arg("-C").arg(parent).arg(folder))
 }
 
-/// Writes a zip. No program for that is installed on all systems.
+/// Writes a zip with a library, because no zip program is installed on all systems.
 pub(super) fn zip(parent: &Path, folder: &str, file: &Path) -> Result<(), String> {
     let bytes = zipped(parent, folder).map_err(|error| format!("{}: {error}", file.display()))?;
     files::write(file, bytes)

@@ -7,7 +7,7 @@ use std::process::Command;
 use super::{VERSION, archive};
 use crate::{files, places, shell};
 
-/// `cargo xtask binary [PROGRAM]`. A program that is built already is only tried and packed.
+/// `cargo xtask binary [PROGRAM]`. If PROGRAM names an existing binary, it is tested and packed without being built.
 pub(crate) fn run(args: &[String]) -> Result<(), String> {
     let program = match args {
         [] => build()?,
@@ -68,7 +68,8 @@ fn stage(program: &Path, folder: &Path) -> Result<(), String> {
     Ok(())
 }
 
-/// The tests run on Linux alone, so this is what keeps a broken program for another system out of a release.
+/// Runs a smoke test of the built binary. The test suite runs only on Linux, so this is the only check of the binaries for
+/// other systems before a release.
 fn try_out(folder: &Path) -> Result<(), String> {
     let zablab = |args: &[&str]| {
         let mut command = Command::new(folder.join(format!("zablab{EXE_SUFFIX}")));

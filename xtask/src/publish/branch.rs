@@ -27,7 +27,7 @@ impl Branch {
         };
         files::clear(site)?;
         files::remove(&branch.index())?;
-        // A failure here must not pass for an empty site, which would drop all releases.
+        // A failure here must be an error. If it were mistaken for an empty site, the next push would delete all releases.
         if branch.ask(&["ls-remote", "origin", BRANCH])?.is_empty() {
             return Ok(branch);
         }

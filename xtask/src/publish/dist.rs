@@ -2,9 +2,9 @@
 //!
 //! ```text
 //!   dist/index.html …              the page for a web server, with its manual (see `page`)
-//!   dist/zablab.html               the page in one file; it saves itself, so this needs Chromium
-//!   dist/zablab-VERSION-site.zip   both in a folder zablab/
-//!   dist/zablab-VERSION.tgz        both for `npm install ./zablab-VERSION.tgz`: they lie in node_modules/zablab/
+//!   dist/zablab.html               the page in one file; the page generates it, so this needs Chromium
+//!   dist/zablab-VERSION-site.zip   the two above, in a folder zablab/
+//!   dist/zablab-VERSION.tgz        the same for `npm install`, which puts them into node_modules/zablab/
 //! ```
 
 use std::path::{Path, PathBuf, absolute};
@@ -38,7 +38,7 @@ pub(crate) fn pack(args: &[String]) -> Result<(), String> {
     add_packages(&folder)
 }
 
-/// Fails before the long build instead of after it.
+/// Makes sure that Chromium is installed, so that a missing browser is reported before the long build instead of after it.
 fn need_chromium() -> Result<(), String> {
     if browser::program().is_none() && root_on_debian() {
         browser::chromium().map_err(|(Stop::Failed(why) | Stop::Missing(why))| why)?;

@@ -52,7 +52,7 @@ fn add(dist: &Path, site: &Path, release: Option<&str>) -> Result<(), String> {
         Some(version) => dist::copy_page(dist, &site.join(version))?,
         None => {}
     }
-    // A tag may be on an older commit, so it replaces no page at the root.
+    // A release does not replace the newest page at the root, because its tag may be on an older commit.
     if release.is_none() || !site.join("index.html").exists() {
         replace_root(dist, site)?;
     }
@@ -138,7 +138,7 @@ mod tests {
     fn a_new_page_leaves_only_the_code_of_the_last_builds() {
         let site = folder_with(&[(DOMAIN, "")]);
         let site = site.path();
-        // Publishing the same build again must not push others out.
+        // Publishing the same build again must not count as a new build, which would evict the files of older ones.
         for build in [0, 1].into_iter().chain([1; BUILDS_KEPT]) {
             publish(site, build, None);
         }

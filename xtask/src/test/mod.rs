@@ -1,4 +1,6 @@
-//! `cargo xtask test`: everything that must hold, in one command.
+//! `cargo xtask test`: runs all of the project's checks.
+//!
+//! In this diagram, an arrow means "runs before", and parallel lines run at the same time:
 //!
 //! ```text
 //!                                                 ┌─► wasm tests ───┐ ┌─► documentation
@@ -6,9 +8,9 @@
 //!                      └─► release page ─► npm install ─┬───────────────────────────────┘
 //!                                                       └─► cargo install
 //! ```
-//! The release page is linked on one core for minutes, so it is built beside the other steps. Real servers and browsers need
-//! the cores for themselves, so the documentation and `cargo install` get only the time that those leave. A failed step does
-//! not hide the later ones, unless they need what it makes.
+//! Linking the release page occupies one core for minutes, so it runs in parallel with the other steps. The tests with real
+//! servers and browsers need all cores, so the documentation and `cargo install` run at low priority. After a step fails, the
+//! later steps still run unless they need its output.
 
 mod programs;
 mod request;
@@ -26,8 +28,8 @@ use crate::shell::{self, cargo};
 use crate::tools::{self, Toolbox, WASM};
 use crate::{browser, oracle, outside, page, places, single};
 
-/// The program that feeds changed inputs to the parsers. It has no test harness, so it takes no filter and counts as one
-/// test. `quick` leaves it out.
+/// The test program that feeds mutated inputs to the parsers. It has no test harness, so it takes no filter and counts as
+/// one test. `quick` leaves it out.
 const FUZZ: &str = "fuzz";
 /// Parts of the names of the tests that `quick` leaves out, because they try many random runs or moments.
 const LONG_TESTS: [&str; 4] = ["swarm::", "histories::", "random", "that_is_killed"];
@@ -54,7 +56,7 @@ impl TestRun {
         if wants(Part::Formatting) {
             steps.step("formatting", || sh(&["fmt", "--all", "--check"]));
         }
-        // Everything is installed before the lines part, because apt cannot run twice at once.
+        // Install everything before the steps start to run in parallel, because apt cannot run twice at once.
         let in_browser = wants(Part::Wasm) || self.request.wants_built_page();
         let tools = in_browser.then(|| self.browser_tools()).flatten();
         let axe = wants(Part::Page).then(|| steps.step("axe-core", browser::axe));
@@ -87,7 +89,8 @@ impl TestRun {
             if let Some(wasm) = wasm {
                 wasm.join().expect("a step does not panic");
             }
-            // It holds Cargo's lock for as long as it runs, so it begins when no other step needs that.
+            // The documentation build holds Cargo's lock while it runs, so start it only when no other step needs that
+            // lock.
             if wants(Part::Lints) && !self.request.quick {
                 scope.spawn(|| self.step_when_idle("links of the documentation", documentation));
             }
@@ -110,7 +113,7 @@ impl TestRun {
         self.steps.step_aside(name, || shell::at_low_priority(work));
     }
 
-    /// The build tools, if there is also a browser to test in.
+    /// Provides the build tools. Returns `None` if they or the browser for the tests cannot be installed.
     fn browser_tools(&self) -> Option<Toolbox> {
         let tools = self.steps.step("build tools", || {
             Ok(if self.request.wants(Part::Wasm) {
@@ -125,7 +128,7 @@ impl TestRun {
         self.steps.step(name, browser::chromium).and(tools)
     }
 
-    /// Those of Firefox and WebKit that are wanted and installed, by the names of their tests.
+    /// Installs Firefox and WebKit if they were requested, and returns the test names of those that are ready.
     fn other_browsers(&self) -> Vec<&'static str> {
         let Request { filter, .. } = &self.request;
         let wanted = browser::OTHERS.iter().filter(|it| {
@@ -198,7 +201,8 @@ impl TestRun {
         }
     }
 
-    /// Directories of the engine under real servers, and real ensembles beside simulated ones.
+    /// Runs the tests that start real ZooKeeper servers from the engine's data directories, and compare real ensembles with
+    /// simulated ones.
     fn real_servers(&self, cli: &Program) {
         self.steps.step("tests against real ZooKeeper servers", || {
             some_ran(self.run_timed(cli, cli.command().args(["--ignored", "real_servers::"]))?)
@@ -227,7 +231,7 @@ impl TestRun {
             command.args(&self.request.filter).env("ZABLAB_DIST", page);
             command.envs(axe.map(|axe| ("ZABLAB_AXE", axe)));
             if std::env::var_os("RUST_TEST_THREADS").is_none() {
-                // One test or another always waits while its run plays.
+                // Use one more thread than there are cores, because some test is usually idle while it waits for playback.
                 let cores = thread::available_parallelism().map_or(1, usize::from);
                 command.env("RUST_TEST_THREADS", (cores + 1).to_string());
             }
@@ -257,7 +261,8 @@ impl TestRun {
     }
 }
 
-/// The page is checked for wasm, the only target that it runs on, and everything else for this machine.
+/// The Cargo arguments that select the native code: everything but the page, which runs only as wasm and is checked for
+/// that target.
 const NATIVE_CODE: [&str; 3] = ["--workspace", "--exclude=zablab-web", "--all-features"];
 const PAGE_CODE: [&str; 3] = ["--package=zablab-web", "--target", WASM];
 
@@ -269,7 +274,8 @@ fn documentation() -> Result<(), Stop> {
     Ok(())
 }
 
-/// The unit tests of the page, and the digests of the engine. One command builds the engine once for both.
+/// The Cargo arguments for the tests that run as wasm: the page's unit tests, and the check that the engine computes the
+/// same digests as natively. With one command, the engine is built only once for both.
 const WASM_TESTS: [&str; 6] = [
     "--package=zablab-web",
     "--package=zablab-tests",
@@ -296,7 +302,7 @@ fn named<'a>(programs: &'a [Program], name: &str) -> Option<&'a Program> {
     programs.iter().find(|program| program.name == name)
 }
 
-/// A mistyped filter must not look like a pass.
+/// Fails if no test ran, so that a mistyped filter does not look like a pass.
 fn some_ran(count: usize) -> Result<(), Stop> {
     match count {
         0 => Err(Stop::Failed("no test has such a name".to_owned())),

@@ -7,8 +7,8 @@ use std::process::Command;
 
 use crate::shell;
 
-/// Always the same packages and features, because Cargo builds everything again for another set. The page is left out:
-/// its unit tests run in the browser, which spares a native build of Yew.
+/// The packages and features of every native test build. They are always the same, because Cargo rebuilds everything for a
+/// different set. The page is left out: its unit tests run in the browser, which avoids a native build of Yew.
 pub(super) const NATIVE: &[&str] = &[
     "--workspace",
     "--exclude=zablab-web",
@@ -31,7 +31,7 @@ pub(super) struct Timed {
     pub(super) seconds: f64,
 }
 
-/// Builds the targets that `selection` names in Cargo's terms.
+/// Builds the test programs that the Cargo arguments in `selection` choose.
 pub(super) fn build(selection: &[&str]) -> Result<Vec<Program>, String> {
     let build = [
         "test",
@@ -54,7 +54,7 @@ pub(super) fn build(selection: &[&str]) -> Result<Vec<Program>, String> {
 }
 
 impl Program {
-    /// The program that a message of Cargo announces, if it is a test.
+    /// Parses one of Cargo's JSON messages, and returns the built program if the message reports a test binary.
     fn from_message(message: &str) -> Option<Self> {
         let (_, profile) = message.split_once("\"profile\":{")?;
         if !profile.split('}').next()?.contains("\"test\":true") {
@@ -68,19 +68,20 @@ impl Program {
         })
     }
 
-    /// The command that runs it as Cargo would, and with times.
+    /// The command that runs this program as Cargo would, with an option to report each test's duration.
     pub(super) fn command(&self) -> Command {
         let mut command = Command::new(&self.executable);
         command
             .current_dir(&self.package)
             .env("CARGO_MANIFEST_DIR", &self.package)
-            // Rust's test harness reports times only as an unstable option. The variable reaches no compiler.
+            // Rust's test harness reports durations only with an unstable option, which this variable allows. It is set for
+            // the test program only, so it does not affect any build.
             .env("RUSTC_BOOTSTRAP", "1")
             .args(["-Zunstable-options", "--report-time"]);
         command
     }
 
-    /// The test that a line of this program's output reports.
+    /// Parses a line of this program's output. Returns the test's name and duration if the line reports a test result.
     pub(super) fn timed(&self, line: &str) -> Option<Timed> {
         let (name, result) = line.strip_prefix("test ")?.split_once(" ... ")?;
         let (_, seconds) = result.strip_suffix("s>")?.rsplit_once('<')?;
@@ -91,7 +92,7 @@ impl Program {
     }
 }
 
-/// The first string under a key. Cargo escapes nothing in a path but backslashes and quotation marks.
+/// The first string value for `key` in a JSON text. In paths, Cargo escapes only backslashes and quotation marks.
 fn json_string(json: &str, key: &str) -> Option<String> {
     let (_, rest) = json.split_once(&format!("\"{key}\":\""))?;
     let (mut chars, mut text) = (rest.chars(), String::new());

@@ -34,11 +34,11 @@ const USAGE: &str = "
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Request {
     parts: Vec<Part>,
-    /// The long random runs are left out.
+    /// Whether to skip the long random tests.
     pub(super) quick: bool,
-    /// Only tests with this in their name run.
+    /// If set, only tests whose name contains this text run.
     pub(super) filter: Option<String>,
-    /// Filtered page tests get the release page.
+    /// Whether filtered page tests run on the release page instead of the faster development build.
     pub(super) release: bool,
 }
 

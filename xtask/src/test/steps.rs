@@ -1,7 +1,7 @@
-//! Named steps, their times, and a summary that hides nothing.
+//! Runs the named steps of a test run, measures their times, and prints a summary.
 //!
-//! A step passes, fails, or is skipped because something is missing. A skipped step is shouted about
-//! twice, where it happens and at the end; on a build server it is a failure.
+//! A step passes, fails, or is skipped because a tool is missing. A skipped step is reported prominently, both when it
+//! happens and in the summary. In CI it counts as a failure.
 
 use std::sync::Mutex;
 use std::time::{Duration, Instant};
@@ -15,9 +15,9 @@ const SLOWEST: usize = 20;
 /// Why a step did not pass.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Stop {
-    /// It ran and something is wrong.
+    /// The step ran and failed.
     Failed(String),
-    /// It could not run: the text says what to install and how.
+    /// The step could not run. The text says what to install and how.
     Missing(String),
 }
 
@@ -39,7 +39,7 @@ pub(super) struct Steps {
 #[derive(Debug)]
 struct Done {
     name: String,
-    /// When it began, from the start of the run.
+    /// When the step began, measured from the start of the test run.
     began: Duration,
     took: Duration,
     stop: Option<Stop>,
@@ -48,7 +48,7 @@ struct Done {
 const UNPOISONED: &str = "nothing panics while it holds the lock";
 
 impl Steps {
-    /// With `strict`, what is missing is a failure.
+    /// If `strict` is true, a step that lacks a tool fails instead of being skipped.
     pub(super) fn new(strict: bool) -> Self {
         Self {
             strict,
@@ -58,7 +58,7 @@ impl Steps {
         }
     }
 
-    /// Runs one step; gives what it made, if it passed.
+    /// Runs one step, and returns its result if it passed.
     pub(super) fn step<T>(&self, name: &str, work: impl FnOnce() -> Result<T, Stop>) -> Option<T> {
         shell::say(&format!("\n== {name} =="));
         let began = self.start.elapsed();
@@ -85,7 +85,7 @@ impl Steps {
         made
     }
 
-    /// The same for a step that runs beside others: its output is printed when it has ended.
+    /// Like `step`, for a step that runs in parallel with others. Its output is buffered and printed when it ends.
     pub(super) fn step_aside<T>(
         &self,
         name: &str,
@@ -100,7 +100,7 @@ impl Steps {
         self.tests.lock().expect(UNPOISONED).extend(tests);
     }
 
-    /// Prints the slowest tests and all steps; an error if a step failed.
+    /// Prints the slowest tests and the result of each step. Returns an error if a step failed.
     pub(super) fn summary(self) -> Result<(), String> {
         let mut tests = self.tests.into_inner().expect(UNPOISONED);
         tests.sort_by(|a, b| b.seconds.total_cmp(&a.seconds));

@@ -1,6 +1,7 @@
 //! Finds or builds wasm-bindgen.
 //!
-//! Only the version in `Cargo.lock` is compatible, to the last digit. With any other, trunk would try to download that one.
+//! Its version must equal the one in `Cargo.lock` exactly. If trunk finds any other version, it tries to download the right
+//! one.
 
 use std::path::{Path, PathBuf};
 

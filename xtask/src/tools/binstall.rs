@@ -4,8 +4,8 @@ use std::path::Path;
 
 use crate::{places, shell};
 
-/// Tries to put the programs of a package into `home/bin`. A failure is only reported: the caller looks whether the
-/// program runs, and builds it otherwise.
+/// Tries to install the programs of a package into `home/bin`. A failure is only printed, because the caller checks whether
+/// the program runs, and otherwise builds it.
 pub(super) fn try_install(package: &str, version: &str, home: &Path) {
     if places::on_path("cargo-binstall").is_none() {
         return;
@@ -13,7 +13,8 @@ pub(super) fn try_install(package: &str, version: &str, home: &Path) {
     let mut cargo = super::cargo_for_tools();
     cargo
         .args(["binstall", "--no-confirm", "--force"])
-        // Our own build is quicker than binstall's, and the other strategy takes binaries from a third party.
+        // Use only the binaries that the package itself publishes. Of binstall's other strategies, one compiles more slowly
+        // than our own build, and the other takes binaries from a third party.
         .args(["--strategies", "crate-meta-data", "--root"])
         .arg(home)
         .arg(format!("{package}@{version}"));

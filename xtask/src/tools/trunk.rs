@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use super::{binstall, cargo_for_tools, program, version_of};
 use crate::{places, shell};
 
-/// The version that we install. Newer ones need a newer Rust than the project's to be built.
+/// The version that we install. Newer versions cannot be built with the project's Rust version.
 const VERSION: &str = "0.21.14";
 /// The oldest version that reads all options in `web/index.html`.
 const OLDEST: [u32; 3] = [0, 21, 0];
@@ -30,7 +30,8 @@ fn is_compatible(version: &str) -> bool {
     numbers.is_ok_and(|numbers| numbers[..] >= OLDEST[..])
 }
 
-/// Builds it without TLS, because it has nothing left to download, and without optimisation, because it only copies files.
+/// Builds trunk. It needs no TLS, because we provide all tools that it would download, and no optimisation, because its own
+/// work is only to copy files.
 fn build(home: &Path) -> Result<(), String> {
     println!(
         "-- trunk {VERSION}: built once, in a few minutes. With `cargo binstall` it would be downloaded"

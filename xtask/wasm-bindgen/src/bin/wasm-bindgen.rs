@@ -1,9 +1,10 @@
-//! The `wasm-bindgen` command, with the arguments that trunk gives it for our page.
+//! The `wasm-bindgen` command, reduced to the arguments that trunk passes for our page.
 //!
-//! The official command comes in one library with its test runner, which takes longer to build than all the rest.
-//! Two variables do what trunk cannot ask for:
-//! - with `ZABLAB_REMOVE_NAMES` the wasm loses its name section, which is a third of a release page;
-//! - `ZABLAB_LINKED` names a place for a copy of the wasm as the linker wrote it: `wasm-split` reads that.
+//! The official command shares a library with its test runner, which takes longer to build than all the rest.
+//!
+//! Two environment variables control what trunk has no option for. `ZABLAB_REMOVE_NAMES` removes the wasm's name section,
+//! which is a third of its size in a release. `ZABLAB_LINKED` names a file that receives a copy of the wasm as the linker
+//! wrote it, which `wasm-split` reads.
 
 use std::error::Error;
 use std::process::ExitCode;

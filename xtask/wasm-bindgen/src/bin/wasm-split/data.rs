@@ -1,8 +1,8 @@
 //! Finds the constant data, such as texts and tables, that a set of functions can reach.
 //!
-//! ```text
-//!   function ── names an address ──► symbol ── holds an address ──► symbol …
-//! ```
+//! A function reaches every data symbol whose address occurs in its code, and a symbol reaches every symbol whose address
+//! occurs in its bytes.
+//!
 //! The linker's relocations say which numbers are addresses, and of which symbol. A number that only happens to equal
 //! an address keeps too much data, never too little. Mutable data is not split.
 

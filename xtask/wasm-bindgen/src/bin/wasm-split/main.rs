@@ -1,9 +1,9 @@
 //! Splits the page's wasm in two: what the first lesson calls, and the rest.
 //!
 //! ```text
-//!   wasm-split tune WHOLE                         small copies become quick, and what the linker left goes
-//!   wasm-split mark WHOLE MARKED                  each function sets a byte of its own when it runs
-//!   wasm-split cut WHOLE MARKS FIRST REST LINKED  MARKS: a digit for each function, 1 for those that ran
+//!   wasm-split tune WHOLE                         speeds up small memory copies, and removes what the linker left over
+//!   wasm-split mark WHOLE MARKED                  makes each function set a marker byte when it runs
+//!   wasm-split cut WHOLE MARKS FIRST REST LINKED  splits WHOLE; MARKS has a digit for each function, 1 if it ran
 //!
 //!   FIRST   memory, table, the functions that ran and the data that they reach; the other functions are stubs
 //!   REST    the other functions and data; what they use of FIRST is imported from it
@@ -13,7 +13,7 @@
 //!                    └─► page.need(slot), as long as REST is not there
 //! ```
 //! REST fills its table slots when it is instantiated. From then on a stub costs one extra call, and calls through the
-//! table or from REST cost nothing extra. A function that the marks miss still works, but has to wait for REST.
+//! table or from REST cost nothing extra. A function that was not marked still works, but has to wait for REST.
 
 mod copies;
 mod data;
@@ -33,7 +33,8 @@ const PAGE_OF_MEMORY: u64 = 65_536;
 const PAGE: &str = "./zablab-web_bg.js";
 /// The import module under which REST finds FIRST.
 const FIRST: &str = "first";
-/// A call path that did not run is still put into FIRST if its instructions and bytes of data add up to at most this.
+/// A function that did not run is still put into FIRST if a function that ran can call it, and if its instructions and
+/// bytes of data, including those of its callees, add up to at most this.
 const DETOUR: u64 = 400;
 /// The same limit for functions that are exported or in the table, whose callers are unknown.
 const DETOUR_BY_TABLE: u64 = 100;
@@ -172,8 +173,8 @@ impl Plan {
     }
 }
 
-/// The functions that ran, plus those that they could have called if these are small, including their own callees. In
-/// another run a list may grow at another moment or two hashes may collide, and that should not have to wait for REST.
+/// The functions that ran, plus the small functions that they could have called, with their callees. In another run a list
+/// may grow at a different moment or two hashes may collide, and such a small deviation should not have to wait for REST.
 fn with_short_detours(
     module: &Module,
     ran: &HashSet<FunctionId>,
