@@ -1,7 +1,6 @@
-//! Lists the scripts that are run natively and in wasm, where no directory can be read.
+//! Compiles the test scripts into the crate, because tests that run as wasm cannot read directories.
 //!
-//! Every `.zab` file below `tests/scripts` is in the list, so adding one is
-//! enough.
+//! Every `.zab` file below `tests/scripts` is included, so a new script needs no registration.
 
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
@@ -20,7 +19,7 @@ fn main() {
     for (name, path) in scripts {
         let place = path.strip_prefix(&package).expect("it lies there");
         let place = format!("/{}", place.display()).replace('\\', "/");
-        // The build folder may outlive this copy of the source tree.
+        // Resolve the path when the crate is compiled, because the build folder may be reused by another checkout.
         writeln!(
             list,
             "    ({name:?}, include_str!(concat!(env!(\"CARGO_MANIFEST_DIR\"), {place:?}))),"
@@ -32,7 +31,7 @@ fn main() {
     fs::write(out.join("scripts.rs"), list).expect("the build folder can be written to");
 }
 
-/// Scripts below a folder, by a name that is the same on every machine.
+/// Collects the scripts below a folder, each with a relative name that is the same on every machine.
 fn collect(folder: &Path, name: &str, scripts: &mut Vec<(String, PathBuf)>) {
     for entry in fs::read_dir(folder).into_iter().flatten().flatten() {
         let path = entry.path();

@@ -1,7 +1,8 @@
-//! Random scripts for three servers under a release, whose only faults are crashes of processes.
+//! Generates random scripts for three servers that behave like a real ZooKeeper release. The only faults are process
+//! crashes.
 //!
-//! Such scripts leave disks that differ in many ways: snapshots, tails that nobody confirmed, interrupted
-//! synchronisations. Every breach in them must be caused by a defect of that release.
+//! Such scripts leave disks that differ in many ways: in their snapshots, in uncommitted log tails, and in interrupted
+//! synchronisations. Every violation of a guarantee in them must be caused by a known defect of that release.
 
 use std::sync::Arc;
 
@@ -19,11 +20,12 @@ const SYNC_POINTS: [&str; 3] = ["during-sync", "before-epoch", "after-epoch"];
 pub struct Outages {
     /// The lines of the script. Some may be refused when they run, see [`play`].
     pub lines: Vec<String>,
-    /// The first two are a quorum.
+    /// The order in which to start the servers. The first two form a quorum.
     pub order: [u8; 3],
 }
 
-/// The script of a seed. Sessions are long, so that none ends while real servers run on these disks.
+/// Generates the script for a seed. Session timeouts are long, so that no session expires while real servers run on the
+/// resulting disks.
 pub fn generate(seed: u64, profile: Profile) -> Outages {
     let mut dice = Dice::new(seed, Subject::Generator);
     let ensemble = format!(

@@ -7,7 +7,7 @@ use std::path::{Path, PathBuf};
 use flate2::read::GzDecoder;
 use tempfile::TempDir;
 
-/// The commit of each release, and the SHA-256 of its archive. An archive is never edited, so neither is a line here.
+/// The commit of each release, and the SHA-256 of its archive. Archives never change, so never edit an existing entry.
 pub const RELEASES: [(&str, &str); 2] = [
     (
         "59eb76c",
@@ -71,8 +71,8 @@ impl Release {
         lines.map(str::to_owned).collect()
     }
 
-    /// Checks each item, and panics unless exactly those fail that `corrected.md` excuses. An excuse for an item that
-    /// passes is an error too, because it would hide a later break.
+    /// Runs `check` on each item, and panics unless the items that fail are exactly those that `corrected.md` lists as
+    /// expected failures. Listing an item that passes is an error too, because the entry would hide a later regression.
     pub fn assert_each<T: AsRef<str>>(
         &self,
         items: &[T],

@@ -23,8 +23,8 @@ impl File {
         self.path.ends_with(".rs")
     }
 
-    /// Its module path below a folder: `base/time.rs` is base, time. Empty for a file elsewhere, and for the
-    /// folder's own `mod.rs` or `lib.rs`.
+    /// The file's module path below `folder`, such as `["base", "time"]` for `base/time.rs`. It is empty for a file outside
+    /// the folder, and for the folder's own `mod.rs` or `lib.rs`.
     pub fn module_below(&self, folder: &str) -> Vec<&str> {
         let inside = self.path.strip_prefix(folder).unwrap_or_default();
         let names = inside.trim_end_matches(".rs").split('/');
@@ -188,7 +188,7 @@ fn blank_length(rest: &str) -> usize {
     0
 }
 
-/// Block comments nest.
+/// The length of the block comment at the start of `rest`, including nested ones.
 fn comment_length(rest: &str) -> usize {
     let (mut depth, mut at) = (0_usize, 0);
     while at < rest.len() {

@@ -1,17 +1,19 @@
-//! A way to win each bundled task with the buttons alone. A native test and a page test press the same ones.
+//! A solution for each bundled task that uses only the page's buttons. A native test and a browser test both replay these.
 
 /// One step of a solution.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Press<'a> {
-    /// Opens the menu of the thing with this `data-id`, and then presses these lines, page by page.
+    /// Opens the menu of the stage object with this `data-id`, and then presses the given items, one for each submenu
+    /// level.
     Menu(&'a str, &'a str),
     /// Lets time pass by one move.
     Next,
-    /// Lets time pass until things are quiet.
+    /// Lets time pass until the ensemble is idle.
     Skip,
 }
 
-/// The lesson's id, and its presses: `>` for one move, `>>` until quiet, and else `THING:LINE`, or `THING:PAGE/LINE`.
+/// Each lesson's id, and the presses that solve its task. `>` plays one move, and `>>` plays until the ensemble is idle.
+/// `OBJECT:ITEM` presses an item in an object's menu, and `OBJECT:SUBMENU/ITEM` presses one in a submenu.
 pub const WAYS_TO_WIN: [(&str, &str); 15] = [
     ("leader-dies", "client-a:offer-1 S3:crash-power >>"),
     (

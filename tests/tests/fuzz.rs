@@ -1,6 +1,7 @@
-//! No bytes bring a parser down: 100,000 changed inputs for each, and inputs that once did.
+//! Checks that no input crashes a parser. Each parser gets up to 100,000 mutated inputs, and the inputs that crashed it
+//! before.
 //!
-//! It has no harness of its own, so that nothing else takes memory while it measures.
+//! This program has no test harness, so that nothing else allocates while it measures the parsers' memory use.
 
 #[cfg(not(target_arch = "wasm32"))]
 mod native {
@@ -11,7 +12,7 @@ mod native {
     #[global_allocator]
     static MEMORY: PeakAlloc = PeakAlloc;
 
-    /// Inputs for each parser.
+    /// The number of mutated inputs for each parser.
     const INPUTS: u32 = 100_000;
 
     pub fn run() {
@@ -35,7 +36,7 @@ mod native {
         }
     }
 
-    /// Memory that it took.
+    /// Runs a parser on one input, and returns its peak memory use in bytes.
     fn one(parser: &Parser, n: u32, input: &[u8]) -> usize {
         MEMORY.reset_peak_usage();
         let before = MEMORY.current_usage();

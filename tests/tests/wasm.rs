@@ -1,11 +1,11 @@
-//! The same recordings give the same bytes on every machine: native digest = wasm digest.
+//! Checks that the engine is deterministic across platforms: each run must give the same digest natively and in wasm.
 //!
-//! Both sides compare with `tests/digests.txt`. The native side writes it:
-//! `ZABLAB_ACCEPT=1 cargo test -p zablab-tests --test wasm`. `cargo xtask test wasm` runs this file
-//! in a browser, where integers of the machine are half as wide.
+//! Both builds compare their results with `tests/digests.txt`. The native build rewrites that file with
+//! `ZABLAB_ACCEPT=1 cargo test -p zablab-tests --test wasm`. `cargo xtask test wasm` runs these tests in a browser, where
+//! `usize` has only 32 bits.
 //!
-//! A line of the file is a run: its name, steps, digest, and the properties that are broken in it. Runs
-//! are all scripts of the project, and random scenarios of both classes.
+//! Each line of the file describes one run: its name, its number of steps, its digest, and the properties that it violates.
+//! The runs are all scripts of the project, and random scenarios of both fault classes.
 
 use std::fmt::Write;
 use std::sync::Arc;
@@ -20,9 +20,9 @@ use zablab_tests::compiled;
 #[cfg(target_arch = "wasm32")]
 wasm_bindgen_test_configure!(run_in_browser);
 
-/// What both sides compare with.
+/// The expected results, which the native and the wasm build both compare with.
 const DIGESTS: &str = include_str!("../digests.txt");
-/// Random scenarios of each class.
+/// The number of random scenarios for each fault class.
 const SEEDS: u64 = 12;
 
 #[test]
@@ -35,7 +35,7 @@ fn random_scenarios_have_the_same_digest_everywhere() {
     compare("seed ", &seeds());
 }
 
-/// A run that is looked back at, here and there, is the run that was recorded.
+/// Seeking to earlier steps of a recorded run must reproduce the same states.
 #[test]
 fn looking_back_gives_the_same_digest_everywhere() {
     let (runner, _) = generate::play(1, Class::A);
@@ -94,7 +94,7 @@ fn add(lines: &mut String, name: &str, runner: &Runner) {
     writeln!(lines, "{}", line.trim_end()).expect("writing to a string cannot fail");
 }
 
-/// The lines of that kind must be those of the file.
+/// Asserts that `found` equals the lines of this kind in `digests.txt`.
 fn compare(kind: &str, found: &str) {
     #[cfg(not(target_arch = "wasm32"))]
     if std::env::var_os("ZABLAB_ACCEPT").is_some() {
@@ -121,7 +121,7 @@ fn compare(kind: &str, found: &str) {
 mod accept {
     use std::path::Path;
 
-    /// Writes the file anew, whole, so that the order of tests does not matter.
+    /// Rewrites the whole file, so that the order in which the tests run does not matter.
     pub(super) fn write(scripts: &str, seeds: &str) {
         let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("digests.txt");
         std::fs::write(&file, format!("{scripts}{seeds}")).expect("the file can be written");

@@ -1,4 +1,4 @@
-//! The two chromedriver commands that WebDriver does not have: the console, and DevTools.
+//! Two chromedriver commands that standard WebDriver lacks: reading the console log, and sending a DevTools command.
 
 use fantoccini::wd::WebDriverCompatibleCommand;
 use http::Method;
@@ -13,7 +13,7 @@ pub(crate) struct Extra {
 }
 
 impl Extra {
-    /// What the console said since the last call.
+    /// The command that fetches the console messages since the last call.
     pub(crate) fn console() -> Self {
         Self {
             path: "se/log",

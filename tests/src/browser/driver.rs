@@ -1,4 +1,5 @@
-//! One chromedriver with one window, both gone when the last clone is dropped, also when a test panics.
+//! Starts chromedriver with one Chromium window. Both are closed when the last clone of the [`Browser`] is dropped, even if
+//! a test panics.
 
 use std::io::{BufRead, BufReader, Read, Write};
 use std::net::TcpStream;
@@ -17,7 +18,7 @@ use tempfile::TempDir;
 use super::command::Extra;
 use super::{Page, View};
 
-/// Arguments for a browser that nobody looks at and that talks to this machine only.
+/// The arguments for a headless browser that connects only to this machine.
 const ARGS: [&str; 10] = [
     "--headless",
     "--no-sandbox",
@@ -30,19 +31,22 @@ const ARGS: [&str; 10] = [
     "--disable-dev-shm-usage",
     "--hide-scrollbars",
 ];
-/// Even unseen, Chromium builds its own toolbar as web pages: nearly a third of the work of a short test.
+/// The features to disable so that Chromium does not build its toolbar. It does that even when headless, which takes nearly
+/// a third of the work of a short test.
 const NO_TOOLBAR: &str = "WebUIOmniboxPopup,WebUIOmniboxAimPopup,InitialWebUI,WebUIReloadButton,\
     PreloadTopChromeWebUI,SpareRendererForSitePerProcess";
-/// Without these features a navigation stays in its process, which has compiled the page and axe already.
+/// The features to disable so that a navigation stays in the same process, which has already compiled the page and
+/// axe-core.
 const ONE_PROCESS: &str = "BackForwardCache,ProactivelySwapBrowsingInstance,RenderDocument";
-/// A test ends before the optimising compilers pay off, and a young heap of this size spares most collections.
+/// V8 flags for short tests. They turn off optimising compilation, which would not pay off before a test ends, and enlarge
+/// the young heap, which avoids most garbage collections.
 const SHORT_LIVED: &str = "--js-flags=--no-turbofan,--single-threaded-gc,--min-semi-space-size=64";
 
-/// Chromium would ignore some changes of the address when a sweep makes more than twenty in a second.
+/// Without this flag, Chromium ignores some URL changes when a test makes more than twenty in a second.
 const NO_THROTTLING: &str = "--disable-ipc-flooding-protection";
 
-/// Chromium without its window, tabs and profile: the same pages for a fifth less processor time. This is where
-/// Debian has it. Its script on `PATH` would leave it running when chromedriver ends the script.
+/// Debian's path for Chromium's headless shell, which has no window, tabs or profile and needs a fifth less CPU time. The
+/// wrapper script on `PATH` is not used, because the browser would keep running when chromedriver kills the script.
 const HEADLESS_SHELL: &str = "/usr/lib/chromium/chromium-headless-shell";
 
 /// A headless Chromium.
@@ -50,7 +54,8 @@ const HEADLESS_SHELL: &str = "/usr/lib/chromium/chromium-headless-shell";
 pub struct Browser {
     driver: Arc<Driver>,
     client: Client,
-    /// Shows the page for as long as the browser lives, which keeps its process and its compiled wasm for all tests.
+    /// A tab that keeps the page open as long as the browser runs, so that all tests reuse its process and its compiled
+    /// wasm.
     first_tab: Option<WindowHandle>,
 }
 
@@ -63,7 +68,7 @@ impl Browser {
         Self::start_with(None, &[&format!("--disable-features={NO_TOOLBAR}")]).await
     }
 
-    /// Starts one that needs much less processor time for tests of the page at `base`.
+    /// Starts a browser that is tuned to use little CPU time, for tests of the page at `base`.
     pub(super) async fn start_for_tests(base: &str) -> Self {
         let features = format!("--disable-features={NO_TOOLBAR},{ONE_PROCESS}");
         let args = [&features, "--process-per-site", SHORT_LIVED, NO_THROTTLING];
@@ -91,7 +96,8 @@ impl Browser {
         }
     }
 
-    /// Leaves nothing of the last test. Emulation, injected scripts and session storage end with their tab.
+    /// Clears the state of the previous test. It opens a new tab, because emulation settings, injected scripts and session
+    /// storage are discarded with the old one.
     pub(super) async fn reset(&self, origin: &str) {
         let client = &self.client;
         let old = client.windows().await.expect("the browser has tabs");
@@ -104,13 +110,13 @@ impl Browser {
             client.close_window().await.expect("a tab closes");
         }
         client.switch_to_window(new).await.expect("it is open");
-        // A new tab gives the keyboard to the address bar.
+        // In a new tab the address bar has the keyboard focus, so move the focus to the page.
         extra(client, Extra::devtools("Page.bringToFront", &json!({}))).await;
         let all = json!({ "origin": origin, "storageTypes": "all" });
         extra(client, Extra::devtools("Storage.clearDataForOrigin", &all)).await;
     }
 
-    /// Opens `address` as `view` sees it and waits until the page says that it is ready.
+    /// Opens the page at `base` with this query and hash, in the window that `view` describes, and waits until it is ready.
     ///
     /// # Panics
     /// When the page does not become ready.
@@ -121,9 +127,9 @@ impl Browser {
         page
     }
 
-    /// Like [`Self::open`], but when the page is there already, it starts anew at the other address without being
-    /// loaded and compiled again. What the test has changed in the page's globals stays changed, and `view.newcomer`
-    /// and `?density=` have no effect.
+    /// Like [`Self::open`], but if the page is already open, restarts it at the new address without loading and compiling
+    /// it again. Changes that the test made to JavaScript globals then persist, and `view.newcomer` and `?density=` have no
+    /// effect.
     pub async fn switch(&self, base: &str, query: &str, hash: &str, view: &View) -> Page {
         let page = Page::new(self.client.clone());
         let here = format!(
@@ -143,11 +149,11 @@ impl Browser {
         page
     }
 
-    /// The window as `view` has it, with nothing in it.
+    /// A blank page in the window that `view` describes.
     pub async fn blank(&self, view: &View) -> Page {
         let page = Page::new(self.client.clone());
         page.look(view).await;
-        // A change of the hash alone would not load the page anew.
+        // Leave the current page, because a later navigation that changes only the hash would not reload it.
         page.go("about:blank").await;
         page.console().await;
         page
@@ -176,7 +182,7 @@ fn capabilities(program: Option<&Path>, args: &[&str]) -> Map<String, Value> {
     }
 }
 
-/// How often chromedriver may end without having named a port.
+/// How many times chromedriver is started before giving up, if it exits without reporting its port.
 const STARTS_MAX: usize = 5;
 
 /// The chromedriver process.
@@ -185,13 +191,13 @@ struct Driver {
     child: Child,
     port: u16,
     session: Option<String>,
-    /// A chromedriver that is killed leaves the browser's profile behind, so it gets a folder that goes with it.
+    /// The temporary folder of chromedriver, deleted on drop, because a killed chromedriver leaves the browser's profile
+    /// behind.
     _temporary: TempDir,
 }
 
 impl Driver {
-    /// Starts chromedriver. On a busy machine it has been seen to end before it names a port; then it is
-    /// started again.
+    /// Starts chromedriver. On a busy machine it sometimes exits before it reports its port, and is then started again.
     fn start() -> Self {
         let mut tries = (0..STARTS_MAX).map(|_| Self::try_start());
         tries
@@ -199,7 +205,7 @@ impl Driver {
             .expect("chromedriver names its port")
     }
 
-    /// Starts it on a port of its own choice and reads which.
+    /// Starts chromedriver once, lets it choose a free port, and reads that port from its output.
     fn try_start() -> Option<Self> {
         let temporary = TempDir::new().expect("a temporary folder can be made");
         let mut child = Command::new("chromedriver")
@@ -220,7 +226,7 @@ impl Driver {
             child.wait().expect("it has closed its output");
             return None;
         };
-        // Somebody must read on, or a talkative driver would stop at a full pipe.
+        // Keep reading the driver's output, because the driver would block once the pipe is full.
         thread::spawn(move || lines.map_while(Result::ok).count());
         Some(Self {
             child,
@@ -230,7 +236,7 @@ impl Driver {
         })
     }
 
-    /// Closes the window; chromedriver alone knows the browser's processes.
+    /// Asks chromedriver to close the browser, because only chromedriver knows the browser's processes.
     fn close_window(&self) -> Option<()> {
         let session = self.session.as_ref()?;
         let mut stream = TcpStream::connect(("127.0.0.1", self.port)).ok()?;
@@ -247,7 +253,7 @@ impl Driver {
 impl Drop for Driver {
     fn drop(&mut self) {
         self.close_window();
-        // Both fail only when the process has already ended.
+        // `kill` and `wait` fail only if the process has already exited.
         let _ = self.child.kill();
         let _ = self.child.wait();
     }
@@ -259,7 +265,7 @@ fn port_in(line: &str) -> Option<u16> {
     rest.trim_end_matches('.').parse().ok()
 }
 
-/// Sends a chromedriver command of our own.
+/// Sends one of the commands that standard WebDriver lacks.
 pub(crate) async fn extra(client: &Client, command: Extra) -> Value {
     let name = format!("{command:?}");
     client

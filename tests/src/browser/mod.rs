@@ -1,17 +1,11 @@
-//! The built page in a real browser: Chromium, driven over WebDriver.
+//! Helpers that test the built page in Chromium, over WebDriver.
 //!
-//! What this is: the way from a test to the page. [`Site`] offers `dist/` on a free port, [`Browser`]
-//! owns one chromedriver with one window, [`Page`] is what the window shows.
-//! What this is NOT: a description of the page. Tests say what they look for.
+//! [`Site`] serves the built page on a free local port. [`Browser`] owns one chromedriver with one window, and controls it
+//! through the `fantoccini` client. [`Page`] reads and operates what that window shows. [`OtherBrowser`] is Firefox or
+//! WebKit, with the few commands that their short suite needs.
 //!
-//! ```text
-//! test ── Page ── fantoccini ── chromedriver ── Chromium ── GET ── Site ── dist/
-//! ```
-//!
-//! [`OtherBrowser`] is Firefox or WebKit, with the few commands that their short suite needs.
-//!
-//! A test stands on the page's promises (`data-ready`, `data-step`, `data-kind`, `data-id`) and waits
-//! for a condition, never for a time.
+//! These helpers know little about the page's content, so each test has its own selectors. Tests rely on the page's stable
+//! attributes (`data-ready`, `data-step`, `data-kind`, `data-id`), and wait for a condition, never for a fixed time.
 
 mod command;
 mod driver;
@@ -27,10 +21,11 @@ pub use page::Page;
 pub use site::{POLICY, Site};
 pub use view::View;
 
-/// Runs `test` in a fresh tab, on the built page; says so loudly when there is no built page.
+/// Runs `test` on the built page, in a fresh tab. If there is no built page, prints a warning and skips the test.
 ///
 /// # Panics
-/// When the test does, and with `CI=true` when there is nothing to test.
+///
+/// If the test panics, or if `CI=true` is set and there is no built page.
 pub fn in_browser<F: Future<Output = ()>>(test: impl FnOnce(Site, Browser) -> F) {
     let Some(site) = Site::from_env() else {
         return;
@@ -41,7 +36,8 @@ pub fn in_browser<F: Future<Output = ()>>(test: impl FnOnce(Site, Browser) -> F)
 /// Runs a future to its end on this thread.
 ///
 /// # Panics
-/// When the operating system gives no event queue.
+///
+/// If the async runtime cannot be created.
 pub fn block_on<T>(future: impl Future<Output = T>) -> T {
     runtime().block_on(future)
 }
@@ -53,7 +49,7 @@ fn runtime() -> tokio::runtime::Runtime {
         .expect("an event queue for one thread")
 }
 
-/// Says that a check did not run; on a build server that is a failure.
+/// Prints a warning that a check was skipped. In CI, a skipped check is a failure.
 ///
 /// # Panics
 /// With `CI=true`.

@@ -1,4 +1,4 @@
-//! What the window shows, and what a person does to it.
+//! [`Page`]: reads what the browser window shows, and sends clicks and keys to it.
 
 use std::env;
 use std::path::Path;
@@ -14,13 +14,14 @@ use super::driver::extra;
 use super::site::AXE_PATH;
 use super::{View, skip};
 
-/// How long a condition may take to come true; ten times what it takes on a slow machine.
+/// How long to wait for a condition. It is ten times what a slow machine needs.
 const PATIENCE: Duration = Duration::from_secs(30);
 
 /// How long one expression may take. Some play a whole lesson.
 const SCRIPT_PATIENCE: Duration = Duration::from_secs(60);
 
-/// Answers axe's findings as `rule (impact): help: selector, selector`.
+/// JavaScript that runs the accessibility checker axe-core, and returns its findings as
+/// `rule (impact): help: selector, selector`.
 const AXE: &str = "axe.run(document, {
     runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'],
     resultTypes: ['violations'],
@@ -48,11 +49,11 @@ impl Page {
         &self.client
     }
 
-    /// Makes the window as `view` says.
+    /// Sets the window up as `view` describes.
     pub async fn look(&self, view: &View) {
         self.emulate(view).await;
         if !view.newcomer {
-            // A blank page has no storage.
+            // The script catches errors, because local storage throws on a blank page.
             let seen = "try { localStorage.setItem('zablab.hints', 'seen'); localStorage['zablab.picture'] ??= 'table'; } catch {}";
             self.devtools(
                 "Page.addScriptToEvaluateOnNewDocument",
@@ -62,7 +63,7 @@ impl Page {
         }
     }
 
-    /// The size, theme and motion of `view`.
+    /// Emulates the window size, theme and motion preference of `view`.
     pub(super) async fn emulate(&self, view: &View) {
         let size = json!({
             "width": view.width,
@@ -87,8 +88,8 @@ impl Page {
         self.devtools("Emulation.setEmulatedMedia", &media).await;
     }
 
-    /// Stops the page's time. From now on it passes only through `testClock` of `clock.js`, so that a test of motion
-    /// sees the same frames on every machine. The page must be at rest.
+    /// Replaces the page's clock. From now on, time passes only through `testClock` in `clock.js`, so that a test of
+    /// animations sees the same frames on every machine. Nothing may be playing when this is called.
     pub async fn take_clock(&self) {
         self.value(include_str!("clock.js")).await;
     }
@@ -98,10 +99,11 @@ impl Page {
         extra(&self.client, Extra::devtools(name, params)).await
     }
 
-    /// Goes to an address; does not wait for the page to be ready.
+    /// Goes to an address, without waiting for the page to be ready.
     ///
     /// # Panics
-    /// When the browser cannot.
+    ///
+    /// If the navigation fails.
     pub async fn go(&self, address: &str) {
         let gone = self.client.goto(address).await;
         gone.unwrap_or_else(|error| panic!("cannot open {address}: {error}"));
@@ -110,7 +112,8 @@ impl Page {
     /// Waits for `<html data-ready="true">`.
     ///
     /// # Panics
-    /// When it does not come, with what the console says.
+    ///
+    /// If the page does not become ready in time. The message includes the console log.
     pub async fn wait_ready(&self) {
         let ready = "document.documentElement.dataset.ready === 'true'";
         if !self.comes_true(ready).await {
@@ -139,14 +142,14 @@ impl Page {
             if start.elapsed() > PATIENCE {
                 return false;
             }
-            // Each look costs the browser milliseconds, so a long wait looks less often.
+            // Each poll costs the browser milliseconds, so poll less often as the wait gets longer.
             let pause =
                 (start.elapsed() / 4).clamp(Duration::from_millis(10), Duration::from_millis(80));
             tokio::time::sleep(pause).await;
         }
     }
 
-    /// The value of a JavaScript expression, or of its promise, as JSON has it.
+    /// Evaluates a JavaScript expression, awaits it if it is a promise, and returns the value as JSON.
     ///
     /// # Panics
     /// When it throws.
@@ -155,8 +158,9 @@ impl Page {
         value.unwrap_or_else(|error| panic!("{expression}: {error}"))
     }
 
-    /// An error means that the browser gave no answer, as when the page was left meanwhile. WebDriver's own command
-    /// would send a large script with every expression, which costs more than most expressions do.
+    /// Evaluates an expression through DevTools. WebDriver's own command would send a large script with every expression,
+    /// which costs more than most expressions do. An error means that the browser gave no answer, for example because it
+    /// navigated away meanwhile.
     async fn evaluate(&self, expression: &str) -> Result<Value, CmdError> {
         let script = format!("(async () => JSON.stringify(await ({expression}) ?? null))()");
         let wish = json!({ "expression": script, "awaitPromise": true });
@@ -215,14 +219,15 @@ impl Page {
             .unwrap_or_else(|error| panic!("{css}: {error}"));
         let clicked = element.click().await;
         clicked.unwrap_or_else(|error| panic!("click {css}: {error}"));
-        // The release page holds a press back until its second wasm has loaded.
+        // The release page delays some clicks until its second wasm file has loaded, so wait for such a click to take
+        // effect.
         let _ = self.evaluate(HELD_PRESS_IS_DONE).await;
     }
 
-    /// Clicks `data-kind`, `data-id`: `press("transport", "play")`.
+    /// Clicks the element with this `data-kind` and `data-id`, for example `press("transport", "play")`.
     pub async fn press(&self, kind: &str, id: &str) {
         let thing = format!("[data-kind='{kind}'][data-id='{id}']");
-        // The names of some panels stand behind a mark.
+        // Some tabs are hidden until the "more" button is pressed.
         let away = format!("document.querySelector(\"{thing}\")?.hidden === true");
         if kind == "tab" && self.value(&away).await == true {
             self.click("[data-kind='tab'][data-id='more']").await;
@@ -230,7 +235,7 @@ impl Page {
         self.click(&thing).await;
     }
 
-    /// Drags files and directories of this machine over the page: `dragEnter`, `dragOver`, `drop`.
+    /// Sends one drag event with local files and directories to the page. `kind` is `dragEnter`, `dragOver` or `drop`.
     pub async fn drag(&self, kind: &str, paths: &[&Path]) {
         let files: Vec<String> = paths
             .iter()
@@ -241,12 +246,14 @@ impl Page {
         self.devtools("Input.dispatchDragEvent", &event).await;
     }
 
-    /// Types keys into what has the focus.
+    /// Types keys into the focused element.
     ///
     /// # Panics
-    /// When the browser cannot.
+    ///
+    /// If the browser refuses the command.
     pub async fn keys(&self, keys: &str) {
-        // WebDriver runs several scripts on an element before it types into it, and most tests press one key at a time.
+        // Send a single key as a raw action, which is faster. To type into an element, WebDriver first runs several scripts
+        // on it.
         if let Ok(value) = keys.parse::<char>() {
             let press = KeyActions::new("keyboard".to_owned())
                 .then(KeyAction::Down { value })
@@ -258,7 +265,7 @@ impl Page {
         element.send_keys(keys).await.expect("keys can be typed");
     }
 
-    /// What the console said since the last call, one line each: level and message.
+    /// The console messages since the last call, each as a line with its level and text.
     pub async fn console(&self) -> Vec<String> {
         let entries = extra(&self.client, Extra::console()).await;
         let text = |entry: &Value, key: &str| entry[key].as_str().unwrap_or_default().to_owned();
@@ -269,20 +276,22 @@ impl Page {
             .collect()
     }
 
-    /// The console holds no warning and no error.
+    /// Asserts that the console has no warning and no error.
     ///
     /// # Panics
-    /// When it does.
+    ///
+    /// If it has one.
     pub async fn assert_console_clean(&self) {
         let mut entries = self.console().await;
         entries.retain(|line| line.starts_with("SEVERE") || line.starts_with("WARNING"));
         assert!(entries.is_empty(), "the console is not clean: {entries:#?}");
     }
 
-    /// Everything the page loaded came from `origin`.
+    /// Asserts that everything the page loaded came from `origin`.
     ///
     /// # Panics
-    /// When something did not.
+    ///
+    /// If something came from another origin.
     pub async fn assert_loads_only_from(&self, origin: &str) {
         let all = "performance.getEntriesByType('resource').map(entry => entry.name)";
         let value = self.value(all).await;
@@ -300,10 +309,11 @@ impl Page {
         assert!(strangers.is_empty(), "loaded from elsewhere: {strangers:?}");
     }
 
-    /// The accessibility rules that the page breaks; `None` when the rules are not on this machine.
+    /// The accessibility rules that the page violates, or `None` if axe-core is not installed.
     ///
     /// # Panics
-    /// With `CI=true` when the rules are missing.
+    ///
+    /// If `CI=true` is set and axe-core is missing.
     pub async fn axe(&self) -> Option<Vec<String>> {
         let Some(file) = env::var_os("ZABLAB_AXE") else {
             skip("accessibility check", "ZABLAB_AXE names no axe.min.js");
@@ -314,7 +324,7 @@ impl Page {
                 Object.assign(document.createElement('script'),
                     {{ src: '{AXE_PATH}', onload: () => done(true), onerror: () => done(false) }})))"
         );
-        // A saved file has no site to fetch it from.
+        // If the page cannot fetch axe-core, as in a page saved as one file, inject the source instead.
         if self.value(&load).await != true {
             let source = std::fs::read_to_string(&file).expect("ZABLAB_AXE can be read");
             let loaded = self.client.execute(&source, Vec::new()).await;
@@ -324,10 +334,11 @@ impl Page {
         Some(found.expect("axe answers a list"))
     }
 
-    /// No accessibility rule is broken.
+    /// Asserts that the page violates no accessibility rule.
     ///
     /// # Panics
-    /// When one is.
+    ///
+    /// If it violates one.
     pub async fn assert_accessible(&self) {
         if let Some(broken) = self.axe().await {
             assert!(broken.is_empty(), "accessibility rules broken: {broken:#?}");

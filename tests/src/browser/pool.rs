@@ -1,4 +1,4 @@
-//! Browsers that pass from test to test, because starting one costs more than most tests do.
+//! A pool of browsers that tests reuse, because starting a browser takes longer than most tests do.
 
 use std::sync::{Mutex, MutexGuard, PoisonError};
 
@@ -12,7 +12,7 @@ static POOL: Mutex<Pool> = Mutex::new(Pool {
 });
 
 struct Pool {
-    /// A browser's connection lives on the runtime that made it, so the two stay together.
+    /// The idle browsers. Each is kept with the async runtime that created it, because its connection works only there.
     idle: Vec<(Browser, Runtime)>,
     running_tests: usize,
 }
@@ -21,7 +21,8 @@ fn pool() -> MutexGuard<'static, Pool> {
     POOL.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-/// Counts a test while it runs. A static is never dropped, so the last test to end closes the idle browsers.
+/// A guard that counts the running tests. The last one to end closes the idle browsers, because the static pool is never
+/// dropped.
 struct RunningTest;
 
 impl RunningTest {
@@ -41,8 +42,8 @@ impl Drop for RunningTest {
     }
 }
 
-/// Runs a test in a new tab of a browser that keeps nothing of `site` but its cached files. The browser of a test
-/// that panics is closed, because nobody knows its state.
+/// Runs a test in a new tab of a pooled browser, which keeps no data of `site` except cached files. If the test panics, its
+/// browser is closed instead of being reused, because its state is unknown.
 pub(super) fn with_browser<F: Future<Output = ()>>(site: &Site, test: impl FnOnce(Browser) -> F) {
     let _running = RunningTest::begin();
     let idle = pool().idle.pop();

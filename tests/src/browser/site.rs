@@ -1,7 +1,7 @@
-//! A web server for one folder, as strict as the strictest host the page must live on.
+//! A local web server for one folder, with the restrictions of the strictest host that the page must work on.
 //!
-//! It offers the folder below a path of its own (the page must not need the root of a host) and
-//! forbids inline scripts, inline styles and every other origin.
+//! It serves the folder below a subpath, because the page must not depend on being at the root of a host. Its content
+//! security policy forbids inline scripts, inline styles and all other origins.
 
 use std::collections::BTreeMap;
 use std::env;
@@ -17,31 +17,31 @@ use flate2::write::GzEncoder;
 
 use super::skip;
 
-/// The content security policy that the page must live under.
+/// The content security policy that the page must work under.
 pub const POLICY: &str = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; \
     style-src 'self'; img-src 'self' data:; connect-src 'self'; frame-src 'self'; frame-ancestors *";
 
-/// For pages that are measured, those of others too: anything goes, but nothing comes from elsewhere.
+/// The policy for benchmarks, which also serve other projects' pages. It allows inline code, but no other origin.
 const OWN_FILES: &str = "default-src 'self' 'unsafe-inline' 'unsafe-eval' data: blob:";
 
 /// Values of `Cache-Control`.
 const CACHED: &str = "max-age=3600";
 const NOT_CACHED: &str = "no-store";
 
-/// Every site also offers the accessibility rules, so that a browser can keep them compiled.
+/// Every site also serves axe-core at this path, so that a browser can cache its compiled code.
 pub(super) const AXE_PATH: &str = "/axe.js";
 
 const MOUNT: &str = "/some/where/";
 
-/// A folder on a free port of this machine; its thread ends with the process.
+/// A server for one folder, on a free local port. Its thread runs until the process exits.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Site {
     port: u16,
 }
 
 impl Site {
-    /// Offers the folder that `ZABLAB_DIST` names; `None`, and a loud line, when it names none. All tests share
-    /// this site and browsers may cache its files, which do not change while the tests run.
+    /// Serves the folder that `ZABLAB_DIST` names. If the variable is not set, prints a warning and returns `None`. All
+    /// tests share this site, and browsers may cache its files, which do not change while the tests run.
     ///
     /// # Panics
     /// With `CI=true` when there is no built page.
@@ -64,19 +64,21 @@ impl Site {
         Some(BUILT.get_or_init(offer).clone())
     }
 
-    /// Offers `folder`.
+    /// Serves `folder` under the strict [`POLICY`].
     ///
     /// # Panics
-    /// When this machine gives no port.
+    ///
+    /// If no local port can be bound.
     #[must_use]
     pub fn new(folder: &Path) -> Self {
         Self::offer(folder, POLICY, NOT_CACHED, Packed::default())
     }
 
-    /// Offers `folder` packed with gzip, as most web servers do.
+    /// Serves `folder` with gzip compression, as most web servers do.
     ///
     /// # Panics
-    /// When this machine gives no port.
+    ///
+    /// If no local port can be bound.
     #[must_use]
     pub fn packed(folder: &Path) -> Self {
         let mut packed = Packed::new();
@@ -84,10 +86,11 @@ impl Site {
         Self::offer(folder, OWN_FILES, NOT_CACHED, packed)
     }
 
-    /// Offers `folder` as a learning platform does: without a policy.
+    /// Serves `folder` without restrictions on its content, as a learning platform does.
     ///
     /// # Panics
-    /// When this machine gives no port.
+    ///
+    /// If no local port can be bound.
     #[must_use]
     pub fn lenient(folder: &Path) -> Self {
         Self::offer(folder, "frame-ancestors *", NOT_CACHED, Packed::default())
@@ -120,10 +123,10 @@ impl Site {
     }
 }
 
-/// Files that are packed already.
+/// The gzipped content of each file, by its path.
 type Packed = BTreeMap<PathBuf, Vec<u8>>;
 
-/// Packs a file, or all that is not hidden below a folder.
+/// Compresses a file, or all files below a folder that are not hidden.
 fn pack(path: &Path, packed: &mut Packed) -> Option<()> {
     for entry in fs::read_dir(path).into_iter().flatten().flatten() {
         if !entry.file_name().to_string_lossy().starts_with('.') {
@@ -136,7 +139,7 @@ fn pack(path: &Path, packed: &mut Packed) -> Option<()> {
     Some(())
 }
 
-/// One request, one answer, then the connection closes; a browser that hangs up early is no error.
+/// Answers one request and closes the connection. It is not an error if the browser disconnects early.
 fn answer(mut stream: TcpStream, folder: &Path, packed: &Packed, headers: &str) -> Option<()> {
     let mut lines = BufReader::new(stream.try_clone().ok()?).lines();
     let request = lines.next()?.ok()?;

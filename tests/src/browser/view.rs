@@ -1,6 +1,6 @@
-//! How the page is looked at: window size, theme, language, motion.
+//! The browser settings of a test: window size, theme, language and motion.
 
-/// A window and the wishes of the person before it.
+/// A window size, and the preferences of the simulated reader.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct View {
     /// Width of the page in CSS pixels.
@@ -9,16 +9,16 @@ pub struct View {
     pub height: u32,
     /// Device pixels per CSS pixel.
     pub scale: u32,
-    /// `light` or `dark`: both the system's wish and the page's `?theme=`.
+    /// `light` or `dark`. It sets both the system preference and the page's `?theme=`.
     pub theme: Option<String>,
     /// `en` or `zh-CN`: the page's `?lang=`.
     pub lang: Option<String>,
-    /// The system asks for less motion.
+    /// Whether to emulate `prefers-reduced-motion`.
     pub reduced_motion: bool,
-    /// The system shows its own few colours only.
+    /// Whether to emulate `forced-colors`, the high-contrast mode in which the system chooses all colours.
     pub forced_colors: bool,
-    /// This person has never been here: the pointers of a first visit are shown. Anybody else has chosen the table for
-    /// the full view.
+    /// Whether this is the reader's first visit, on which the page shows hints. If false, the hints count as seen, and the
+    /// full view shows the server table instead of the stage.
     pub newcomer: bool,
 }
 

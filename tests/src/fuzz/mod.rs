@@ -1,8 +1,8 @@
 //! The fuzzing targets: every parser of untrusted bytes, with its seed inputs and mutations.
 //!
-//! ```text
-//!   seed ──► mutate (bytes, then often the checksums again) ──► parser: answers or refuses
-//! ```
+//! Each input is a valid seed with some bytes mutated. Its checksums are often repaired afterwards, so that the parser gets
+//! past them.
+//!
 //! Two programs use it: the test `fuzz`, which tries a fixed number of inputs on each parser, and the
 //! program `fuzz` (`cargo xtask fuzz`), which runs for a given time. A parser may refuse anything; it may
 //! not panic, hang, or take more memory than [`memory_max`].

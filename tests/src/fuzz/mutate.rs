@@ -119,8 +119,8 @@ pub fn repair_log(bytes: &mut [u8]) {
     }
 }
 
-/// Rewrites the three seals at the end of a snapshot. Each has 13 bytes, and sections of 20 and 8 bytes lie between
-/// them.
+/// Rewrites the three seals (a checksum and an end marker) at the end of a snapshot. Each has 13 bytes, and sections of 20
+/// and 8 bytes lie between them.
 pub fn repair_snapshot(bytes: &mut [u8]) {
     const ENDING: [u8; 5] = [0, 0, 0, 1, b'/'];
     let len = bytes.len();

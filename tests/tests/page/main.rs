@@ -1,4 +1,4 @@
-//! The built page in Chromium: what a person does to it, and what must be seen then.
+//! Tests of the built page in Chromium, and the helpers that they share.
 
 mod browsers;
 mod full_view;
@@ -11,7 +11,7 @@ use serde_json::Value;
 use zablab_core::scenario::{Action, parse};
 use zablab_tests::browser::{Browser, Page, Site, View};
 
-/// The named moments of a script, those behind a question too.
+/// The names of a script's chapters, including those that come after a question.
 fn chapters(script: &str) -> Vec<String> {
     let program = parse(script).expect("a scenario is a script");
     let beats = program.actions().filter_map(|action| match action {
@@ -46,8 +46,8 @@ async fn at_each_chapter(page: &Page, script: &str, expression: &str) -> Vec<(St
     chapters.into_iter().zip(found).collect()
 }
 
-/// Nothing went wrong on the way: a clean console, no stranger on the network, no rule of
-/// accessibility broken, nothing wider than the window.
+/// Asserts that the console is clean, that nothing was loaded from another origin, that no accessibility rule is violated,
+/// and that nothing is wider than the window.
 async fn assert_sound(page: &Page, site: &Site) {
     page.assert_console_clean().await;
     page.assert_loads_only_from(&site.origin()).await;
@@ -60,7 +60,7 @@ async fn assert_sound(page: &Page, site: &Site) {
     );
 }
 
-/// The page as most people see it, at a moment of a scenario.
+/// Opens the page in the default window, with this query and hash.
 async fn open_at(browser: &Browser, site: &Site, query: &str, hash: &str) -> Page {
     let view = View::default();
     browser.open(&site.page(), query, hash, &view).await
@@ -93,12 +93,12 @@ async fn digest(page: &Page) -> String {
         .expect("the page tells its digest")
 }
 
-/// JavaScript for the first element of a kind.
+/// JavaScript for the first element with this `data-kind` and `data-id`.
 fn of(kind: &str, id: &str) -> String {
     format!("document.querySelector('[data-kind=\"{kind}\"][data-id=\"{id}\"]')")
 }
 
-/// The server that leads in broadcast.
+/// The id of the server that is leading in the broadcast phase.
 async fn leader(page: &Page) -> String {
     let found = "(document.querySelector('[data-kind=server][data-state=leading][data-phase=broadcast]') \
                  || {dataset: {}}).dataset.id || ''";
@@ -108,7 +108,7 @@ async fn leader(page: &Page) -> String {
     id
 }
 
-/// Gives the focus to a control, as Tab would in the end.
+/// Focuses a control directly, instead of pressing Tab until it is reached.
 async fn focus(page: &Page, kind: &str, id: &str) {
     let focus = format!(
         "(e => {{ e.focus(); return document.activeElement === e; }})({})",
@@ -117,14 +117,14 @@ async fn focus(page: &Page, kind: &str, id: &str) {
     assert_eq!(page.value(&focus).await, true, "{kind} {id}");
 }
 
-/// `kind id` of what has the focus.
+/// The `data-kind` and `data-id` of the focused element, separated by a space.
 async fn focused(page: &Page) -> String {
     let name = "(e => (e.dataset.kind || '') + ' ' + (e.dataset.id || ''))(document.activeElement)";
     let name = page.value(name).await;
     name.as_str().unwrap_or_default().to_owned()
 }
 
-/// The right button of a mouse, at an element: its menu opens.
+/// Right-clicks an element, which opens its context menu.
 async fn right_click(page: &Page, element: &str) {
     let click = format!(
         "(e => e.dispatchEvent(new MouseEvent('contextmenu', \
@@ -146,7 +146,7 @@ async fn script(page: &Page) -> String {
     text.as_str().expect("a text").to_owned()
 }
 
-/// How many branches the run has, as their list tells.
+/// The number of branches in the page's list of branches.
 async fn branches(page: &Page) -> u64 {
     page.press("popover", "branch").await;
     let list = of("box", "branch");
@@ -157,7 +157,7 @@ async fn branches(page: &Page) -> u64 {
     found
 }
 
-/// Waits until a server is in a state, playing meanwhile.
+/// Waits until a server's `data-state` has this value.
 async fn wait_for_state(page: &Page, server: &str, state: &str) {
     let expression = format!("{}.dataset.state === '{state}'", of("server", server));
     page.wait_until(&expression).await;
@@ -176,7 +176,7 @@ async fn play_until(page: &Page, expression: &str) {
         .await;
 }
 
-/// Chooses how far one step goes.
+/// Selects the step size in the playback bar.
 async fn choose_unit(page: &Page, unit: &str) {
     page.press("popover", "unit").await;
     page.press("unit", unit).await;

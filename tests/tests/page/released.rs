@@ -19,7 +19,8 @@ fn released_links_open_at_a_later_moment_without_complaint() {
             page.wait_ready().await;
             page.wait_until(IDLE).await;
             assert!(step(&page).await > 0, "{link}");
-            // A corrected engine may give another digest, and then the page says so.
+            // If the engine was corrected since the release, the run's digest may differ. The page's notice about that is
+            // allowed.
             let complaints = "[...document.querySelectorAll('[data-kind=notice][data-id=toast]')]
                 .map(it => it.textContent).filter(it => !/another version|另一版规则/.test(it))";
             assert_eq!(page.value(complaints).await, json!([]), "{link}");
@@ -33,7 +34,7 @@ fn a_released_saved_run_comes_back_after_a_reload() {
     let saved = json!(Release::unpack("8cb0ab2d").text("runs/saved.txt"));
     in_browser(async |site, browser| {
         let page = open_at(&browser, &site, "s=leader-power-loss", "").await;
-        // The page saves its own run when it is left, so the released one is stored after that.
+        // The page saves its own run when it is unloaded, so store the old release's run only after that.
         let store = format!("sessionStorage.setItem('zablab.run?s=leader-power-loss', {saved})");
         page.value(&format!("addEventListener('pagehide', () => {store})"))
             .await;

@@ -1,5 +1,5 @@
-//! The native tests that use the engine from outside. They are one program, because each further one is linked with the
-//! whole engine again.
+//! The native tests of the engine's public interface. They form one program, because each additional test program would
+//! have to be linked with the whole engine again.
 
 mod exercises;
 mod links;

@@ -1,14 +1,14 @@
-//! The house rules that a compiler does not know, checked on the text of every source file.
+//! Checks the project's coding rules that the compiler cannot enforce, by scanning the text of every source file.
 //!
 //! - Layers: Cargo keeps the crates in order. Inside a crate, modules form no cycle, and the checks share no code with
-//!   the protocol they judge, only its messages and words.
+//!   the protocol that they check, except for its message and state types.
 //! - Size: a folder holds few source files, and above the engine a type has its methods in few files.
 //! - Determinism: no hash order, no clock, no thread, no global in the engine; no float below the view.
-//! - Readers: every file says first what its job is, and nothing is left to be done later.
+//! - Readability: every file starts with a comment on its purpose, and none has a note about unfinished work.
 //! - Chinese texts use the terms that engineers use.
-//! - The project speaks of itself alone: no path of one machine, no host but known ones.
+//! - Portability: no file names a path on a particular machine, or a host that is not on the allowed list.
 //!
-//! Comments and strings are taken out before code is read, so a rule may be spoken of.
+//! The rules about code ignore comments and strings, so those may mention a forbidden name.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -36,7 +36,7 @@ const IMPL_FILES_MAX: usize = 3;
 /// The crates below the view. They decide what happens in a run, so they may not use floats.
 const WITHOUT_FLOATS: [&str; 2] = ["core/crates/store/", "core/crates/sim/"];
 const CHECKS: &str = "core/crates/sim/src/check/";
-/// What the checks may know of the machines that they judge.
+/// The protocol's modules that the invariant checker may use. They only define messages and states.
 const CHECKED: [&str; 2] = ["packet", "state"];
 /// Hosts that may be named.
 const HOSTS: [&str; 11] = [
@@ -47,7 +47,7 @@ const HOSTS: [&str; 11] = [
     "github.com",
     "googlechromelabs.github.io",
     "rustup.rs",
-    // Names of the formats in a package for learning platforms; nothing is fetched from there.
+    // These hosts occur only in the XML namespaces of a SCORM package. Nothing is fetched from them.
     "adlnet.org",
     "imsproject.org",
     "w3.org",
@@ -79,7 +79,8 @@ fn modules_form_no_cycle() {
             needs.entry((*own).to_owned()).or_default().extend(others);
         }
         assert!(needs.values().any(|it| !it.is_empty()), "{folder} is read");
-        // A module can be read when all that it needs has been.
+        // Repeatedly remove a module whose dependencies have all been removed. Any modules that remain are in a cycle or
+        // depend on one.
         let mut unread: BTreeSet<String> = needs.keys().cloned().collect();
         while let Some(next) = unread
             .iter()
@@ -92,7 +93,7 @@ fn modules_form_no_cycle() {
     }
 }
 
-/// Unit tests may drive their module through one above it.
+/// Removes a file's inline tests, which are exempt from the layering rules because they may use higher modules.
 fn without_inline_tests(code: &str) -> &str {
     code.split_once("mod tests {").map_or(code, |(it, _)| it)
 }
@@ -191,7 +192,7 @@ fn the_checks_share_no_code_with_the_machines_they_judge() {
                 continue;
             };
             let words_only = CHECKED.contains(&what.as_str());
-            // The scene reads a server's database, and nothing else of its memory.
+            // `observable.rs` may use `Peer`, but only to read a server's database.
             let database = what == "Peer" && file.path.ends_with("/observable.rs");
             if protocol == "protocol" && zab == "zab" && !words_only && !database {
                 wrong.push(format!("{}: {}", file.at(offset), path.join("::")));
@@ -276,7 +277,7 @@ fn nothing_is_left_for_later() {
 
 #[test]
 fn no_file_cites_a_text_that_is_not_here() {
-    // Written in pieces: this file is read as well.
+    // The phrases are split, because this test also scans its own file.
     let marks = [concat!("(refer", "ence "), concat!("product con", "tract")];
     let mut wrong = Vec::new();
     for file in files() {
@@ -300,7 +301,7 @@ fn chinese_texts_use_the_terms_of_engineers() {
         ("一个写入", "一次写入 or 一条事务"),
         ("\"原样\"", "官方版本"),
     ];
-    // These recognise what other people write, or test that.
+    // These files may contain the unwanted terms, because they recognise them in users' input or test that they do.
     let readers = [
         "/glossary.rs",
         "/lesson/assemble.rs",
@@ -327,7 +328,7 @@ fn chinese_texts_use_the_terms_of_engineers() {
 
 #[test]
 fn no_file_names_a_machine() {
-    // Written in pieces: this file is read as well.
+    // The paths are built at run time, because this test also scans its own file.
     let roots = ["home", "root", "tmp", "work", "Users", "mnt"].map(|name| format!("/{name}/"));
     let mut wrong = Vec::new();
     for file in files() {
@@ -353,7 +354,7 @@ fn no_file_names_a_machine() {
     none(&wrong);
 }
 
-/// Rules that read nothing find nothing.
+/// Checks that the rules find files to read, because a rule that reads no files would always pass.
 #[test]
 fn the_folders_that_the_rules_name_are_read() {
     let engine = engine();

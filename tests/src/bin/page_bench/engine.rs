@@ -14,7 +14,7 @@ use super::{Bench, LONG};
 /// The number of runs, alternating between wasm and native. The first ones warm up, and the median of the rest counts.
 const RUNS: usize = 7;
 const WARM_UP: usize = 2;
-/// A short prefix of the long run. Drawing costs the same for both, so the difference in time is the engine's.
+/// A much shorter version of the long run. Rendering costs the same for both, so their difference in time is the engine's.
 const SHORT: &str = "zablab 1\nensemble servers=5 seed=3\nrun 10s\n";
 /// The number of steps per slice of work, as on the page.
 const SLICE: u64 = 64;

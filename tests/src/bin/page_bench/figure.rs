@@ -1,4 +1,4 @@
-//! A figure, its budget and its goal.
+//! A measured value, with the budget that it must not exceed and a stricter goal.
 
 use serde_json::{Value, json};
 

@@ -80,7 +80,8 @@ fn parts(wasm: &[u8]) -> wasmparser::Result<Parts> {
     Ok(parts)
 }
 
-/// `_ZN10zablab_web6panels5vault4draw17h…E` → `zablab_web::panels::vault`. Of other packages only their name.
+/// The module of a mangled function name: `_ZN10zablab_web6panels5vault4draw17h…E` gives `zablab_web::panels::vault`. A
+/// function of a dependency gives only the crate's name.
 fn module(function: &str) -> String {
     let name = format!("{:#}", rustc_demangle::demangle(function));
     let at = name.find("zablab_");

@@ -95,8 +95,8 @@ const KEEP_MOVING: &str = "(seconds => new Promise(done => {
     requestAnimationFrame(frame);
 }))";
 
-/// Milliseconds of the main thread for each frame of a stage on which servers elect and write. The time for reading
-/// costs nothing and is left out, or it would make the frames look cheap.
+/// Measures the main-thread milliseconds per animation frame of the stage, during an election and a write. The pauses for
+/// reading captions are skipped, because they cost nothing and would lower the average.
 async fn stage(bench: &Bench, servers: u32) -> f64 {
     let script = format!(
         "zablab+1~ensemble+servers={servers}+seed=3~beat+off~until+leader~client+a+server=1~run+300ms~a+create+/x~run+300ms~beat+written"
@@ -119,7 +119,7 @@ async fn stage(bench: &Bench, servers: u32) -> f64 {
     medians(&runs)[0]
 }
 
-/// The same as [`for_each_frame`] while the run plays from its start.
+/// Like [`for_each_frame`], but first starts playback from the beginning of the run.
 pub(crate) async fn played(bench: &Bench, page: &Page) -> [f64; 2] {
     let mut runs = Vec::new();
     for _ in 0..RUNS {
@@ -131,7 +131,7 @@ pub(crate) async fn played(bench: &Bench, page: &Page) -> [f64; 2] {
     medians(&runs)
 }
 
-/// Milliseconds of the main thread for each frame of the display, and those of them that scripts take.
+/// Measures the main-thread milliseconds per display frame: in total, and in scripts only.
 pub(crate) async fn for_each_frame(bench: &Bench, page: &Page) -> [f64; 2] {
     let spent = in_a_second(page, bench.wish.seconds, ["TaskDuration", "ScriptDuration"]);
     spent.await.map(|ms| ms / DISPLAY_HZ)

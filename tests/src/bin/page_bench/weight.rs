@@ -12,7 +12,7 @@ const WITH_NODE: &str = "const {constants: c, brotliCompressSync: brotli} = requ
     const text = require('fs').readFileSync(process.argv[1]); \
     console.log(brotli(text, {params: {[c.BROTLI_PARAM_QUALITY]: 11, [c.BROTLI_PARAM_SIZE_HINT]: text.length}}).length)";
 
-/// What the first lesson needs, and the rest of the wasm: see `static/rest.js`.
+/// Measures the files that the first lesson needs, and the second wasm file, which `static/rest.js` loads later.
 pub(crate) fn figures() -> Vec<Figure> {
     let Some(dist) = env::var_os("ZABLAB_DIST").map(PathBuf::from) else {
         return Vec::new();

@@ -1,4 +1,5 @@
-//! Firefox over Marionette: JSON messages on a TCP connection, each behind its length and a colon.
+//! Controls Firefox over its Marionette protocol: JSON messages on a TCP connection, each prefixed with its length and a
+//! colon.
 
 use std::cell::RefCell;
 use std::error::Error;
@@ -34,7 +35,7 @@ const OFF: [&str; 24] = [
     "network.captive-portal-service.enabled",
     "network.connectivity-service.enabled",
     "toolkit.telemetry.enabled",
-    // The panel would cover the page.
+    // The download panel would cover the page.
     "browser.download.alwaysOpenPanel",
     // A test ends before spare processes and the optimising compiler pay off.
     "dom.ipc.processPrelaunch.enabled",
@@ -61,7 +62,8 @@ impl Firefox {
             command(program, home)?
                 .args(["--headless", "--marionette", "--no-remote", "--profile"])
                 .arg(&profile)
-                // Without this, a release ignores the preference that takes away its settings server.
+                // Without this variable, a release build of Firefox ignores the preference that disables its remote
+                // settings server.
                 .env("MOZ_REMOTE_SETTINGS_DEVTOOLS", "1")
                 .env("MOZ_CRASHREPORTER_DISABLE", "1")
                 .spawn()
@@ -128,7 +130,7 @@ fn receive(connection: &mut BufReader<TcpStream>) -> Result<Value, Box<dyn Error
 fn preferences(downloads: &Path) -> String {
     let others = [
         ("marionette.port", json!(0)),
-        // Without a proxy and name resolution, no request that is not switched off finds its host.
+        // Disable the proxy and DNS, so that any remaining background request cannot reach its host.
         ("network.proxy.type", json!(0)),
         ("network.dns.disabled", json!(true)),
         ("network.trr.mode", json!(5)),

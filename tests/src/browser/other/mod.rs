@@ -1,7 +1,7 @@
 //! Firefox and WebKit behind one small, blocking interface.
 //!
-//! Both understand the commands of WebDriver. WebKit takes them over HTTP. Firefox takes them over its own protocol,
-//! Marionette, which spares the tests a geckodriver: Debian has none.
+//! Both understand WebDriver's commands. WebKit takes them over HTTP. Firefox takes them over its own protocol, Marionette,
+//! so the tests need no geckodriver, which Debian does not package.
 
 mod firefox;
 mod webkit;
@@ -27,14 +27,14 @@ const LOG: &str = "output.log";
 
 /// A session with a browser, which closes when this is dropped.
 trait Session {
-    /// Sends the command that Marionette knows by `name`, and HTTP by `path` below the session.
+    /// Sends a WebDriver command. `name` is its name in Marionette, and `path` is its HTTP path below the session's URL.
     fn send(&self, name: &str, path: &str, body: &Value) -> Result<Value, String>;
 }
 
 /// Firefox or WebKit with one window. All methods panic if the browser refuses a command.
 pub struct OtherBrowser {
     session: Box<dyn Session>,
-    /// It is declared last, so that it is removed when the browser has closed.
+    /// The browser's home folder. It is the last field, so that it is deleted only after the browser has closed.
     home: TempDir,
 }
 
@@ -75,7 +75,7 @@ impl OtherBrowser {
         answer.unwrap_or_else(|why| panic!("{name} {body}: {why}"))
     }
 
-    /// Goes to an address, and leaves any frame. It must differ from the present one in more than its hash.
+    /// Goes to an address, and leaves any frame. The address must differ from the current one in more than its hash.
     pub fn go(&self, address: &str) {
         self.send("Navigate", "url", &json!({ "url": address }));
     }
@@ -159,7 +159,7 @@ impl Process {
 
 impl Drop for Process {
     fn drop(&mut self) {
-        // Both fail only when the process has already ended.
+        // `kill` and `wait` fail only if the process has already exited.
         let _ = self.0.kill();
         let _ = self.0.wait();
     }

@@ -10,7 +10,8 @@ use serde_json::{Value, json};
 
 use super::{PATIENCE, Process, Session, command, poll};
 
-/// How often the driver may fail to start. It cannot choose a port, and another program may take the one chosen for it.
+/// How many times the driver is started before giving up. It cannot pick a free port itself, and another program may take
+/// the port that we picked for it.
 const STARTS_MAX: usize = 3;
 
 pub(super) struct WebKit {
@@ -52,7 +53,7 @@ impl Session for WebKit {
 
 impl Drop for WebKit {
     fn drop(&mut self) {
-        // If this fails, the browser ends with its screen.
+        // If this request fails, the browser still exits when its virtual screen is closed.
         let _ = request(self.port, &format!("DELETE {}", self.session), &json!({}));
     }
 }

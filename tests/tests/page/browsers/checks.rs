@@ -8,7 +8,7 @@ use crate::teaching::share::address;
 
 type Check = fn(&Visit);
 
-/// The first check needs a browser that has never seen the page.
+/// All checks, by name. `first_lesson` must come first, because it needs a browser that has never opened the page.
 pub(super) const ALL: [(&str, Check); 7] = [
     ("the first lesson", first_lesson),
     ("a lesson of the ZAB course, on a phone", phone),
@@ -37,7 +37,8 @@ fn first_lesson(page: &Visit) {
     page.read_to_the_end((1000, 400));
     page.assert_native_digest("leader-dies");
 
-    // Without motion a lesson takes no reading time, so only this one move is animated.
+    // The checks use reduced motion, which skips the pauses for reading. Play this one move with motion to test the
+    // animation.
     page.open("?s=leader-dies&lang=zh-CN");
     page.value("probe.reducesMotion = false");
     page.press("move", "next");
@@ -45,7 +46,7 @@ fn first_lesson(page: &Visit) {
     page.wait_until("document.getAnimations().every(it => it.playState !== 'running')");
 }
 
-/// The ACK that is under way in the second chapter has a line and a head.
+/// Asserts that the arrow of the ACK in flight in the second chapter has a visible line and head.
 fn assert_stage_arrow(page: &Visit) {
     page.assert_shown(".stage .flow", (100, 10));
     let head = ".stage .flow-ahead + .pill";
@@ -81,7 +82,8 @@ fn full_view(page: &Visit) {
     page.open("?s=five-servers&ui=full&lang=zh-CN&theme=dark#at=t=455");
     page.assert_shown("[data-kind=server]", (30, 30));
     page.wait_until("document.querySelector(`.msg[marker-end='url(#ah)']`)");
-    // The names and the lines of the diagram are placed by percentages in two drawings, which must be equally high.
+    // The diagram's names and its lines are in two SVGs and are placed by percentages, so both SVGs must have the same
+    // height.
     page.wait_until(
         "(([names, lines], { paddingTop, paddingBottom }) => lines.height > 80
             && Math.abs(names.top + parseFloat(paddingTop) - lines.top) < 1
@@ -94,7 +96,7 @@ fn full_view(page: &Visit) {
     page.wait_until(&format!("{ROOT}.step < 455"));
 }
 
-/// Safari differs here from WebKitGTK too, so its events are made by hand.
+/// Checks how the page handles Safari's input events. WebKitGTK sends different ones, so the test synthesizes them.
 fn safari_input(page: &Visit) {
     page.open("?s=leader-dies&ui=full&lang=en#at=beat:copies");
     let touch = |css: &str| {
@@ -103,18 +105,18 @@ fn safari_input(page: &Visit) {
                 {{ bubbles: true, pointerType: 'touch', clientX: 300, clientY: 200 }}))"
         ));
     };
-    // A pressed button gets no focus.
+    // Safari does not focus a button when it is pressed.
     page.assert_shown(".term", (10, 10));
     page.value("document.querySelector('.term').click()");
     page.assert_shown(".tip > span", (100, 20));
     touch("body");
     page.wait_until("!document.querySelector('.tip > span')");
 
-    // A long press causes no `contextmenu` event.
+    // Safari sends no `contextmenu` event for a long press.
     touch("[data-kind=server]");
     page.assert_shown(".ctx", (150, 100));
 
-    // The Enter that ends a composition is not marked as part of it.
+    // Safari does not set `isComposing` on the Enter key that ends an input method's composition.
     page.press("tool", "gallery");
     page.assert_shown(".list-find input", (200, 40));
     let field = of("gallery", "filter");
@@ -133,7 +135,8 @@ fn safari_input(page: &Visit) {
     page.wait_until("!document.querySelector('dialog[open]')");
 }
 
-/// With the older `zoom` of WebKit, boxes are reported in layout pixels, and WebDriver clicks beside an element.
+/// Checks the enlarged page of `?density=projector`. WebKit has an older CSS `zoom`, with which it reports boxes in layout
+/// pixels and WebDriver's clicks miss their element.
 fn projector(page: &Visit) {
     page.open("?s=happy-path&ui=full&lang=en&density=projector");
     page.wait_until(

@@ -1,6 +1,6 @@
-//! Other browsers than today's Chromium: a short suite in Firefox and WebKit, and the notice for old browsers.
+//! Tests in browsers other than current Chromium: a short suite in Firefox and WebKit, and the notice for old browsers.
 //!
-//! Starting a browser costs as much as several checks, so each has one test, which runs all of them.
+//! Starting a browser takes as long as several checks, so each browser has one test that runs all checks.
 
 mod checks;
 mod too_old;
@@ -24,7 +24,7 @@ fn webkit() {
     run_checks(OtherBrowser::webkit);
 }
 
-/// A check that fails does not hide the later ones.
+/// Runs all checks in one browser, and continues after a failed check so that every failure is reported.
 fn run_checks(start: fn() -> OtherBrowser) {
     if Site::from_env().is_none() {
         return;

@@ -1,4 +1,5 @@
-//! A browser that lacks what the page needs gets a sentence. Chromium plays such a browser, with one feature taken away.
+//! Checks that a browser that is too old for the page gets a notice. The tests imitate one by removing a feature from
+//! Chromium.
 
 use serde_json::json;
 use zablab_tests::browser::{Page, View, in_browser};
@@ -16,7 +17,8 @@ const OLD: [&str; 4] = [
     } })",
 ];
 
-/// Opens an address in a browser that `old` has changed, and finds the notice in both languages and nothing else.
+/// Runs the script `old` to remove a browser feature, opens an address, and asserts that the page shows only the notice, in
+/// both languages.
 async fn assert_notice(page: &Page, old: &str, address: &str) {
     let source = json!({ "source": old });
     let script = page

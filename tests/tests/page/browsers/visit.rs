@@ -1,4 +1,5 @@
-//! Firefox or WebKit on a copy of the built page that has `probe.js`, and the assertions that several checks share.
+//! Opens the page in Firefox or WebKit, and holds the assertions that several checks share. The served copy of the page
+//! includes `probe.js`, which records errors.
 
 use std::fs;
 use std::ops::Deref;
@@ -56,7 +57,8 @@ impl Visit {
         self.wait_ready();
     }
 
-    /// Opens it in a frame of another origin. That is also the only way to a phone's size, because windows are wider.
+    /// Opens the page in a frame on another origin. This is also the only way to test a phone's size, because a browser
+    /// window cannot be made that narrow.
     pub(super) fn open_in_frame(&self, asked: &str, (width, height): (u32, u32)) {
         let (name, page) = (format!("article-{width}.html"), self.site.page());
         let article = format!(
@@ -124,7 +126,7 @@ impl Visit {
         assert_eq!(self.value(outside), json!([]), "labels leave the stage");
     }
 
-    /// The page is at the end of this scenario, in the state that the native engine has there.
+    /// Asserts that the page is at the end of this scenario, with the same digest as the native engine computes.
     pub(super) fn assert_native_digest(&self, scenario: &str) {
         let start = format!("script static/scenarios/{scenario}: ");
         let line = DIGESTS.lines().find_map(|line| line.strip_prefix(&start));

@@ -120,7 +120,7 @@ fn every_kind_of_archive_gives_the_disks_of_its_directories() {
         let [one, two, three] = servers.map(|name| server(&scratch, name, "data"));
         let write = |name: &str, bytes: &[u8]| write(&scratch, name, bytes);
 
-        // Equal paths inside, and equal names outside.
+        // Three archives with the same paths inside. Two of them also have the same file name.
         let whole = tar(&two, &[]);
         let in_members = [gzip(&whole[..700]), gzip(&whole[700..]), vec![0; 9_000]].concat();
         let drop = [
@@ -137,7 +137,7 @@ fn every_kind_of_archive_gives_the_disks_of_its_directories() {
         assert_ne!(shown.names[0], shown.names[1]);
         assert_eq!((&shown.disks, shown.notes.as_str()), (&plain.disks, ""));
 
-        // Names that say something else, or nothing.
+        // Archives whose file name suggests another format, or none.
         let drop = [
             write("ZK.TAR.GZ", &tar(&one, &[])),
             write("zk.tar (1).gz", &zip(&two, CompressionMethod::STORE)),
@@ -154,7 +154,8 @@ fn every_kind_of_archive_gives_the_disks_of_its_directories() {
         let drop = ["c/data", "d/data"].map(|dir| scratch.path(dir));
         assert_eq!(dropped(&page, &drop, 2).await.disks, plain.disks[..2]);
 
-        // A second copy made of hard links. An archive that comes alone keeps the names that scripts know.
+        // An archive with a second copy made of hard links. A single archive's name is not added to the names of its disks,
+        // because scripts refer to disks by those names.
         let link = |(path, _): &(String, _)| (EntryType::Link, format!("old/{path}"), path.clone());
         let linked = tar(&one, &Vec::from_iter(one.iter().map(link)));
         let shown = dropped(&page, &[write("linked.tar", &linked)], 2).await;

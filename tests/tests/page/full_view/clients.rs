@@ -1,10 +1,11 @@
-//! Chips of clients: sessions that run out, bells, outcomes, recipes, and the store outside.
+//! Tests of the clients in the server table: expiring sessions, watch events, request outcomes, recipes, and the external
+//! store.
 
 use zablab_tests::browser::{Page, View, in_browser};
 
 use crate::{assert_sound, of, open_at, step};
 
-/// Every way the page is laid out, with a theme and a language each.
+/// A window size for each layout, each with a theme and a language.
 const VIEWS: [(u32, u32, &str, &str); 6] = [
     (1440, 900, "dark", "zh-CN"),
     (1280, 800, "light", "en"),
@@ -33,7 +34,7 @@ async fn title(page: &Page, kind: &str, id: &str) -> String {
     title.as_str().expect("it has a title").to_owned()
 }
 
-/// JavaScript: clients whose bell rings.
+/// JavaScript for the clients whose bell icon shows that a watch event has just arrived.
 const RINGING: &str = "[...document.querySelectorAll('[data-kind=bell][data-state=rings]')].map(b => b.dataset.id).join(' ')";
 
 #[test]
@@ -134,7 +135,7 @@ fn an_unknown_outcome_has_a_shape_and_a_word() {
                 of("outcome", "a")
             );
             assert_eq!(page.value(&drawn).await, true);
-            // The ledger says the same of that write.
+            // The verdict line reports the same outcome for this write.
             assert!(page.text("[data-kind=verdict]").await.contains(gone));
             assert_sound(&page, &site).await;
         }

@@ -1,10 +1,11 @@
-//! The console of a client: what is typed there becomes part of the run, and nothing else moves it.
+//! Tests of the console panel. Commands entered there become part of the run, and typing does not trigger playback
+//! shortcuts.
 
 use zablab_tests::browser::{Page, View, in_browser};
 
 use crate::{assert_sound, of, open_at, step};
 
-/// Every size, theme and language.
+/// A window size for each layout.
 const SIZES: [(u32, u32); 3] = [(1440, 900), (800, 500), (390, 844)];
 
 const ENTER: &str = "\u{e007}";
@@ -19,7 +20,7 @@ const LINE: &str = "document.querySelector('#console-line').value";
 /// JavaScript: what the console printed.
 const LOG: &str = "document.querySelector('[data-kind=console][data-id=log]').innerText";
 
-/// JavaScript: the field has the keyboard.
+/// JavaScript that is true if the input field has the keyboard focus.
 const FOCUSED: &str = "document.activeElement.id === 'console-line'";
 
 async fn open(page: &Page) {
@@ -56,7 +57,7 @@ fn a_line_is_answered_in_every_layout_theme_and_language() {
                 let page = browser
                     .switch(&site.page(), "s=happy-path", "at=beat:end", &view)
                     .await;
-                // At four times the speed: only the answers matter here.
+                // Play at four times the speed, because only the replies matter here.
                 page.keys("]]").await;
                 open(&page).await;
                 enter(&page, "create /x", "Created /x").await;
@@ -114,7 +115,7 @@ fn keys_of_the_field_stay_in_it_and_the_way_out_is_open() {
         let page = open_at(&browser, &site, "s=happy-path", "at=beat:end").await;
         open(&page).await;
         let at = step(&page).await;
-        // Each of these is a key of the run elsewhere.
+        // Outside the console, each of these keys is a playback shortcut.
         page.keys("k k.,[]\u{e012}\u{e014}\u{e011}\u{e010}").await;
         wait_for_line(&page, "k k.,[]").await;
         assert_eq!(step(&page).await, at);

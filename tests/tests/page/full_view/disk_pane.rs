@@ -1,4 +1,4 @@
-//! The disk pane: files, records, fields and bytes of the server and of the moment that are shown.
+//! Tests of the disk panel, which shows the files, records, fields and bytes of the selected server at the current moment.
 
 use zablab_core::lab::{Action, Lab, ServerId};
 use zablab_core::view::Lang;
@@ -7,7 +7,7 @@ use zablab_tests::browser::{Page, View, in_browser};
 
 use crate::{assert_sound, of, open_at, run_script, step};
 
-/// Every way the page is laid out, with a theme and a language each.
+/// A window size for each layout, each with a theme and a language.
 const VIEWS: [(u32, u32, &str, &str); 7] = [
     (1440, 900, "light", "en"),
     (1440, 900, "dark", "zh-CN"),
@@ -18,7 +18,7 @@ const VIEWS: [(u32, u32, &str, &str); 7] = [
     (390, 844, "dark", "zh-CN"),
 ];
 
-/// JavaScript: the name of the field that is told of in the last line.
+/// JavaScript for the name of the field that the panel's last line describes.
 const NAMED: &str =
     "(document.querySelector('[data-kind=disk-named]') || {dataset: {}}).dataset.id";
 
@@ -26,7 +26,7 @@ const NAMED: &str =
 const FIELDS: &str =
     "[...document.querySelectorAll('[data-kind=disk-field]')].map(row => row.dataset.id).join(' ')";
 
-/// JavaScript: something of the panel reaches beyond it.
+/// JavaScript that lists the elements that overflow the disk panel.
 const CUT: &str = "(() => { const pane = document.querySelector('.diskpane').getBoundingClientRect();
     const low = [...document.querySelectorAll('.diskpane *')].filter(e => e.getClientRects().length > 0)
         .filter(e => { const r = e.getBoundingClientRect(); return r.bottom > pane.bottom + 1 || r.right > pane.right + 1; });
@@ -74,7 +74,7 @@ fn the_pane_shows_the_newest_record_of_the_server_in_every_layout() {
                 outlook.contains("snapshot.") && outlook.contains(&zxid),
                 "{outlook}"
             );
-            // A field is told of when it is pointed at, in the table and among the bytes.
+            // Hovering over a field, in the table or in the hex dump, shows its description.
             hover(&page, "[data-kind=disk-field][data-id=session]").await;
             page.wait_until(&format!("{NAMED} === 'session'")).await;
             let marked = "document.querySelectorAll('.db.on').length > 0";
@@ -107,7 +107,7 @@ fn fields_and_bytes_are_walked_with_the_keyboard_and_the_run_stands_still() {
         assert_eq!(names[..5], ["adler32", "length", "session", "cxid", "zxid"]);
         let (down, up, right, home) = ("\u{e015}", "\u{e013}", "\u{e014}", "\u{e011}");
         for (list, on) in [("grid", down), ("listbox", right)] {
-            // Where there is little room, fields and bytes take turns.
+            // In a small window, the panel shows either the fields or the bytes, and a button switches between them.
             let turn = if list == "grid" { "fields" } else { "bytes" };
             if page
                 .count(&format!("[data-kind=disk][data-id={turn}]"))
@@ -136,7 +136,7 @@ fn fields_and_bytes_are_walked_with_the_keyboard_and_the_run_stands_still() {
             at,
             "keys of the pane do not move the run"
         );
-        // Another record, then the newest one again.
+        // Select another record, and then the newest one again.
         if page.count("[data-kind=disk][data-id=fields]").await > 0 {
             page.press("disk", "fields").await;
         }
@@ -151,7 +151,7 @@ fn fields_and_bytes_are_walked_with_the_keyboard_and_the_run_stands_still() {
         page.press("disk-file", "snapshot.0").await;
         page.wait_until(&format!("{FIELDS} === 'magic version dbid'"))
             .await;
-        // There is room for some files at a time; the others are a page further.
+        // The file list is paged, so this file may be on a later page.
         let there = "[data-kind=disk-file][data-id=currentEpoch]";
         while page.count(there).await == 0 {
             page.press("disk-turn", "files-next").await;

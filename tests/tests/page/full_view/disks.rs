@@ -1,4 +1,5 @@
-//! Disks of real servers on the page: dropped, judged, run on, taken out; and what is no disk.
+//! Tests of importing real servers' disks into the page: dropping them, checking their recovery, running an ensemble on
+//! them, exporting them, and dropping files that are not disks.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -14,7 +15,7 @@ use zablab_tests::browser::{Page, View, in_browser};
 
 use crate::{assert_sound, digest, leader, of, open_at, reload, step};
 
-/// A directory of our own, gone with the test.
+/// A temporary directory that is deleted when the test ends.
 pub(crate) struct Scratch(pub(crate) PathBuf);
 
 impl Scratch {
@@ -49,7 +50,7 @@ pub(crate) fn unpack(archive: &Path, into: &Path) {
     assert!(done.expect("tar can be run").success(), "{archive:?}");
 }
 
-/// What the command line would make of a `version-2`.
+/// Recovers a `version-2` directory natively, as the command line would, for comparison with the page.
 fn judged(version_2: &Path) -> Recovery {
     let mut files = BTreeMap::new();
     for entry in fs::read_dir(version_2).expect("a directory") {
@@ -192,7 +193,7 @@ fn three_dropped_disks_run_on_and_one_is_taken_out_again() {
         );
         assert_eq!(zxid(&judged(&scratch.path("out/version-2"))), last);
 
-        // The run comes back over a reload, disks and all.
+        // A reload restores the run, including its imported disks.
         let shown = (step(&page).await, digest(&page).await);
         let kept = "(async () => { const cache = await caches.open('zablab'); \
                     window.zablabKept = (await cache.keys()).length; })() && window.zablabKept === 1";
@@ -200,7 +201,7 @@ fn three_dropped_disks_run_on_and_one_is_taken_out_again() {
         reload(&page).await;
         assert_eq!((step(&page).await, digest(&page).await), shown);
 
-        // A link cannot carry the disks; a run file can.
+        // A link cannot hold the imported disks, but a downloaded run file can.
         page.press("transport", "link").await;
         page.wait_until(&format!("{} !== null", of("notice", "toast")))
             .await;
@@ -322,7 +323,7 @@ fn sixty_megabytes_come_in_while_the_page_answers() {
     });
 }
 
-/// A log of about so many bytes: a thousand nodes, each written again and again.
+/// Builds a transaction log of about `bytes` bytes, which writes to a thousand znodes repeatedly.
 fn log(bytes: usize) -> Vec<u8> {
     const NODES: u64 = 1_000;
     let mut log = b"ZKLG\0\0\0\x02\0\0\0\0\0\0\0\0".to_vec();

@@ -1,4 +1,4 @@
-//! Faults by the buttons of the page, and what becomes of them in its rows.
+//! Injects faults with the page's buttons, and checks how the server table shows their effects.
 
 use zablab_tests::browser::in_browser;
 
@@ -7,7 +7,8 @@ use crate::{assert_sound, branches, leader, of, open_at, play_until, step, wait_
 #[test]
 fn the_leader_crashes_another_is_elected_and_it_recovers() {
     in_browser(async |site, browser| {
-        // A little later than the page opens: there a power loss takes some of what was not forced.
+        // Start five steps after the page's opening moment, where a power loss discards some bytes that were not fsynced
+        // yet.
         let first = open_at(&browser, &site, "ui=full", "").await;
         let later = format!("at={}", step(&first).await + 5);
         let page = open_at(&browser, &site, "ui=full", &later).await;
@@ -51,7 +52,7 @@ fn a_write_from_the_page_is_committed_and_its_client_told() {
         let page = open_at(&browser, &site, "", "at=9999").await;
         page.press("server", "S1").await;
         page.press("action", "write").await;
-        // A client of that server writes; a new one is made when the server has none.
+        // The write is sent by a client of that server, which is created if the server has none.
         let told = "[...document.querySelectorAll('[data-kind=client]')]\
                     .some(c => /create .key1.*OK: e1·/.test(c.textContent))";
         play_until(&page, told).await;

@@ -1,4 +1,4 @@
-//! What is looked at closely, the menu at an element, what-if branches, and runs in links.
+//! Tests of the inspector, the context menu, what-if branches, and links that contain a run.
 
 use zablab_tests::browser::{Page, in_browser};
 
@@ -7,12 +7,12 @@ use crate::{
     step, wait_for_state,
 };
 
-/// Shift and F10.
+/// WebDriver's key codes for Shift+F10, which opens the context menu.
 const MENU: &str = "\u{e008}\u{e03a}";
 const DOWN: &str = "\u{e015}";
 const ESCAPE: &str = "\u{e00c}";
 
-/// Clicks a deed by its script: it may lie in a group that is folded.
+/// Clicks an operation through JavaScript, because a real click would fail if its group is collapsed.
 async fn deed(page: &Page, within: &str, id: &str) {
     let click = format!(
         "(() => {{ document.querySelector('{within} [data-kind=deed][data-id=\"{id}\"]').click(); return true; }})()"
@@ -39,7 +39,7 @@ fn the_menu_of_a_server_opens_and_works_by_keyboard() {
         assert_eq!(page.value(&back).await, true, "the focus comes back");
         page.keys(MENU).await;
         page.wait_until(inside).await;
-        // The name, the head of the group, the first deed: it loses power.
+        // Move down from the server's name, past the group's heading, to the first operation, which cuts the power.
         page.keys(DOWN).await;
         page.keys(DOWN).await;
         let first = page.value("document.activeElement.dataset.id").await;
@@ -81,12 +81,12 @@ fn a_server_is_looked_at_closely_and_its_history_leads_through_the_run() {
         .await;
         page.keys(ESCAPE).await;
         page.wait_until(&format!("{shown} === null")).await;
-        // An event is gone to and looked at.
+        // Clicking an event goes to it and opens it in the inspector.
         page.value("(() => { document.querySelector('.evb').click(); return true; })()")
             .await;
         page.wait_until(&format!("{} !== null", of("inspected", "step")))
             .await;
-        // So is an invariant.
+        // Clicking an invariant opens it in the inspector too.
         page.value(
             "(() => { document.querySelector('[data-kind=lamp] button').click(); return true; })()",
         )
@@ -120,7 +120,7 @@ fn what_if_a_message_in_flight_were_lost_is_a_branch_that_its_script_makes_again
         let here = digest(&page).await;
         reload(&page).await;
         assert_eq!(digest(&page).await, here, "it comes back over a reload");
-        // The copied text, run anew, ends where the branch ends.
+        // Running the copied script from the start must give the same final state as the branch.
         page.keys("\u{e010}").await;
         let end = digest(&page).await;
         run_script(&page, &made).await;
@@ -164,7 +164,7 @@ fn a_link_carries_an_edited_run_to_the_same_moment() {
             .await;
         assert_eq!(digest(&page).await, here);
         assert_eq!(page.count("[data-kind=notice]").await, 0);
-        // Cut off on its way, it is told and the scenario shows.
+        // With a truncated link, the page shows a notice and opens the plain scenario.
         page.go("about:blank").await;
         let cut = link.split("&digest").next().expect("the first part");
         page.go(&format!("{cut}&run=%4")).await;

@@ -1,6 +1,6 @@
-//! The story that the page is for, from end to end, as one person does it: a write, a leader that loses
-//! power between fsync and COMMIT, an election, a recovery, back to the crash, another future, both
-//! compared, and the script that makes it all again.
+//! An end-to-end test of the page's main use case. A client writes, the leader loses power between fsync and COMMIT, the
+//! others elect a new leader, and the old one recovers. The user then goes back to the crash, creates a different branch,
+//! compares the two, and reproduces the new branch from its script.
 
 use zablab_tests::browser::{Page, in_browser};
 
@@ -9,7 +9,7 @@ use crate::{
     wait_for_state,
 };
 
-/// Opens the menu at an element and picks a deed of it.
+/// Opens the context menu of an element, and clicks the operation with this id.
 async fn deed(page: &Page, element: &str, id: &str) {
     right_click(page, element).await;
     let deed = format!("document.querySelector('.ctx [data-kind=deed][data-id=\"{id}\"]')");
@@ -17,7 +17,7 @@ async fn deed(page: &Page, element: &str, id: &str) {
     page.value(&format!("({deed}.click(), true)")).await;
 }
 
-/// Goes to a named moment by the field for it.
+/// Goes to a named moment through the "go to" field.
 async fn go(page: &Page, anchor: &str) {
     page.press("popover", "go").await;
     let field = of("go", "field");
@@ -39,18 +39,18 @@ fn from_a_write_over_a_crash_to_another_future_and_its_script() {
         let old = leader(&page).await;
         let (server, number) = (of("server", &old), old.trim_start_matches('S').to_owned());
 
-        // A first write, told to its client.
+        // The first write is confirmed to its client.
         deed(&page, &server, "write").await;
         play_until(&page, "document.querySelector('.flag') !== null").await;
 
-        // The next one is on a quorum of disks when the leader loses power, before it commits.
+        // The second write is on a quorum of disks, but the leader loses power before it commits.
         deed(&page, &server, "power-before-commit").await;
         deed(&page, &server, "write").await;
         play_until(&page, &format!("{server}.dataset.state === 'down'")).await;
         let crashed = step(&page).await;
         assert_sound(&page, &site).await;
 
-        // The others elect, and the old leader comes back to them.
+        // The other servers elect a new leader, and the old leader restarts and rejoins them.
         let others = format!(
             "document.querySelector('[data-kind=server][data-state=leading][data-phase=broadcast]:not([data-id={old}])') !== null"
         );
@@ -62,7 +62,7 @@ fn from_a_write_over_a_crash_to_another_future_and_its_script() {
         let end = digest(&page).await;
         assert_sound(&page, &site).await;
 
-        // Back at the crash, by its name, then to a message that was on its way before it.
+        // Go back to the crash by its name, and then to a message that was in flight before it.
         go(&page, &format!("crash:S{number}#1")).await;
         page.wait_until(&format!(
             "document.documentElement.dataset.step <= {crashed} && {server}.dataset.state === 'down'"
@@ -78,7 +78,7 @@ fn from_a_write_over_a_crash_to_another_future_and_its_script() {
         assert_ne!(digest(&page).await, end);
         assert_sound(&page, &site).await;
 
-        // Both futures beside each other, and the event with which they part.
+        // Compare the two branches side by side, and find the first event in which they differ.
         page.press("popover", "branch").await;
         page.press("branch-compare", "main").await;
         page.wait_until(&format!("{} !== null", of("compare", "panel")))
@@ -89,7 +89,7 @@ fn from_a_write_over_a_crash_to_another_future_and_its_script() {
         assert_sound(&page, &site).await;
         page.press("compare", "close").await;
 
-        // The script of the branch makes it again.
+        // Running the branch's script reproduces the branch.
         page.keys("\u{e010}").await; // End
         let made = script(&page).await;
         assert!(made.lines().any(|line| line.starts_with("lose ")), "{made}");

@@ -1,4 +1,4 @@
-//! The full view with its table of servers, its panels and its controls of time.
+//! Tests of the full view: the server table, the panels and the playback controls.
 
 mod archives;
 mod clients;

@@ -1,15 +1,15 @@
-//! Marks on their way: the browser moves them, the lab says where they are.
+//! Tests that the marks of messages in flight, which the browser animates, move smoothly and agree with the simulation.
 //!
-//! The tests own the page's clock, so what they see does not depend on how fast this machine draws.
+//! The tests control the page's clock, so their results do not depend on how fast this machine renders.
 
 use serde_json::Value;
 use zablab_tests::browser::{Page, View, in_browser};
 
 use crate::step;
 
-/// `look()`: all marks, and how far each is on its way, in pixels from its start as it is seen. The way is
-/// that of its animation: a slow page is drawn a frame before its marks follow. `frame()`: waits for the
-/// next frame.
+/// JavaScript that installs two helpers. `frame()` waits for the next frame. `look()` returns all marks, each with its
+/// visible distance in pixels from the start of its path. The path is read from the mark's animation, because a slow page
+/// renders one frame before it updates the animations.
 const EYES: &str = "(() => {
     const place = (mark, ends) => {
         const [seen, column] = [mark.getBoundingClientRect(), mark.offsetParent.getBoundingClientRect()];
@@ -30,8 +30,8 @@ const EYES: &str = "(() => {
     return true;
 })()";
 
-/// Looks at every mark in many frames, and tells which ones moved otherwise than steadily and how many
-/// moved at all.
+/// JavaScript that watches every mark for many frames. It returns the marks that did not move at a steady speed, and the
+/// number of marks that moved at all.
 const FOLLOW: &str = "(async () => {
     const { look, frame } = window.zablabEyes;
     const wrong = [], moved = new Set();
@@ -53,8 +53,8 @@ const FOLLOW: &str = "(async () => {
     return { wrong, moved: moved.size };
 })()";
 
-/// Waits for a mark in the middle of its way, acts in a frame, and tells how much farther than time
-/// allows marks went with it, in pixels, over some frames.
+/// JavaScript that waits until a mark is in the middle of its path, and then runs `act`. It returns by how many pixels the
+/// marks moved farther in the next frames than the elapsed time allows.
 fn jump(act: &str, faster: f64) -> String {
     format!(
         "(async () => {{
@@ -86,7 +86,7 @@ fn jump(act: &str, faster: f64) -> String {
 }
 
 const PLAY: &str = "document.querySelector('[data-kind=transport][data-id=play]').click()";
-/// Animations of the page that do not stand still.
+/// JavaScript for the number of running animations.
 const RUNNING: &str = "document.getAnimations().filter(a => a.playState === 'running').length";
 const PAUSED: &str = "document.documentElement.dataset.playback === 'paused'";
 const PLAYING: &str = "document.documentElement.dataset.playback === 'playing'";
@@ -97,7 +97,7 @@ fn number(value: &Value, key: &str) -> f64 {
         .unwrap_or_else(|| panic!("{key} in {value}"))
 }
 
-/// Marks did not jump when something was done.
+/// Asserts that no mark jumps when the JavaScript `act` runs during playback.
 async fn assert_steady(page: &Page, what: &str, act: &str, faster: f64) {
     page.wait_until(PLAYING).await;
     let seen = page.value(&jump(act, faster)).await;
@@ -184,12 +184,13 @@ fn speed_language_and_edits_leave_marks_where_they_are() {
         page.take_clock().await;
         page.value(EYES).await;
         page.press("transport", "play").await;
-        // A slow frame is no sleep: marks move on meanwhile, so the run does too.
+        // A slow frame must not be mistaken for the computer sleeping. The marks keep moving during it, so the run must
+        // advance too.
         let slow = "testClock.stall(500)";
         assert_steady(&page, "a slow frame", slow, 1.0).await;
         assert_steady(&page, "slower", &speed("[["), 1.0).await;
         assert_steady(&page, "faster", &speed("]]]]"), 4.0).await;
-        // So fast, the run would soon be at its end.
+        // Go back to the start, because at this speed the run would soon end.
         page.press("transport", "first").await;
         assert_steady(&page, "normal", &speed("[["), 4.0).await;
         assert_steady(
@@ -205,7 +206,7 @@ fn speed_language_and_edits_leave_marks_where_they_are() {
     });
 }
 
-/// Counts what the page asks of the browser: frames and timers; and the steps that it shows.
+/// JavaScript that counts the animation frames and timers that the page requests, and the steps that it shows.
 const COUNT: &str = "(() => {
     const count = window.zablabCount = { frames: 0, timers: 0, steps: 0 };
     const counted = (name, key) => {
@@ -220,7 +221,7 @@ const COUNT: &str = "(() => {
     return true;
 })()";
 
-/// What was counted in some seconds.
+/// Advances the page's clock by `seconds`, and returns the numbers of frames, timers and steps in that time.
 async fn count(page: &Page, seconds: u64) -> [f64; 3] {
     page.value("Object.assign(window.zablabCount, { frames: 0, timers: 0, steps: 0 })")
         .await;
@@ -243,7 +244,7 @@ fn the_page_wakes_for_steps_and_rests_when_paused_or_out_of_sight() {
         assert!(steps >= 5.0, "{steps} steps");
         assert!(frames <= 3.0 * steps + 5.0, "{frames} frames");
         assert!(timers <= 2.0 * steps + 5.0, "{timers} timers");
-        // Out of sight: a page that is scrolled away.
+        // The animations must stop when the page is scrolled out of view.
         page.value("document.querySelector('.app').classList.add('zablab-away')")
             .await;
         page.value(AWAY).await;

@@ -1,17 +1,17 @@
-//! What is carried between the disks and the vault is seen on its way; when each backup was copied stands
-//! on the ruler of time; and what a restore puts at risk is said before it is tried.
+//! Tests of how backups are shown: the data in transit between the disks and the vault, the time of each backup on the
+//! slider, and the risks of a restore, which are listed before it is tried.
 
 use serde_json::json;
 use zablab_tests::browser::{Page, View, in_browser};
 
 use crate::{assert_sound, open_at};
 
-/// `middle(element)`: where it is seen.
+/// A JavaScript function that returns the centre of an element on screen.
 const MIDDLE: &str = "(e => { const r = e.getBoundingClientRect(); return [(r.left + r.right) / 2, (r.top + r.bottom) / 2]; })";
-/// The drawing of the parcel.
+/// JavaScript for the drawing of a parcel, which stands for backup data in transit.
 const PARCEL: &str = "document.querySelector('[data-kind=parcel] .g')";
 
-/// Plays, and tells how high and how low, and how far left and right, parcels of a kind were seen.
+/// Plays the run, and returns the extreme positions in all four directions at which parcels of this kind were seen.
 async fn follow(page: &Page, kind: &str) -> [f64; 4] {
     page.take_clock().await;
     let script = format!(
@@ -64,7 +64,7 @@ fn a_piece_goes_from_the_disk_to_the_bracket_of_its_backup() {
             .value("document.querySelector('[data-kind=parcel]').getAttribute('aria-label')")
             .await;
         assert_eq!(said, "968 B of log.100000001 from S1 to wrong");
-        // At rest it stands at the disk that it leaves.
+        // Without animation, the parcel is drawn at the disk that it comes from.
         let on_disk = format!(
             "document.querySelector('.disk.r0').contains(document.elementFromPoint(...{MIDDLE}({PARCEL})))"
         );
@@ -177,7 +177,7 @@ fn who_wants_no_motion_sees_the_parcel_at_rest() {
 fn backups_stand_on_the_ruler_of_time() {
     in_browser(async |site, browser| {
         let page = open_at(&browser, &site, "s=two-copy-orders", "at=beat:refused").await;
-        // Two copies, each with its two ends and its line; the second is told with where it ends.
+        // The slider shows a bracket for each of the two backups, and the second one's label gives its last zxid.
         assert_eq!(page.count(".slider line.cov:not(.far)").await, 2);
         assert_eq!(page.count(".slider .covgap").await, 1);
         let labels = "[...document.querySelectorAll('.slider text.covl:not(.gapl)')].map(e => e.textContent)";

@@ -1,4 +1,5 @@
-//! Scripts on the page: bad ones, long ones, red ones, and the run over a reload.
+//! Tests of the script panel: invalid scripts, long scripts, scripts that violate an invariant, and restoring a run after a
+//! reload.
 
 use zablab_core::scenario::parse;
 use zablab_tests::browser::{View, in_browser};
@@ -41,7 +42,7 @@ fn a_long_script_runs_in_slices_while_the_page_answers() {
         "zablab 1\nensemble servers=9 observers=4 seed=3\nuntil leader within=10s\nrun 9000s\n";
     in_browser(async |site, browser| {
         let page = open_at(&browser, &site, "", "at=100").await;
-        // The longest time the main thread was away from the page.
+        // Measure the longest gap between two frames, during which the main thread was blocked.
         let watch = "(() => {
             window.zablabGap = 0;
             let last = performance.now();
@@ -67,7 +68,8 @@ fn a_long_script_runs_in_slices_while_the_page_answers() {
         assert_eq!(page.count("[data-kind=server]").await, 13);
         let gap = page.value("window.zablabGap").await;
         let gap = gap.as_f64().expect("a number of milliseconds");
-        // Slices have 6 ms; axe above takes longer, so only a frozen tab is caught here.
+        // The page works in slices of 6 ms, but the accessibility check above blocks it for longer, so this figure only
+        // reveals a frozen tab.
         println!("longest gap between two frames: {gap:.0} ms");
     });
 }

@@ -1,4 +1,5 @@
-//! The table of servers: ghosts, damage, brackets, bands, walls, and nine servers in every window.
+//! Tests of the server table: truncated and damaged log entries, snapshot brackets, the election band, partitions, and nine
+//! servers in every window size.
 
 use zablab_tests::browser::{Page, View, in_browser};
 
@@ -57,7 +58,7 @@ fn a_cut_tail_stays_as_a_ghost_below_the_line() {
         )
         .await;
         let ghost = some("[data-kind=entry][data-id^=\"S3/\"][data-state=trunc] .strike");
-        // Forward by hand until the new leader has cut the tail away.
+        // Step forward until the uncommitted tail of the log has been truncated under the new leader.
         for _ in 0..400 {
             if page.value(&ghost).await == true {
                 break;

@@ -1,11 +1,11 @@
-//! The tree and the ledger: what a panel pulls of the service, at the head and back in time.
+//! Tests of the tree panel and the Writes panel, at the end of a run and at earlier moments.
 
 use zablab_core::lab::{Action, Lab, ServerId};
 use zablab_tests::browser::{Page, View, in_browser};
 
 use crate::{assert_sound, choose, of, open_at, step};
 
-/// Every way the page is laid out, with a theme and a language each.
+/// A window size for each layout, each with a theme and a language.
 const VIEWS: [(u32, u32, &str, &str); 6] = [
     (1440, 900, "light", "en"),
     (1440, 900, "dark", "zh-CN"),
@@ -49,7 +49,7 @@ fn the_tree_is_that_of_the_server_and_of_the_moment_in_every_layout() {
             assert_eq!(page.text("[data-kind=znode-card] pre").await.trim(), "sent");
             assert_eq!(stat(&page, "dataVersion").await, "1");
             assert!(stat(&page, "cZxid").await.starts_with("0x10000000"));
-            // Eleven statistics, and the access control list.
+            // The details have the eleven fields of the znode's stat, and its access control list.
             assert_eq!(page.count("[data-kind=stat]").await, 12);
             assert_sound(&page, &site).await;
             // Before the first write there is nothing but the server's own nodes.
@@ -101,7 +101,7 @@ fn the_tree_is_walked_and_folded_with_the_keyboard_and_the_run_stands_still() {
             "keys of the tree do not move the run"
         );
         assert_eq!(page.root("data-playback").await.as_deref(), Some("paused"));
-        // What was folded and chosen is still so after a look at another panel.
+        // Collapsed nodes and the selection are kept while another panel is shown.
         page.press("znode", "/orders/1").await;
         page.press("tab", "script").await;
         page.press("tab", "tree").await;
@@ -194,7 +194,8 @@ fn the_ledger_names_what_is_lost_and_leads_to_the_step_of_the_promise() {
                 "Number(document.documentElement.dataset.step) < {before}"
             ))
             .await;
-            // Then it was no more than at risk, and one step earlier nobody had been told.
+            // At that moment the write is only at risk, not lost. One step earlier its client has no reply yet, so it is
+            // not listed.
             page.wait_until(
                 "document.querySelector('[data-kind=write][data-state=lost]') === null",
             )
@@ -232,7 +233,7 @@ fn a_write_of_unknown_outcome_is_followed_up() {
 
 #[test]
 fn an_open_panel_asks_for_nothing_while_the_run_stands_still() {
-    // Frames and timers that are asked for, and changes of the page.
+    // Count the animation frames and timers that the page requests, and the changes to its DOM.
     let asked = "new Promise(done => {
         const real = setTimeout;
         let asked = 0;

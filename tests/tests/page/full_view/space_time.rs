@@ -1,14 +1,14 @@
-//! The space-time view: it follows, it leads, it scrolls, and it stays small.
+//! Tests of the space-time diagram: it follows playback, its columns navigate the run, it scrolls, and its DOM stays small.
 
 use zablab_tests::browser::{View, in_browser};
 
 use crate::{assert_sound, open_at, step};
 
-/// Elements of the view.
+/// JavaScript for the number of DOM elements in the diagram.
 const ELEMENTS: &str = "document.querySelectorAll('.time *').length";
 /// The number of the column that is marked as the moment shown.
 const NOW: &str = "Number(document.querySelector('.stc[aria-current=step]')?.dataset.id ?? -1)";
-/// Is that column inside the window?
+/// JavaScript that is true if the current moment's column is in the visible part of the diagram.
 const IN_SIGHT: &str = "(() => {
     const now = document.querySelector('.stc[aria-current=step]')?.getBoundingClientRect();
     const clip = document.querySelector('.stclip').getBoundingClientRect();
@@ -100,7 +100,7 @@ fn on_a_phone_time_goes_down_and_nothing_is_wider_than_the_page() {
     });
 }
 
-/// Scrolls to and fro for some frames and notes the most elements that were there.
+/// JavaScript that scrolls back and forth for some frames, and returns the largest number of DOM elements that it saw.
 const SCROLL: &str = "(async () => {
     const box = document.querySelector('.stscroll');
     let worst = 0;

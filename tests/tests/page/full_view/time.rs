@@ -1,4 +1,4 @@
-//! Time on the page: it plays, steps, goes back, and every step has one face.
+//! Tests of playback and stepping. A step must have the same state, whether it is reached by playing or by going back.
 
 use std::collections::BTreeMap;
 
@@ -6,7 +6,7 @@ use zablab_tests::browser::in_browser;
 
 use crate::{assert_sound, choose_unit, digest, open_at, step};
 
-/// Notes the digest of every step that is drawn.
+/// JavaScript that records the digest of every step that is rendered.
 const NOTE: &str = "(() => {
     const seen = window.zablabSeen = {};
     const root = document.documentElement;
@@ -50,7 +50,7 @@ fn it_plays_and_every_step_back_shows_the_digest_that_playing_showed() {
                 compared += 1;
             }
             page.press("transport", "back").await;
-            // What happens at one instant is one step.
+            // One press may go back by several steps, because events at the same instant are stepped over together.
             page.wait_until(&format!(
                 "Number(document.documentElement.dataset.step) < {here}"
             ))
@@ -67,7 +67,7 @@ fn a_long_stretch_without_chapters_is_shortened_on_the_slider() {
         let page = open_at(&browser, &site, "s=old-backup-shipped&ui=full", "at=t=100").await;
         let third = "parseFloat(document.querySelectorAll('.slider .chap')[2].getAttribute('x1'))";
         assert_eq!(page.value(&format!("{third} > 45")).await, true);
-        // The middle of the line is far from the middle of the steps.
+        // The slider does not space steps evenly, so its middle is far from the middle step.
         page.click("div.range").await;
         page.wait_until("document.activeElement.dataset.id === 'slider'")
             .await;

@@ -1,4 +1,5 @@
-//! The controls of time by keyboard alone: units, breakpoints, bookmarks, places, branches compared.
+//! Tests of the playback bar by keyboard alone: step sizes, breakpoints, bookmarks, the "go to" field, and comparing
+//! branches.
 
 use zablab_tests::browser::{Page, View, in_browser};
 
@@ -31,7 +32,7 @@ fn steps_go_as_far_as_the_unit_and_back_again() {
         .await;
         page.keys(PAGE_UP).await;
         wait_for_step(&page, writes).await;
-        // The menu of units: opened, walked and closed by keys; the focus comes back.
+        // Open the menu of step sizes, move through it and close it by keyboard. The focus must return to its button.
         focus(&page, "popover", "unit").await;
         page.keys(ENTER).await;
         page.wait_until("document.activeElement.dataset.kind === 'unit'")
@@ -120,7 +121,7 @@ fn playing_stops_at_a_breakpoint_and_a_bookmark_is_found_again() {
             .await;
         page.keys("B").await;
         wait_for_step(&page, elected).await;
-        // Both survive a reload.
+        // Breakpoints and bookmarks survive a reload.
         crate::reload(&page).await;
         page.wait_until("document.querySelectorAll('.flagm').length > 2")
             .await;

@@ -1,10 +1,10 @@
-//! The vault: a restore is tried on copies of the moment, and only then done.
+//! Tests of the vault (backup) panel, whose wizard tries a restore on copies of the run before it applies the restore.
 
 use zablab_tests::browser::{Page, View, in_browser};
 
 use crate::{assert_sound, choose, of, open_at, run_script, step};
 
-/// Every way the page is laid out, with a theme and a language each.
+/// A window size for each layout, each with a theme and a language.
 const VIEWS: [(u32, u32, &str, &str); 4] = [
     (1440, 900, "dark", "zh-CN"),
     (800, 500, "light", "zh-CN"),
@@ -12,7 +12,7 @@ const VIEWS: [(u32, u32, &str, &str); 4] = [
     (390, 844, "light", "zh-CN"),
 ];
 
-/// Opens the wizard for b1 and chooses S2 alone, the others going on.
+/// Opens the restore wizard for backup b1, and chooses to restore only S2 while the other servers keep running.
 async fn choose_one(page: &Page) {
     page.press("tab", "vault").await;
     page.press("restore", "b1").await;
@@ -22,7 +22,7 @@ async fn choose_one(page: &Page) {
     page.press("way", "all-stop").await;
 }
 
-/// Tries what is chosen, and waits for the last of so many trials.
+/// Starts the trials of the chosen restore, and waits until all `trials` of them have a result.
 async fn try_it(page: &Page, trials: usize) {
     page.press("wizard", "try").await;
     page.wait_until(&format!(
@@ -51,19 +51,20 @@ fn a_learner_loses_a_confirmed_write_sees_which_steps_back_and_does_it_right() {
         choose_one(&page).await;
         try_it(&page, 2).await;
         assert_eq!(step(&page).await, told, "the run stays where it is");
-        // S3 is down, so the two that are left decide: even as planned S1 teaches S2; without S1 nobody serves.
+        // S3 is down, so the outcome depends on S1 and S2. If the restore goes as planned, S2 catches up from S1 and
+        // nothing is lost. Without S1, no server can serve.
         let state = page
             .value(&format!("{}.dataset.state", of("trial", "0")))
             .await;
         assert_ne!(state, "lost");
         assert_sound(&page, &site).await;
 
-        // The author's way: S2 is put back, S1 dies. The ledger names what is gone.
+        // In the scenario's own run, S2 is restored and then S1 crashes. The Writes panel lists the lost writes.
         go(&page, "beat:end").await;
         page.press("tab", "ledger").await;
         assert_eq!(page.count("[data-kind=write][data-state=lost]").await, 2);
 
-        // Back to the moment before, and all together.
+        // Go back to the moment before the restore, and restore all servers together.
         go(&page, "beat:told").await;
         assert_eq!(step(&page).await, told);
         page.press("tab", "vault").await;
@@ -89,7 +90,7 @@ fn a_learner_loses_a_confirmed_write_sees_which_steps_back_and_does_it_right() {
     });
 }
 
-/// Two backups, and what came between them.
+/// A script with two backups and writes between them.
 const TWO_BACKUPS: &str = "zablab 1
 ensemble servers=3 seed=7
 until leader 3 within=10s
@@ -120,7 +121,7 @@ fn each_server_may_get_another_backup_and_every_order_of_starting_is_tried() {
         try_it(&page, 4).await;
         let states =
             "[...document.querySelectorAll('[data-kind=trial]')].map(t => t.dataset.state)";
-        // While S1 and S2 are without it the write is not safe, though it comes back with S3.
+        // The write counts as at risk while S1 and S2 lack it, although S3 can bring it back.
         assert_eq!(
             page.value(states).await,
             serde_json::json!(["risk", "risk", "risk", "lost"])
@@ -162,7 +163,7 @@ fn a_copy_is_seen_under_way_and_its_worth_when_it_was_tried() {
         );
         assert_sound(&page, &site).await;
 
-        // A backup is begun from the panel, and its line stands in the script.
+        // Starting a backup from the panel adds its command to the script.
         page.press("popover", "back-up").await;
         page.press("deed", "full-S1").await;
         assert!(
@@ -183,7 +184,7 @@ fn the_wizard_fits_every_window() {
                 .await;
             choose_one(&page).await;
             try_it(&page, 2).await;
-            // Where the window is low, what was found is brought into view, and nothing else moves.
+            // In a short window, the trial's result is scrolled into view, and nothing else moves.
             let seen = format!(
                 "(r => r.top >= 0 && r.top < innerHeight - 40)({}.getBoundingClientRect())",
                 of("trial", "0")

@@ -1,11 +1,11 @@
-//! Nothing is cut off: texts have room in their places, and buttons can be reached.
+//! Checks that no text is cut off and that every button can be reached.
 
 use zablab_core::lab::scenarios::SCENARIOS;
 use zablab_tests::browser::{Page, View, in_browser};
 
 use crate::{assert_sound, at_each_chapter, of, play_until, run_script};
 
-/// Elements whose text is wider than their place, or that lie below the bar of transport.
+/// JavaScript that lists the elements whose text overflows them, or that lie below the playback bar.
 const CUT: &str = "(() => {
     const texts = '.dl > *, .dl, .plate .pt > *, .vt > *, .acts .btn, .legend, .tabs button';
     const bar = document.querySelector('.transport').getBoundingClientRect().top;
@@ -53,7 +53,7 @@ fn nothing_is_cut_off_in_any_scenario_size_or_language() {
     });
 }
 
-/// Texts that are cut and stand nowhere in full, and controls under something else.
+/// JavaScript that lists truncated texts that have no tooltip or label with the full text, and controls that are covered.
 const HIDDEN: &str = r#"(() => {
     const shown = e => { const b = e.getBoundingClientRect(); return b.width > 2 && b.height > 2 && getComputedStyle(e).visibility !== 'hidden'; };
     const told = e => e.closest('[title], [aria-label]') || e.querySelector('[title], .sr');
@@ -96,7 +96,7 @@ const HIDDEN: &str = r#"(() => {
 
 pub(crate) const OVERPRINTED: &str = include_str!("overprinted.js");
 
-/// What cannot be read or pressed at the named moments of the script that the page shows.
+/// Lists the texts that cannot be read and the controls that cannot be pressed, at each chapter of the page's script.
 async fn flaws(page: &Page, script: &str, place: &str) -> Vec<String> {
     let mut wrong = Vec::new();
     let look = format!("{HIDDEN} + {OVERPRINTED}");
@@ -136,8 +136,8 @@ fn five_and_nine_servers_can_be_read_and_pressed_in_every_window() {
     });
 }
 
-/// Every chapter of every scenario in one size, the next scenario in the next size, language and colours. With
-/// `ZABLAB_EVERY_SIZE` each has the first four sizes, in both languages.
+/// Checks every chapter of every scenario. To save time, the scenarios take turns through the window sizes, languages and
+/// themes. With `ZABLAB_EVERY_SIZE`, each scenario is checked in the first four sizes and in both languages.
 #[test]
 fn at_no_named_moment_a_text_is_cut_or_a_control_is_covered() {
     in_browser(async |site, browser| {

@@ -1,5 +1,5 @@
-//! Every face of the page keeps the rules of accessibility: both languages, both themes, three windows,
-//! and what the page may be doing meanwhile.
+//! Checks the accessibility rules in both languages, both themes and three window sizes, with the page in several states,
+//! such as idle and playing.
 
 use serde_json::Value;
 use zablab_tests::browser::{Page, View, in_browser};
@@ -7,7 +7,7 @@ use zablab_tests::browser::{Page, View, in_browser};
 use crate::of;
 
 const SIZES: [(u32, u32); 3] = [(1440, 900), (800, 500), (390, 844)];
-/// A script with a line that says nothing.
+/// A script with an invalid line.
 const WRONG: &str = "zablab 1\nensemble servers=3 seed=7\nrun backwards\n";
 
 /// Clicks an element if it is there; a narrow page has fewer of them.
@@ -22,7 +22,7 @@ async fn tab(page: &Page, id: &str) {
     click(page, &format!("[data-kind=tab][data-id={id}]")).await;
 }
 
-/// Waits for another state of the run than this one.
+/// Waits until the run's digest differs from `digest`.
 async fn changed(page: &Page, digest: Option<String>) {
     let before = digest.unwrap_or_default();
     page.wait_until(&format!(
@@ -31,7 +31,7 @@ async fn changed(page: &Page, digest: Option<String>) {
     .await;
 }
 
-/// What is wrong with the page as it is.
+/// Adds the page's current accessibility and markup problems to `wrong`.
 async fn judge(page: &Page, state: &str, where_: &str, wrong: &mut Vec<String>) {
     for rule in page.axe().await.unwrap_or_default() {
         wrong.push(format!("{where_}, {state}: {rule}"));
@@ -42,7 +42,7 @@ async fn judge(page: &Page, state: &str, where_: &str, wrong: &mut Vec<String>) 
     }
 }
 
-/// All states of one window in one language and theme.
+/// Checks the page in each of its states, for one window size, language and theme.
 async fn judge_all(page: &Page, where_: &str, wrong: &mut Vec<String>) {
     judge(page, "idle", where_, wrong).await;
     page.press("transport", "play").await;
@@ -58,7 +58,7 @@ async fn judge_all(page: &Page, where_: &str, wrong: &mut Vec<String>) {
     let before = page.root("data-digest").await;
     page.press("transport", "back").await;
     changed(page, before).await;
-    // A step back may lead into the chapter before, and that one may be about another server.
+    // Select S1 again, because stepping back may enter the previous chapter, which can select another server.
     click(page, "[data-kind=server][data-id=S1]").await;
     tab(page, "caption").await;
     let before = page.root("data-digest").await;

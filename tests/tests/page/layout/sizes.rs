@@ -1,11 +1,11 @@
-//! What each size of window shows: everything at once on a desk, no scrolling inside a frame, fingers
-//! on a phone.
+//! Tests of each window size: a desktop shows everything at once, an embedded page does not scroll, and the controls on a
+//! phone are large enough for a finger.
 
 use zablab_tests::browser::{Page, View, in_browser};
 
 use crate::step;
 
-/// Scenarios whose server table is full, and a moment at which it is.
+/// Scenarios and moments at which the server table is crowded.
 const MOMENTS: [(&str, &str); 4] = [
     ("happy-path", "at=beat:in-flight"),
     ("leader-power-loss", "at=beat:power-loss"),
@@ -31,7 +31,7 @@ const OUTSIDE: &str = "(() => {
 /// Pixels by which the page is higher than the window.
 const HIGHER: &str = "document.documentElement.scrollHeight - innerHeight";
 
-/// Places that scroll and hold more than they show.
+/// JavaScript that lists the scrollable elements whose content overflows.
 const SCROLLING: &str = "[...document.querySelectorAll('body *')].filter(e => {
     const style = getComputedStyle(e);
     const scrolls = (overflow, more) => (overflow === 'auto' || overflow === 'scroll') && more > 1;
@@ -39,8 +39,8 @@ const SCROLLING: &str = "[...document.querySelectorAll('body *')].filter(e => {
         && (scrolls(style.overflowY, e.scrollHeight - e.clientHeight) || scrolls(style.overflowX, e.scrollWidth - e.clientWidth));
 }).map(e => `${e.tagName}.${e.className} ${e.scrollWidth - e.clientWidth} ${e.scrollHeight - e.clientHeight}`).join('; ')";
 
-/// Controls that a finger would miss: lower or narrower than 44 pixels. Marks of a drawing may be as
-/// small as 24: what they lead to is reached from the panels as well.
+/// JavaScript that lists the controls that are too small for a finger, which means below 44 pixels in height or width.
+/// Marks in a drawing may be as small as 24 pixels, because the panels offer the same actions.
 const SMALL: &str = "[...document.querySelectorAll('button, input, select, textarea, a[href], summary, [role=button]')].filter(e => {
     if (e.getClientRects().length === 0 || getComputedStyle(e).visibility === 'hidden') return false;
     const box = e.getBoundingClientRect();
@@ -142,12 +142,13 @@ fn for_a_projector_the_same_page_is_drawn_larger() {
         let view = View::sized(1920, 1080);
         let query = "s=leader-power-loss&density=projector";
         let page = browser.open(&site.page(), query, MOMENTS[1].1, &view).await;
-        // As wide as the window, and laid out as if that were 1.4 times smaller.
+        // The page is as wide as the window, but is laid out for a window that is 1.4 times smaller.
         let width = "document.querySelector('.app').getBoundingClientRect().width";
         assert_eq!(page.value(width).await, 1920);
         let own = "document.querySelector('.app').clientWidth";
         assert_eq!(page.value(own).await, 1371);
-        // The rules are copied as text, which loses a shorthand with var() if the same rule changes a part of it.
+        // The projector mode copies CSS rules as text. That loses a shorthand property with `var()` if the same rule
+        // overrides one of its longhands, so check that no rule does this.
         let lost = "[...document.styleSheets].flatMap(sheet => [...sheet.cssRules]).map(rule => rule.cssText)\
                     .filter(text => text.includes(': ;')).join()";
         assert_eq!(page.value(lost).await, "");

@@ -1,4 +1,5 @@
-//! The same script by two rules, side by side: the story, the full view, a link.
+//! Tests of comparing two runs of one script under different rules, side by side: in the story view, in the full view and
+//! in a link.
 
 use zablab_core::lab::{Card, Group, Lab};
 use zablab_tests::browser::{Browser, Page, Site, View, in_browser};
@@ -7,7 +8,7 @@ use super::lessons::play;
 use super::story::{row, wait_for_chapter};
 use crate::{assert_sound, of};
 
-/// Plays every lesson of a theme to its end, in both languages, and hands the last page of each over.
+/// Plays every lesson of a theme to its end, in both languages, and calls `look` on the last screen of each.
 async fn play_all(site: &Site, browser: &Browser, theme: Group, look: impl AsyncFn(&str, &Page)) {
     let of_theme = |card: &Card| card.group == theme;
     let cards = Lab::gallery().into_iter().filter(of_theme);
@@ -82,7 +83,7 @@ fn after_a_second_one_half_waits_and_the_other_has_its_ok() {
                 .await
                 .contains("differs after")
         );
-        // The full view has both, too; only the first can be touched.
+        // The full view shows both runs too, and only the first is interactive.
         page.press("story", "full").await;
         page.wait_until("document.querySelector('.otherrun[inert]') !== null")
             .await;

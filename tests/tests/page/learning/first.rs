@@ -1,4 +1,4 @@
-//! What stands on the page before its code is there, and when it does not come.
+//! Tests of what the page shows before its wasm has loaded, and when the wasm fails to load.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -30,13 +30,13 @@ fn the_first_picture_is_the_one_that_the_page_draws() {
     });
 }
 
-/// Is that its name?
+/// Whether the file's name starts with `start` and ends with `end`.
 fn is(file: &Path, start: &str, end: &str) -> bool {
     let name = file.file_name().and_then(|name| name.to_str());
     name.is_some_and(|name| name.starts_with(start) && name.ends_with(end))
 }
 
-/// The built page in a folder of its own, without what makes it run.
+/// Serves a copy of the built page. `halt` is called on each file, and damages those that the page needs to start.
 fn halted(name: &str, halt: impl Fn(&Path)) -> (Site, PathBuf) {
     let folder = std::env::temp_dir().join(format!("zablab-{name}-{}", std::process::id()));
     copy_page(&folder);
@@ -108,7 +108,8 @@ fn there_is_something_to_read_before_the_page_runs_and_when_it_fails() {
     });
 }
 
-/// Runs a test that needs what the quickly built page lacks: the wasm in two files, and the page as one file.
+/// Runs a test that needs the release page, because the development build has neither the split wasm nor the single-file
+/// copy.
 fn on_release_page<F: Future<Output = ()>>(test: impl FnOnce(Site, Browser) -> F) {
     let dist = std::env::var_os("ZABLAB_DIST").unwrap_or_default();
     let index = fs::read_to_string(Path::new(&dist).join("index.html"));
@@ -138,7 +139,7 @@ fn the_single_file_of_the_release_opens_the_first_lesson_with_its_styles() {
     });
 }
 
-/// How often the rest of the wasm was fetched.
+/// JavaScript for the number of times that the second wasm file was fetched.
 const FETCHED: &str =
     "performance.getEntriesByType('resource').filter(it => it.name.endsWith('_rest.wasm')).length";
 const FULL_VIEW: &str = "document.documentElement.dataset.view === 'full'";
@@ -149,7 +150,7 @@ fn the_rest_of_the_code_comes_with_the_end_of_the_first_lesson() {
         for (lang, width, height) in [("en", 1440, 900), ("zh-CN", 390, 844)] {
             let view = View::sized(width, height).lang(lang);
             let page = browser.open(&site.page(), "", "", &view).await;
-            // The first way is played with motion, whose code must be in the first part too.
+            // The first playthrough uses animation, because its code must be in the first wasm file too.
             page.take_clock().await;
             page.keys(RIGHT).await;
             page.value(PLAY_TO_REST).await;

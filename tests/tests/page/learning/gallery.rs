@@ -1,4 +1,4 @@
-//! The gallery, the author's captions, help, the pointers of a first visit, and the page on paper.
+//! Tests of the lesson list, the author's captions, the help dialog, the hints on a first visit, and printing.
 
 use serde_json::json;
 use zablab_core::lab::Lab;
@@ -9,12 +9,12 @@ use zablab_tests::browser::{View, in_browser};
 use super::story::{answer, chapter, without_motion};
 use crate::{assert_sound, choose, focus, focused, of, open_at, step};
 
-/// Keys as the driver names them.
+/// WebDriver's key codes.
 const ENTER: &str = "\u{e007}";
 const ESCAPE: &str = "\u{e00c}";
 const DOWN: &str = "\u{e015}";
 
-/// Is the sheet of that name open?
+/// JavaScript that is true if the dialog with this id is open.
 fn is_open(sheet: &str) -> String {
     format!("{}.open", of("sheet", sheet))
 }
@@ -95,8 +95,8 @@ fn the_gallery_fits_every_window_in_both_languages_and_themes() {
     });
 }
 
-/// A word that leads to this lesson only once the page has fetched the chapters. It is looked up, so that the test
-/// outlives a change of the lesson's wording.
+/// A search word that occurs only in this lesson's chapters, so that the search finds it only after fetching the full
+/// texts. The word is computed, so that the test still works when the lesson is reworded.
 fn word_only_in_chapters(id: &str) -> String {
     let files = |it: &Scenario| it.lesson().files().clone();
     let entry = |it: &Scenario| {
@@ -181,7 +181,8 @@ fn back_and_forward_go_between_lessons_and_the_list() {
         travel(2).await;
         assert_eq!(shows("gossip", false).await, gossip);
 
-        // A list that was closed leaves no entry behind, and entries outlive a reload.
+        // Closing the lesson list leaves no entry in the browser's history, and the other entries still work after a
+        // reload.
         page.press("tool", "gallery").await;
         page.press("sheet-close", "gallery").await;
         page.wait_until("!history.state.endsWith('list')").await;
@@ -280,7 +281,7 @@ fn a_beat_is_told_by_its_author_and_what_he_points_at_can_be_looked_at() {
             page.press("spotlight", "S3").await;
             page.wait_until("document.querySelector('[data-kind=tab][data-id=inspect]').getAttribute('aria-pressed') === 'true'")
                 .await;
-            // One event further it is the engine alone that speaks.
+            // One event after the chapter, the author's text is gone and only the engine's caption is shown.
             page.keys(".").await;
             page.wait_until("document.querySelector('.story') === null")
                 .await;
@@ -330,7 +331,7 @@ fn pointers_are_for_the_first_visit_and_take_no_focus() {
             true
         );
         assert_sound(&page, &site).await;
-        // What lies below can be used meanwhile.
+        // The page stays usable while a hint is shown.
         page.press("transport", "forward").await;
         assert_eq!(page.count(hints).await, 1);
         for _ in 0..3 {
@@ -380,7 +381,7 @@ fn a_lesson_that_cannot_be_fetched_says_so_and_opens_at_the_next_try() {
         crate::teaching::share::copy_page(folder.path());
         let file = folder.path().join("scenarios/lose-a-write.txt");
         let lesson = std::fs::read(&file).expect("it was built");
-        // Many hosts answer so for a file that they do not have.
+        // Many web hosts answer a request for a missing file with an HTML page like this.
         std::fs::write(&file, "<!DOCTYPE html>").expect("it can be written");
         let site = zablab_tests::browser::Site::new(folder.path());
         let page = browser

@@ -1,4 +1,4 @@
-//! Hands on the stage: menus by mouse, finger and keyboard, in the sandbox and in the full view.
+//! Tests of the menus on the stage, by mouse, touch and keyboard, in the sandbox and in the full view.
 
 use zablab_tests::browser::{Page, View, in_browser};
 
@@ -17,7 +17,7 @@ async fn wait_for(page: &Page, kind: &str, id: &str) {
     page.wait_until(&format!("{} !== null", of(kind, id))).await;
 }
 
-/// Presses the knob of a thing, which is there even where something else covers its middle.
+/// Clicks the knob (the menu button) of a stage object. The knob is reachable even if something covers the object's centre.
 async fn press_knob(page: &Page, id: &str) {
     page.click(&format!("[data-kind=target][data-id='{id}'] .knob"))
         .await;
@@ -52,7 +52,7 @@ fn two_backups_bring_a_deleted_znode_back_in_eleven_presses() {
             page.wait_until("document.documentElement.dataset.playback === 'playing'")
                 .await;
             page.value(PLAY_TO_REST).await;
-            // A press right after the end would be taken for a late "Next step".
+            // Let time pass first, because the page ignores a press that comes right after playback has stopped.
             page.value("(testClock.stall(500), testClock.frame())")
                 .await;
             assert_eq!(page.count(znodes).await, copies, "{thing} {verbs:?}");

@@ -1,4 +1,4 @@
-//! The lessons of the three courses, one after the other, as a reader takes them: by the button at the end of each.
+//! Plays the lessons of the three courses in order, as a reader does, by pressing the button at the end of each.
 
 use serde_json::json;
 use zablab_core::lab::scenarios::Scenario;
@@ -15,11 +15,11 @@ const SHOWS_LOSS: &str =
     "/lost|dropped|丢|作废/.test(document.querySelector('[data-kind=stage-table]').textContent)";
 
 const HAS_NEW_MARKUP: &str = include_str!("new_markup.js");
-/// It changes with every press that leads on.
+/// JavaScript for the current chapter and move. Its value changes with every press that advances the story.
 const PLACE: &str =
     "(({ chapter, move }) => `${chapter} ${move}`)(document.documentElement.dataset)";
 
-/// What is wrong with the page as it stands.
+/// Lists the problems of the page in its current state, such as violated accessibility rules.
 async fn flaws(page: &Page) -> Vec<String> {
     let mut wrong = Vec::new();
     if page.value(HAS_NEW_MARKUP).await == true {
@@ -36,7 +36,7 @@ async fn flaws(page: &Page) -> Vec<String> {
     wrong
 }
 
-/// Plays the lesson to its end, answering what is asked. How many questions there were, and what was wrong.
+/// Plays the lesson to its end and answers its questions. Returns the number of questions and the problems that were found.
 pub(crate) async fn play(page: &Page) -> (usize, Vec<String>) {
     let (mut asked, mut wrong) = (0, Vec::new());
     loop {
@@ -96,9 +96,9 @@ fn all_lessons_are_completed_in_both_languages() {
                 page.wait_until(PAUSED).await;
             }
             assert_eq!(questions, [1, 2, 1, 2, 2, 2], "{lang}");
-            // The picture says so where a lesson ends without a write.
+            // The stage marks a write as lost in exactly those lessons that end with a lost write.
             assert_eq!(lost, [false, true, true, false, false, true], "{lang}");
-            // After the last one comes the next course.
+            // After the last lesson, the button leads to the next course.
             page.press("next", "lesson").await;
             page.wait_until("location.search.includes('s=one-write')")
                 .await;
@@ -169,7 +169,7 @@ fn in_a_lecture_hall_a_key_shows_the_answer() {
             assert_eq!(page.count(".hopt").await, 3);
             assert_eq!(page.count(".hopt.right").await, 0);
             wrong.extend(flaws(&page).await);
-            // The hall calls "A"; then everybody sees what is right.
+            // The speaker marks "A" as the audience's answer, and then reveals the right one.
             page.keys("a").await;
             page.wait_until("document.querySelector('.hopt.called') !== null")
                 .await;

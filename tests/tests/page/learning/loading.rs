@@ -1,4 +1,4 @@
-//! The page as it comes: quiet, accessible, at every size, in both languages and themes.
+//! Checks that the page loads without errors and is accessible, at every size and in both languages and themes.
 
 use zablab_tests::browser::{View, in_browser};
 
@@ -145,7 +145,7 @@ fn with_less_motion_nothing_travels() {
         };
         let page = browser.open(&site.page(), "ui=full", "", &view).await;
         page.press("transport", "play").await;
-        // Marks, looked at in many frames: on one arrow there is one place.
+        // Watch the marks for many frames. With reduced motion, the marks on one path must always be at the same position.
         let places = "new Promise(done => {
             const seen = {};
             let frames = 0;

@@ -8,7 +8,7 @@ use crate::{assert_sound, of};
 /// WebDriver's code for the Enter key.
 const ENTER: &str = "\u{e007}";
 
-/// The case that the address names, once the page asks it.
+/// Waits until the page shows the practice question that the URL names, and returns that question.
 async fn asked(page: &Page) -> Case {
     let name = "new URLSearchParams(location.search).get('practice')";
     let is_asked =

@@ -1,4 +1,5 @@
-//! The page says what went wrong and offers a way on: after a panic, under a translator, and for a damaged link.
+//! Tests that the page reports a failure and offers a way to continue: after a panic, when a browser's translator changes
+//! the DOM, and for a damaged link.
 
 use zablab_tests::browser::{Page, View, in_browser};
 

@@ -1,6 +1,6 @@
-//! The stage: a story goes move by move, plays at reading pace, and can be stopped at any moment.
+//! Tests of the stage: a story advances move by move, plays at reading pace, and can be paused at any moment.
 //!
-//! The tests own the page's clock, so they do not wait for the reader's time to pass.
+//! The tests control the page's clock, so they do not have to wait in real time for the pauses for reading.
 
 use serde_json::{Value, json};
 use zablab_core::lab::scenarios::Scenario;
@@ -14,7 +14,7 @@ use crate::{assert_sound, focused, of};
 const PAGE_DOWN: &str = "\u{e00f}";
 const PAGE_UP: &str = "\u{e00e}";
 
-/// Lets the page's time pass in long frames until it plays no more, and gives the seconds that this took.
+/// JavaScript that advances the page's clock in long frames until playback stops, and returns the elapsed seconds.
 pub(crate) const PLAY_TO_REST: &str = "(async () => {
     const start = await testClock.frame();
     let now = start;
@@ -28,7 +28,7 @@ pub(crate) const PLAY_TO_REST: &str = "(async () => {
 /// Seconds to read the text: 200 words or 300 Chinese characters a minute.
 const READING: &str = "(text => (text.match(/\\p{sc=Han}/gu) ?? []).length / 5 + (text.match(/[!-~]+/g) ?? []).length * .3)
     ([...document.querySelectorAll('.read, .answers, .onward')].map(e => e.innerText).join(' '))";
-/// A press of a finger or a key, in seconds.
+/// The time that a reader is assumed to need for one tap or key press, in seconds.
 const PRESS: f64 = 3.0;
 
 const DRAWN: &str = "document.querySelector('[data-kind=stage]').innerHTML";

@@ -1,4 +1,4 @@
-//! The story view: the first minute of somebody who knows nothing of ZooKeeper.
+//! Tests of the story view, as a reader who knows nothing about ZooKeeper meets it in the first minute.
 
 use zablab_tests::browser::{Browser, Page, Site, View, in_browser};
 
@@ -19,7 +19,7 @@ pub(crate) fn without_motion(view: View) -> View {
     }
 }
 
-/// The bare address, as `view` sees it.
+/// Opens the page without a query or hash, in the window that `view` describes.
 async fn open(browser: &Browser, site: &Site, view: &View) -> Page {
     browser.open(&site.page(), "", "", view).await
 }
@@ -38,14 +38,14 @@ pub(crate) async fn wait_for_chapter(page: &Page, number: u32) {
     page.wait_until(PAUSED).await;
 }
 
-/// What the table of the stage in `part` of the page says of a server or a client.
+/// The text of a server's or client's row in the stage's table for screen readers. `part` selects the stage.
 pub(crate) async fn row(page: &Page, part: &str, who: &str) -> String {
     let rows = format!("[...document.querySelectorAll('{part} [data-kind=stage-table] tr')]");
     let said = format!("{rows}.find(row => row.cells[0].textContent === '{who}').textContent");
     page.value(&said).await.as_str().expect("a text").to_owned()
 }
 
-/// The keyboard alone: a letter chooses, Enter answers.
+/// Answers a question by keyboard: a letter selects the answer, and Enter submits it.
 pub(crate) async fn answer(page: &Page) {
     page.keys("a").await;
     page.wait_until(&format!("{}.checked", of("answer", "a")))
@@ -55,7 +55,7 @@ pub(crate) async fn answer(page: &Page) {
         .await;
 }
 
-/// Places that scroll, things that are pale, and stops of the Tab key.
+/// JavaScript that lists the elements that need scrolling. The next constants find faded texts and count tab stops.
 const SCROLLS: &str =
     "[document.documentElement, ...document.querySelectorAll('body *')].filter(e => {
     const style = getComputedStyle(e);
@@ -94,7 +94,7 @@ fn the_first_screen_is_calm_at_every_size() {
     });
 }
 
-/// What stands anywhere in the page, titles and names for a screen reader included.
+/// JavaScript for all text in the page, including tooltips and labels for screen readers.
 const EVERYTHING: &str = "[...document.querySelectorAll('*')].map(e =>
     [e.getAttribute('title'), e.getAttribute('aria-label'), e.value].join(' ')).join(' ') + document.body.textContent";
 
@@ -116,7 +116,7 @@ fn while_a_question_is_open_no_part_of_the_page_shows_the_future() {
                 let said = page.value(EVERYTHING).await;
                 let said = said.as_str().expect("a text");
                 for word in later {
-                    // One of the answers speaks of a return, and none of a result.
+                    // These words describe how the run ends, so they must not appear anywhere while the question is open.
                     assert!(!said.contains(word), "{lang}, {where_}: {word}");
                 }
                 assert_eq!(step(&page).await, asked);
@@ -131,7 +131,7 @@ fn while_a_question_is_open_no_part_of_the_page_shows_the_future() {
                 page.press("tab", panel).await;
                 assert_hidden(panel).await;
             }
-            // No key leads there either.
+            // No keyboard shortcut may advance past the open question either.
             for key in [RIGHT, ".", "k", "\u{e010}"] {
                 page.keys(key).await;
                 page.wait_until(PAUSED).await;
@@ -171,7 +171,7 @@ fn after_a_fault_in_the_full_view_the_step_key_moves() {
             .await;
             at = step(&page).await;
         }
-        // What the fault did to the write is said.
+        // The page says what the fault did to the write.
         page.wait_until("document.querySelector('[data-kind=consequence]') !== null")
             .await;
     });
@@ -193,7 +193,7 @@ fn the_full_view_is_one_press_away_and_remembered() {
             .await;
         let page = open(&browser, &site, &View::default()).await;
         assert_eq!(page.root("data-view").await.as_deref(), Some("story"));
-        // Whoever was sent to a moment or a view comes where he always came.
+        // A link to a moment or to the full view still opens the full view, as it did in earlier releases.
         for (query, hash) in [
             ("s=happy-path", "at=beat:quorum"),
             ("", "at=beat:quorum"),
@@ -240,7 +240,7 @@ fn a_fault_of_ones_own_has_its_verdict_and_the_lesson_is_kept() {
         page.press("next", "story").await;
         page.wait_until(&format!("{} !== null", of("power", "S3")))
             .await;
-        // The write is still in motion, and no time passes until the reader says so.
+        // The write is still in flight, and the run stays paused until the reader continues.
         page.take_clock().await;
         page.click("[data-kind=target][data-id=client-a] .knob")
             .await;
@@ -342,7 +342,7 @@ fn no_rule_is_broken_in_any_state_of_the_lesson() {
                 page.press("story", "lesson").await;
                 page.press("story", "more").await;
                 judge("timeline").await;
-                // What was asked for is remembered, for the next page, too.
+                // Hide the timeline again, because the page would remember it in the next round of this loop.
                 page.press("story", "less").await;
                 page.wait_until(&format!("{} === null", of("story", "less")))
                     .await;

@@ -1,4 +1,5 @@
-//! In a small window the main button, a question and its answers are always in sight, and in a frame all of the text.
+//! Checks that in a small window the main button, a question and its answers are always visible. In an embedded page, the
+//! whole text must be visible too.
 
 use std::sync::LazyLock;
 
@@ -49,7 +50,7 @@ const READ: &str = "(async (look, letters) => {
     return [...found, ['end', 'is not reached']];
 })";
 
-/// The questions of each scenario. Finding them plays it, so all tests share them.
+/// The questions of each scenario. All tests share this list, because building it means playing every scenario.
 static QUESTIONS: LazyLock<Vec<Vec<Question>>> =
     LazyLock::new(|| SCENARIOS.iter().map(|it| questions(it.id)).collect());
 
@@ -81,7 +82,7 @@ struct Window {
     ui: &'static str,
     size: (u32, u32),
     whole_text: bool,
-    /// The least height of the stage, in pixels.
+    /// The minimum height of the stage, in pixels.
     stage: u32,
 }
 
@@ -108,7 +109,8 @@ impl Window {
     }
 }
 
-/// Reads every scenario in the windows and languages that `choose` gives for its number.
+/// Reads through every scenario and checks what is visible. `choose` gives the windows and languages for a scenario's
+/// index.
 fn assert_in_sight(choose: impl Fn(usize) -> Vec<(Window, Lang)>) {
     in_browser(async |site, browser| {
         let (mut wrong, mut explanations) = (Vec::new(), 0);
@@ -141,7 +143,7 @@ fn assert_in_sight(choose: impl Fn(usize) -> Vec<(Window, Lang)>) {
 
 #[test]
 fn in_a_frame_every_chapter_question_and_explanation_is_whole() {
-    // An article with margins leaves 684 of the 720 pixels, and English is the longer language.
+    // The margins of an article leave 684 of its 720 pixels. Test that width in English, whose texts are longer.
     assert_in_sight(|_| {
         vec![
             (window("embed", (684, 450), true, 230), Lang::En),

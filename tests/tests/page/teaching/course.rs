@@ -1,9 +1,9 @@
-//! Frames in an article and in a deck, with a real wheel, finger, mouse and keyboard.
+//! Tests of the page embedded in an article and in a slide deck, with real wheel, touch, mouse and keyboard input.
 
 use serde_json::json;
 use zablab_tests::browser::{Browser, Page, Site, View, in_browser};
 
-/// A page of the same host with its own text and frames; it scrolls.
+/// Opens a scrolling article on the same origin, with its own text and with these frames.
 async fn article(browser: &Browser, site: &Site, view: &View, frames: &[&str]) -> Page {
     let page = browser.open(&site.page(), "", "", view).await;
     page.go(&(site.page() + "examples/article.html")).await;
@@ -54,7 +54,7 @@ const FIVE: [&str; 5] = [
 fn five_frames_leave_focus_wheel_and_rest_to_their_page() {
     in_browser(async |site, browser| {
         let page = article(&browser, &site, &View::sized(1000, 760), &FIVE).await;
-        // What is typed while they load arrives.
+        // Keys that are typed while the frames load must reach the article, so no frame may take the focus.
         for letter in "abcdefgh".chars() {
             page.keys(&letter.to_string()).await;
         }
@@ -72,7 +72,7 @@ fn five_frames_leave_focus_wheel_and_rest_to_their_page() {
             );
         }
 
-        // Every tick of the wheel moves the page, wherever the pointer is.
+        // Every tick of the mouse wheel scrolls the article, even when the pointer is over a frame.
         let bottom = "document.documentElement.scrollHeight - innerHeight";
         let bottom = page.value(bottom).await.as_f64().expect("a number");
         let mut before = 0.0;
@@ -139,7 +139,7 @@ fn a_deck_keeps_its_keys_whatever_it_shows() {
         key(&page, "ArrowRight", 39).await;
         page.wait_until("pressed === 2").await;
 
-        // Somebody presses the main button of the first frame; Esc gives the keys back.
+        // Press the main button of the first frame, which takes the keyboard focus. Esc returns the focus to the article.
         let chapter = "frames[0].document.documentElement.dataset.chapter";
         let moves = "frames[0].document.documentElement.dataset.move";
         let before = page.value(moves).await;
@@ -162,7 +162,7 @@ fn a_deck_keeps_its_keys_whatever_it_shows() {
         key(&page, "ArrowRight", 39).await;
         page.wait_until("pressed === 3").await;
 
-        // At the end of the run the next press is the deck's again.
+        // At the end of the run, the next key press goes to the slide deck again.
         page.value("frames[0].location.hash = 'at=beat:returned'")
             .await;
         page.wait_until(&format!("{chapter} === '6/6'")).await;
@@ -176,7 +176,7 @@ fn a_deck_keeps_its_keys_whatever_it_shows() {
     });
 }
 
-/// Words that are not meant for this page, made from good ones.
+/// JavaScript that posts thousands of random, mostly invalid messages to the embedded page.
 const MESSAGES: &str = "(async () => {
     let seed = 7;
     const dice = n => (seed = (seed * 48271) % 2147483647) % n;

@@ -1,4 +1,4 @@
-//! The examples for teachers, `static/examples/`, as a reader of them uses them.
+//! Tests of the examples for teachers in `static/examples/`, used as a reader would use them.
 
 use zablab_tests::browser::{View, in_browser};
 

@@ -1,4 +1,4 @@
-//! "Share" → "Picture", and a lesson on paper.
+//! Tests of exporting pictures through "Share" → "Picture", and of printing a lesson.
 
 use std::io::Write;
 use std::process::{Command, Stdio};
@@ -18,7 +18,8 @@ const STYLE: &str = concat!(
     include_str!("../../../../static/stage.css"),
 );
 
-/// The greatest difference of a colour between two pictures, in squares of 8 by 8 pixels. That blurs how letters are smoothed.
+/// JavaScript for the largest colour difference between two pictures. It compares blocks of 8 by 8 pixels, so that
+/// differences in font smoothing do not count.
 const DIFFERENCE: &str = "async (...addresses) => {
     const [a, b] = await Promise.all(addresses.map(async src => {
         const image = Object.assign(new Image(), { src });
@@ -45,7 +46,7 @@ async fn saved(page: &Page, format: &str) -> Vec<u8> {
     kept(page).await
 }
 
-/// None on a person's machine that lacks the program.
+/// Renders an SVG with `rsvg-convert`. Returns `None` if that program is missing, except in CI, where it is required.
 fn by_rsvg(svg: &[u8]) -> Option<Vec<u8>> {
     let mut command = Command::new("rsvg-convert");
     let child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn();
@@ -144,7 +145,7 @@ fn the_printed_full_view_has_its_picture_and_its_time_diagram_whole() {
             let page = browser.open(&site.page(), &query, "", &view).await;
             page.devtools("Emulation.setEmulatedMedia", &json!({ "media": "print" }))
                 .await;
-            // A sideways page of A4 has 1,016 by 688 pixels within its margins.
+            // A landscape A4 page has 1,016 by 688 pixels within its margins.
             let fits = format!(
                 "document.body.style.width = '1016px', getComputedStyle(document.querySelector('.app')).page == 'across'
                 && ['{css}', '.time'].map(it => document.querySelector(it).getBoundingClientRect())

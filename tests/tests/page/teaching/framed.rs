@@ -1,4 +1,4 @@
-//! The page in a frame of another page: a small article or deck of our own shows it.
+//! Tests of the page in an `<iframe>`, inside a small article or slide deck that the test builds.
 
 use zablab_tests::browser::{Browser, Page, Site, View, in_browser};
 
@@ -6,12 +6,12 @@ use crate::of;
 
 const ESCAPE: &str = "\u{e00c}";
 
-/// A page of the same host with a field and frames in it; `frames` are addresses.
+/// Opens a host page on the same origin, with a text field and a frame for each address in `frames`.
 async fn host(browser: &Browser, site: &Site, frames: &[&str]) -> Page {
     let page = browser
         .open(&site.page(), "s=leader-dies", "", &View::default())
         .await;
-    // Any document will do that is not the page itself.
+    // The host can be any document of this origin other than the page itself, so use the style sheet.
     let style = "document.querySelector('link[rel=stylesheet]').href";
     let address = page.value(style).await;
     page.go(address.as_str().expect("the page has a style sheet"))
@@ -31,7 +31,7 @@ async fn host(browser: &Browser, site: &Site, frames: &[&str]) -> Page {
     page
 }
 
-/// What the frame of that number says about itself.
+/// JavaScript for a `data-` attribute of the root element in frame number `at`.
 fn inside(at: usize, what: &str) -> String {
     format!("frames.z{at}.document.documentElement.dataset.{what}")
 }
@@ -55,7 +55,7 @@ fn a_frame_takes_nothing_from_its_host_and_does_what_it_is_told() {
         }
         assert_eq!(page.value("document.activeElement.id").await, "own");
 
-        // A link in the text steers the picture, also the same one twice.
+        // A link in the host's text moves the frame to a moment, even if the same link is followed twice.
         let step = inside(0, "step");
         let writes = page.value(&step).await;
         let go = "(() => { const a = document.createElement('a'); a.target = 'z0';
@@ -81,7 +81,8 @@ fn a_frame_takes_nothing_from_its_host_and_does_what_it_is_told() {
         ))
         .await;
 
-        // Messages: a moment, language and theme in place; the host hears what is new.
+        // A message from the host sets the moment, language and theme without a reload, and the frame reports the change
+        // back.
         page.value("frames.z0.postMessage({ zablab: { at: 'beat:new-leader', lang: 'zh-CN', theme: 'dark' } }, '*')")
             .await;
         page.wait_until("heard.some(it => it && it.at === 'beat:new-leader')")
@@ -92,8 +93,8 @@ fn a_frame_takes_nothing_from_its_host_and_does_what_it_is_told() {
                 .await,
             "zh-CNdark"
         );
-        // Who is not the host is not heard, and words that mean nothing do nothing. Messages come in order: when the
-        // language has changed, those before it were read.
+        // Invalid messages, and messages from any window other than the host, are ignored. Messages arrive in order, so
+        // once the language has changed, all earlier ones have been handled.
         let before = page.value(&inside(1, "step")).await;
         page.value(
             "frames.z1.dispatchEvent(new frames.z1.MessageEvent('message', \
@@ -112,7 +113,7 @@ fn a_frame_takes_nothing_from_its_host_and_does_what_it_is_told() {
             .await;
         assert_eq!(page.value(&inside(1, "view")).await, "story");
 
-        // Esc gives the keys back.
+        // Esc returns the keyboard focus to the host page.
         page.value("frames.z1.focus()").await;
         page.value("frames.z1.document.querySelector('[data-kind=next]').focus()")
             .await;
@@ -123,7 +124,7 @@ fn a_frame_takes_nothing_from_its_host_and_does_what_it_is_told() {
         page.wait_until("document.hasFocus() && document.activeElement.name !== 'z1'")
             .await;
         page.keys(ESCAPE).await;
-        // A document without a head asks for an icon that nobody has.
+        // Ignore the error for the missing favicon, which the browser requests because the host document has no `<head>`.
         let mut said = page.console().await;
         said.retain(|line| !line.contains("favicon.ico"));
         assert_eq!(said, Vec::<String>::new());

@@ -1,4 +1,4 @@
-//! The package for a learning platform, in a stand-in for one: what it reports, and what it must not report.
+//! Tests of the SCORM package in a mock learning platform: what the package reports, and what it must not report.
 
 use std::fs;
 use std::io::Read;
@@ -12,7 +12,7 @@ use zablab_tests::browser::{Browser, Page, Site, View, in_browser};
 use super::share::{KEEP, kept, saved};
 use crate::learning::story::without_motion;
 
-/// A learning platform: it keeps what the lesson says to it, also over a reload.
+/// A mock learning platform. It stores the values that the lesson reports, and keeps them across a reload.
 const PLATFORM: &str = "<!DOCTYPE html><title>x</title><link rel='icon' href='data:,'><script>
     const kept = JSON.parse(sessionStorage.kept || '{}'), said = [];
     const say = (name, of) => (...args) => { said.push(name); return of(...args); };
@@ -97,7 +97,8 @@ impl Learner {
         self.page.value(&format!("{LESSON}.{button}.click()")).await;
     }
 
-    /// Only the page around the lesson is heard.
+    /// Moves the lesson to a chapter. The message is sent from the package's wrapper page, because the lesson accepts
+    /// messages only from its parent window.
     async fn go(&self, chapter: &str) {
         let tell = format!("frames.sco.setTimeout(\"tell({{ at: 'beat:{chapter}' }})\")");
         self.page.value(&tell).await;
@@ -109,7 +110,7 @@ impl Learner {
         self.lesson_shows("querySelector('.mine') != null").await;
     }
 
-    /// What the platform has, once all that the lesson has said so far has arrived.
+    /// The value that the platform has stored under `key`, after all pending messages from the lesson have arrived.
     async fn kept(&self, key: &str) -> String {
         let heard = "new Promise(done => { frames.sco.addEventListener('message', event => event.data.zablab?.ready && done());
             frames.sco.setTimeout('tell({})'); })";
@@ -132,7 +133,7 @@ impl Learner {
 #[test]
 fn a_learning_platform_keeps_place_score_and_end() {
     in_browser(async |site, browser| {
-        // The teacher has read to the end.
+        // The teacher saves the package while at the end of the lesson.
         let learner =
             Learner::with_package(&browser, &site, "s=leader-dies", "at=beat:returned").await;
         let manifest = fs::read_to_string(learner.folder.path().join("imsmanifest.xml"));
@@ -157,7 +158,7 @@ fn a_learning_platform_keeps_place_score_and_end() {
         learner.go("no-answer").await;
         learner.wait_kept("lesson_location", "beat:no-answer").await;
 
-        // Left and opened again: the same place.
+        // After the learner leaves and returns, the lesson resumes at the same place.
         learner.open().await;
         learner
             .lesson_shows("documentElement.dataset.chapter.startsWith('4/')")
@@ -194,7 +195,7 @@ fn a_learning_platform_keeps_place_score_and_end() {
         learner.answer("b").await;
         assert_eq!(learner.kept("score.raw").await, "0");
 
-        // A review changes nothing.
+        // Revisiting a completed lesson in review mode does not change the stored results.
         let review = json!({ "cmi.core.lesson_location": "beat:power-loss", "cmi.core.lesson_status": "completed",
             "cmi.core.lesson_mode": "review", "cmi.core.credit": "no-credit" });
         learner.open_with(review.clone()).await;
@@ -225,7 +226,7 @@ fn a_package_of_an_own_script_is_completed_only_by_going_through_it() {
         let learner = Learner::with_package(&browser, &site, "ui=story", hash).await;
         learner.wait_kept("lesson_location", "t=0").await;
         assert_eq!(learner.kept("lesson_status").await, "incomplete");
-        // Each press skips a motion or a wait.
+        // Press the main button until the end. Each press skips an animation or a pause.
         let on = format!(
             "({LESSON}.querySelector('[data-kind=next]').click(), {LESSON}.documentElement.dataset.chapter === '1/1')"
         );

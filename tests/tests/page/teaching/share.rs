@@ -10,7 +10,7 @@ use zablab_tests::browser::{Page, Site, View, in_browser};
 
 use crate::{assert_sound, of};
 
-/// What would be saved is kept instead, in letters.
+/// JavaScript that intercepts downloads, and stores the file as base64 in `window.saved` instead.
 pub(crate) const KEEP: &str = "(() => { const make = URL.createObjectURL;
     URL.createObjectURL = blob => {
         const reader = new FileReader();
@@ -20,7 +20,7 @@ pub(crate) const KEEP: &str = "(() => { const make = URL.createObjectURL;
     };
     HTMLAnchorElement.prototype.click = () => {}; })()";
 
-/// Saves by the button of that name.
+/// Presses the button with this id in the Share dialog, and returns the file that it would download.
 pub(crate) async fn saved(page: &Page, id: &str) -> Vec<u8> {
     page.value(KEEP).await;
     page.press("tool", "share").await;
@@ -28,7 +28,7 @@ pub(crate) async fn saved(page: &Page, id: &str) -> Vec<u8> {
     kept(page).await
 }
 
-/// What was saved since [`KEEP`].
+/// Waits for the download that [`KEEP`] intercepts, and returns its bytes.
 pub(crate) async fn kept(page: &Page) -> Vec<u8> {
     page.wait_until("typeof window.saved === 'string'").await;
     let letters = page.value("window.saved").await;
@@ -75,7 +75,8 @@ fn a_moment_is_shared_as_a_link_a_frame_and_a_line_for_a_notebook() {
                 article.starts_with(&format!("<iframe src=\"{framed}\" title=\"")),
                 "{article}"
             );
-            // Copied, or selected where that is forbidden or there is no clipboard: never nothing.
+            // The text is copied. If the clipboard is missing or forbidden, it is selected instead, so the button always
+            // has an effect.
             if lang == "en" {
                 page.value(
                     "Object.defineProperty(navigator, 'clipboard', { value: undefined }) && 0",
@@ -124,21 +125,23 @@ fn the_page_as_one_file_opens_without_a_network_at_its_own_moment() {
         page.go(&address(&file)).await;
         page.wait_ready().await;
         assert_eq!(page.root("data-digest").await, digest);
-        // A saved file saves itself.
+        // A page that was saved as one file can be saved again from that file.
         let again = String::from_utf8(saved(&page, "file").await).expect("it is a text");
-        // A link to a file on this machine would be of no use to a reader.
+        // The saved file offers no links to share, because a link to a local file would be useless to other readers.
         assert_eq!(page.count("[data-kind=share-text]").await, 0);
         let first = fs::read_to_string(&file).expect("it was written");
-        // What stands before the page runs is in the language of who saves it, and in its window.
+        // Compare only the code, because the static preview in the body depends on the language and window at the time of
+        // saving.
         assert!(code(&again) == code(&first), "it is another page");
-        // Where no script runs there is a picture and the whole sentence.
+        // Without JavaScript, the file still shows a picture and an explanation.
         let body = &first[first.find("<body>").expect("it has a body")..];
         assert!(
             body.contains("class=\"stage") && body.contains("画面会动起来"),
             "{body}"
         );
 
-        // In a frame that may do nothing but run scripts, and as a text in the frame itself, it says that it is there.
+        // The file must also start and report to its host in a sandboxed frame that only allows scripts, and in a `srcdoc`
+        // frame.
         let text = first.replace('&', "&amp;").replace('"', "&quot;");
         let frames = [
             "sandbox='allow-scripts' src='lesson.html'".to_owned(),
@@ -170,8 +173,8 @@ pub(crate) fn copy_page(folder: &Path) {
     }
 }
 
-/// A copy of the built page with three style sheets, as `trunk serve` links many. Returns the names of the files that a
-/// saved page is made of.
+/// Copies the built page and gives it three style sheets, because a page under `trunk serve` also has several. Returns the
+/// names of the files that go into a page saved as one file.
 pub(crate) fn deploy(folder: &Path) -> Vec<String> {
     copy_page(folder);
     let mut parts = Vec::new();
@@ -208,7 +211,7 @@ fn a_saved_page_is_whole_or_the_page_says_that_it_failed() {
         page.value("delete window.saved").await;
         let status = "document.querySelector('.sheet.share [role=status]').textContent";
         let fails = async |id: &str, part: &str| {
-            // A choice takes the last outcome away.
+            // Pressing an option clears the result of the previous attempt.
             page.press("share-choice", "here").await;
             page.wait_until(&format!("!{status}.includes('{part}')"))
                 .await;
@@ -270,7 +273,7 @@ fn help_links_to_the_manual_and_the_download_beside_the_page() {
         let page = browser.open(&site.page(), "", "", &view).await;
         let manual = site.page() + "manual/index.zh-CN.html";
         let mut expected = vec![("manual".to_owned(), manual.clone())];
-        // The quickly built page has no single file.
+        // The development build has no single-file copy of the page.
         if dist.join("zablab.html").is_file() {
             expected.push(("download".to_owned(), site.page() + "zablab.html"));
         }

@@ -1,4 +1,4 @@
-//! A teacher's own lesson: from a file, from the page's site and from a link, and in what "Share" makes of it.
+//! Tests of a teacher's own lesson: opening it from a file, from the page's site and from a link, and sharing it.
 
 use std::fs;
 use std::io::{Read, Write};
@@ -25,7 +25,7 @@ pub(crate) fn still_view() -> View {
     view
 }
 
-/// A fragment as another program would write it.
+/// Encodes a lesson as a URL fragment without using the page's own encoder, as another program would.
 pub(crate) fn carried(lesson: &str) -> String {
     let mut encoder = DeflateEncoder::new(Vec::new(), Compression::fast());
     encoder.write_all(lesson.as_bytes()).expect("in memory");
@@ -50,7 +50,8 @@ async fn assert_at_first_chapter(page: &Page, lesson: &str) {
     assert!(chapter.starts_with("1/"), "{chapter}");
 }
 
-/// Presses the main button up to the end, and gives the first answer to each question. Returns all that was to be read.
+/// Presses the main button until the lesson ends, and gives the first answer to each question. Returns all text that was
+/// shown.
 pub(crate) async fn complete(page: &Page) -> String {
     let presses = "(async () => {
         const find = css => document.querySelector(css);
@@ -129,7 +130,8 @@ fn a_dropped_lesson_is_completed_and_travels_as_a_link_and_as_one_file() {
         page.press("sheet-close", "problems").await;
         assert_eq!(page.count("[data-kind=end]").await, 1);
 
-        // The teacher's own play survives a reload, and is not what his students get.
+        // The teacher's own experiments in the lesson survive a reload, but are not included in what is shared with
+        // students.
         page.click("[data-kind=next]").await;
         page.wait_until(&format!("{} !== null", of("story", "lesson")))
             .await;

@@ -1,4 +1,4 @@
-//! A unit: from a folder, from the page's site and from a link, with one score.
+//! Tests of a unit (a sequence of lessons with one score), opened from a folder, from the page's site and from a link.
 
 use std::fs;
 

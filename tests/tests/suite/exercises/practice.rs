@@ -1,4 +1,5 @@
-//! Practice questions: each has one right answer, no answer is usually right, and a name keeps its case.
+//! Tests of the practice questions: each has exactly one right answer, no fixed answer is right most of the time, and a
+//! question's name always gives the same question.
 
 use std::collections::BTreeMap;
 
@@ -6,12 +7,13 @@ use zablab_core::base::Mix;
 use zablab_core::lab::practice::{Case, Kind, LEVELS};
 use zablab_core::lab::{Action, Given, Lab};
 
-/// Seeds of each kind and level, unless `ZABLAB_SEEDS` asks for more.
+/// The number of seeds for each kind and level of question, unless `ZABLAB_SEEDS` asks for more.
 const SEEDS: u32 = 100;
 /// One in this many cases is also played as a lesson, which takes much longer.
 const AS_LESSON: u32 = 25;
 const PERCENT_MAX: u32 = 60;
-/// Links and homework name cases. Each line has a name, a hash of its script, and its right answer.
+/// Questions that must never change, because links and homework refer to them by name. Each line has a name, a hash of the
+/// question's script, and its right answer.
 const NAMED: &str = "\
 election-1-4711 d7f501f960e9da21 S1 wins
 election-2-4711 91fe500707d99d8a Nobody can win

@@ -15,7 +15,7 @@ fn in_task(id: &str) -> Lab {
     lab
 }
 
-/// What can be pressed on a phone, by its id.
+/// The stage objects that can be pressed at a phone's size, each with its id.
 fn things(lab: &Lab) -> Vec<(String, Target)> {
     let picture = lab
         .shot()

@@ -1,4 +1,4 @@
-//! The cause that a breach names is true: the same script without that cause keeps the guarantee.
+//! Checks the cause that is reported for a violation: without that cause, the same script must keep the guarantee.
 
 use std::sync::Arc;
 
@@ -33,7 +33,7 @@ fn cause(timeline: &Timeline, property: Property) -> Option<BrokenAssumption> {
         .clone()
 }
 
-/// The corrections of a cause; empty if it is anything else.
+/// The names of the corrections (bug fixes) that a cause blames for being turned off. It is empty for any other cause.
 fn corrections(cause: &BrokenAssumption) -> Vec<&'static str> {
     match cause {
         BrokenAssumption::SwitchOff(switch) => vec![switch.card().name],
@@ -42,8 +42,9 @@ fn corrections(cause: &BrokenAssumption) -> Vec<&'static str> {
     }
 }
 
-/// An engine bug shows up here as a breach that no correction cures. A bug that a correction happens to avoid does not.
-/// To catch those, `core/tests/cli/real_servers/differential.rs` starts real servers from the same random disks.
+/// Under the rules of a real release, turning on the corrections that a violation names must make it disappear. A violation
+/// that remains points to a bug in the engine. This misses engine bugs that a correction happens to avoid, so
+/// `core/tests/cli/real_servers/differential.rs` also starts real servers from the same random disks.
 #[test]
 fn under_a_release_every_breach_is_cured_by_the_corrections_that_it_names() {
     let mut cured = 0;

@@ -1,8 +1,7 @@
-//! Each correction that can be turned off has a script that needs it.
+//! Checks that each correction (a bug fix that can be turned off) has a script that fails without it.
 //!
-//! As written, the script turns a correction off and a property breaks; every expectation in it says
-//! which, and nothing else may break. With the correction on, the same script with the same seed breaks nothing, which
-//! shows that the defect is the cause.
+//! Each script turns a correction off, and its expectations name the properties that then break. No other property may
+//! break. With the correction on, the same script and seed must break nothing, which shows that the defect is the cause.
 
 use std::sync::Arc;
 

@@ -10,7 +10,7 @@ use zablab_core::protocol::zab::sync_plan::{SyncMode, SyncPlan, SyncReason};
 use zablab_core::scenario::{Runner, parse};
 use zablab_tests::scripts;
 
-/// The script; the same text is run in a browser's engine.
+/// The script of the scenario. The wasm tests run the same script in a browser.
 const SCRIPT: &str =
     include_str!("../../../scripts/scenario/two-leaders-fall-and-everybody-catches-up.zab");
 
@@ -59,19 +59,19 @@ fn each_return_is_synchronised_by_the_right_plan() {
         let of = &plans[&ServerId(server)];
         *of.last().expect("it was synchronised")
     };
-    // S5 lost power with everything that was committed: it gets what came after.
+    // S5 had all committed transactions when it lost power, so it only needs the later ones.
     let extended = plans[&ServerId(5)].iter().map(|(_, plan)| plan.mode);
     assert!(extended.eq([SyncMode::Diff]), "{:?}", plans[&ServerId(5)]);
-    // S4 had one transaction that nobody else has.
+    // S4 has one transaction that no other server has.
     let (peer, plan) = last(4);
     assert_eq!((plan.mode, plan.count), (SyncMode::Trunc, 0));
     assert_eq!(plan.reason, SyncReason::Ahead { max: plan.zxid });
     assert_eq!(peer, plan.zxid.next());
-    // S2 lacks the last ten, and the leader has them in memory.
+    // S2 lacks the last ten transactions, which the leader still has in memory.
     let (peer, plan) = last(2);
     assert_eq!((plan.mode, plan.count), (SyncMode::Diff, 10));
     assert!(matches!(plan.reason, SyncReason::InCommittedLog { min, .. } if min <= peer));
-    // S1 lacks 600, the leader remembers 500.
+    // S1 lacks 600 transactions, but the leader keeps only 500 in memory.
     let (peer, plan) = last(1);
     assert_eq!((plan.mode, plan.count), (SyncMode::Snap, 0));
     assert_eq!(plan.zxid.counter(), 600);

@@ -59,7 +59,7 @@ fn majority() -> impl Strategy<Value = Ensemble> {
     (1..=9_u8, 0..=4_u8).prop_map(|(voters, observers)| Ensemble::majority(voters, observers))
 }
 
-/// Groups of weighted voters; some weigh nothing.
+/// Generates ensembles with groups of weighted voters. Some voters have weight zero.
 fn hierarchical() -> impl Strategy<Value = Ensemble> {
     (1..=9_u8, 0..=4_u8, vec((0..3_u8, 0..4_u32), 9)).prop_map(|(voters, observers, all)| {
         let of_voters = || (1..=voters).map(ServerId).zip(&all);
@@ -126,16 +126,16 @@ proptest! {
 #[derive(Clone, Debug)]
 struct Meeting {
     history: Vec<Zxid>,
-    /// The committed log in memory begins here.
+    /// The index in `history` at which the leader's committed log in memory begins.
     memory: usize,
-    /// The log on disk begins here.
+    /// The index in `history` at which the leader's log on disk begins.
     disk: usize,
     learner: Vec<Zxid>,
 }
 
-/// Generates a leader's history of even epochs, and a learner with a prefix of it. As in a real run, the learner may
-/// also have a tail, either in the last epoch that it shares completely, or in an odd epoch whose leader started with
-/// everything older.
+/// Generates a leader's history, which uses only even epochs, and a learner whose history starts with a prefix of it. As in
+/// a real run, the learner may also have extra transactions that the leader lacks. These are either in the last epoch that
+/// the learner has completely, or in an odd epoch whose leader started with all older transactions.
 fn meeting() -> impl Strategy<Value = Meeting> {
     let epochs = btree_set(1..9_i64, 1..5).prop_flat_map(|epochs| {
         let lengths = vec(1..6_u32, epochs.len());
@@ -201,7 +201,8 @@ impl Meeting {
         let records = |zxids: &[Zxid]| zxids.iter().copied().map(record).collect::<Vec<_>>();
         let memory = records(&self.history[self.memory..]);
         let last = self.history.last().copied().unwrap_or_default();
-        // As the leader reads it: from the learner's last transaction on, if it is there.
+        // Read the log as a leader does: from the last transaction at or before the learner's, if the log goes back that
+        // far.
         let on_disk = &self.history[self.disk..];
         let from = on_disk.iter().rposition(|z| *z <= peer);
         sync_plan::plan(peer, &memory, last, || match from {
@@ -229,8 +230,7 @@ impl Meeting {
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(4_000))]
 
-    /// DIFF, TRUNC and SNAP, each with what follows, leave the learner with the leader's history and
-    /// nothing else.
+    /// After a DIFF, TRUNC or SNAP and the transactions that follow it, the learner has exactly the leader's history.
     #[test]
     fn whatever_the_leader_chooses_makes_the_histories_equal(meeting in meeting()) {
         let peer = meeting.learner.last().copied().unwrap_or_default();

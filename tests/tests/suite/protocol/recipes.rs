@@ -1,4 +1,4 @@
-//! Recipes in a whole ensemble while servers die, links break and clients freeze: fixed seeds.
+//! Runs the client recipes, such as the lock, with fixed seeds while servers crash, links break and clients freeze.
 //!
 //! These tests check what the clients rely on. The lock has one holder at a time unless a client freezes. A store with
 //! fencing always sees tokens in order. No client owns two znodes. Some client gets the lock once the faults are
@@ -73,7 +73,7 @@ fn holds(client: &Client) -> bool {
     client.recipe_state() == Some(RecipeState::Holding)
 }
 
-/// The most nodes that a client has in the tree of any server.
+/// The largest number of ephemeral znodes that a client owns on any one server.
 fn nodes_of(client: &Client, world: &World) -> usize {
     let peers = world.hosts().iter().filter_map(|h| h.process.as_ref());
     let counts = peers.map(|peer| peer.db().tree.ephemerals_of(client.session).count());
@@ -203,8 +203,8 @@ fn played(seed: u64, exclusive: bool) -> Run {
     run
 }
 
-/// Plays all seeds; returns how often somebody came to hold the lock, at how many steps two believed to
-/// hold it, and how many writes the store refused.
+/// Plays all seeds. Returns how often a client acquired the lock, in how many steps two clients believed that they held it,
+/// and how many writes the external store refused.
 fn runs(exclusive: bool) -> [usize; 3] {
     let [mut held, mut doubled, mut refused] = [0; 3];
     for seed in 1..=SEEDS {

@@ -1,7 +1,6 @@
-//! Recorded traces of real servers, replayed: not one field may differ.
+//! Replays requests that were recorded from real ZooKeeper servers, and checks that every field of each reply is the same.
 //!
-//! `tests/traces` holds what real 3.8.0 and 3.9.4 servers answered, request by request; its README says
-//! how they were recorded and what is compared.
+//! `tests/traces` holds the recordings from 3.8.0 and 3.9.4. Its README says how they were made and what is compared.
 
 use std::path::{Path, PathBuf};
 
@@ -55,7 +54,7 @@ fn a_real_3_9_4_answers_like_ours() {
     assert!(found.is_empty(), "{}", found.join("\n"));
 }
 
-/// The comparison itself must be able to fail.
+/// Replaying a trace under the rules of another release must find a difference, which shows that the comparison can fail.
 #[test]
 fn another_release_differs() {
     let path = traces("3.9.4")

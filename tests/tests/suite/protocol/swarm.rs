@@ -1,4 +1,4 @@
-//! Random scenarios by fixed seeds, judged.
+//! Runs random scenarios with fixed seeds, and checks the protocol's guarantees in each.
 //!
 //! - **Class A**, faults that ZooKeeper promises to survive: every safety property holds at every
 //!   step; then all faults are repaired, a fresh client's write must commit, all servers must become equal, and

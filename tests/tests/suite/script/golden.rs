@@ -1,12 +1,12 @@
-//! Golden scripts: each script under `scripts/` is run, and its text must be the text beside it.
+//! Golden tests: each script under `scripts/` is run, and its output must equal the `.golden` file beside it.
 //!
 //! A `.zab` file never contains output. `NAME.golden` beside `NAME.zab` is what `zablab run` prints
 //! for it, byte for byte. `ZABLAB_ACCEPT=1 cargo test -p zablab-tests --test suite golden` writes
-//! the golden files anew; their difference is then read like code, and never accepted unexplained.
+//! the golden files again. Review the diff like a change of code, and accept only what you can explain.
 //!
-//! A scenario of the page is golden too when `scripts/scenarios/ID.golden` is there.
+//! A bundled lesson is tested in the same way if `scripts/scenarios/ID.golden` exists.
 //!
-//! A script also has to judge itself: it ends with expectations, which must hold whatever the golden
+//! Each script also checks its own result: it ends with expectations, which must hold whatever the golden
 //! text says, and no property may be broken unless the script says that it must be.
 
 use std::collections::BTreeSet;
@@ -24,7 +24,7 @@ use zablab_core::scenario::{Program, Progress, Runner, Show, parse};
 use zablab_core::view::text::Filter;
 use zablab_tests::scripts::{self, lesson as scenario};
 
-/// Golden texts of scenarios of the page, by their ids.
+/// The folder with the golden texts of the bundled lessons, which are named after their ids.
 const SCENARIOS: &str = "scenarios";
 /// The maximum length of a golden text, so that people still read it.
 const LINES_MAX: usize = 150;
@@ -55,7 +55,7 @@ fn every_script_tells_its_golden_text() {
 fn every_scenario_of_the_page_passes_on_the_command_line() {
     for it in zablab_core::lab::scenarios::SCENARIOS {
         let (_, _, show) = read(&scenario(it.id)).expect(it.id);
-        // The command line also runs the `zab check` lines, which may expect a breach.
+        // Like the command line, also run the lesson's `zab check` blocks, which may expect a violation.
         let program = it.lesson().program().expect(it.id);
         let (_, runner) = run(&Arc::new(program), &show).expect(it.id);
         assert_eq!(complaints(&runner), "", "{}", it.id);
@@ -67,7 +67,7 @@ fn every_script_is_a_sentence_with_a_reason() {
     all_of(|path| {
         let name = stem(path);
         if is_scenario(path) {
-            // A scenario has a title instead.
+            // A bundled lesson has a title, so its file name does not have to be a sentence.
         } else if name.split('-').filter(|w| !w.is_empty()).count() < WORDS_MIN {
             return Err(format!(
                 "the name has fewer than {WORDS_MIN} words joined by -"
@@ -117,7 +117,7 @@ fn told(path: &Path) -> Result<String, String> {
     }
 }
 
-/// The text of a script, the script, and what it shows.
+/// Reads a script. Returns its text, the parsed program, and the settings for what its transcript shows.
 fn read(path: &Path) -> Result<(String, Program, Show), String> {
     let text = scripts::text(path);
     let program = parse(&text).map_err(|e| e.to_string())?;
@@ -217,7 +217,7 @@ fn stem(path: &Path) -> String {
         .into_owned()
 }
 
-/// `election/NAME`.
+/// The short name of a script: its folder and file name, such as `election/NAME`.
 fn short(path: &Path) -> String {
     let folder = path.parent().map(stem).unwrap_or_default();
     format!("{folder}/{}", stem(path))

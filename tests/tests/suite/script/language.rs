@@ -1,4 +1,5 @@
-//! The script language: every form is read, printed and read again; garbage is refused with a place.
+//! Tests of the script language: every construct survives being parsed, printed and parsed again, and invalid input is
+//! rejected with its line and column.
 
 use zablab_core::base::rng::Subject;
 use zablab_core::base::{Dice, ServerId};
@@ -8,7 +9,7 @@ use zablab_core::scenario::parser::{COMMANDS_MAX, SCRIPT_BYTES_MAX, parse, parse
 use zablab_core::scenario::{Action, print};
 use zablab_core::world::command::{Argument, FAULTS};
 
-/// Every verb, every option and every claim at least once.
+/// A script that uses every verb, every option and every kind of condition at least once.
 const EVERYTHING: &str = r#"zablab 1
 # A comment, and then the ensemble.
 ensemble servers=5 observers=2 seed=0x2a profile=3.8.0 tick=2s init-limit=5 sync-limit=2 snap-count=100 commit-log=50 latency=1ms..2500us fsync=3ms force-sync=no pre-alloc=64M db-autocreate=no counter-max=20 clock=2024-02-29T23:59:59.007Z off=fsync-before-ack on=refuse-gap,epoch-after-log groups=1,2,3/4,5 weights=5:0,1:2

@@ -97,7 +97,8 @@ fn scripts(page: &str) -> Vec<&str> {
     found
 }
 
-/// The directories that a script loads: the disks of the same servers after the script before.
+/// The data directories for a script's `load` commands. Each is the disk that the same server had after the previous
+/// script.
 fn images(program: &Program, before: Option<&Runner>) -> Images {
     let mut images = Images::new();
     for action in program.actions() {

@@ -1,4 +1,4 @@
-//! A run printed as a script is the same run: script → recording → script → the same digest.
+//! Checks that printing a recorded run as a script, and running that script, gives the same digest as the original run.
 
 use std::sync::Arc;
 
@@ -6,7 +6,7 @@ use zablab_core::history::{Keep, Timeline};
 use zablab_core::scenario::generate::{self, Class};
 use zablab_core::scenario::{Options, Progress, Runner, parse, print, recorded};
 
-/// Seeds of each class.
+/// The number of random runs for each fault class (A: faults that ZooKeeper must survive, B: any fault).
 const SEEDS: u64 = 100;
 
 #[test]
@@ -50,8 +50,8 @@ fn a_command_between_two_events_of_one_instant_stays_there() {
     assert_same(&first, &run(&script, Keep::NoHistory), &script);
 }
 
-/// The pieces of a backup and the parts of a restore are events of the run: a command between two of them
-/// stays there.
+/// A backup or restore consists of several events. A command that was given between two of them must stay in that position
+/// when the run is printed as a script and replayed.
 #[test]
 fn a_run_with_backups_that_take_their_time_is_recorded_as_it_was() {
     let script = "zablab 1\nensemble servers=3 seed=7 pre-alloc=4K\nuntil leader within=10s\nclient a server=3\n\
@@ -74,7 +74,7 @@ fn seeds(class: Class) -> impl Iterator<Item = (Class, u64)> {
     (1..=SEEDS).map(move |seed| (class, seed))
 }
 
-/// `at 1.256s+2`, with something after the plus.
+/// Whether the line is an `at` with a non-zero event count after its time, such as `at 1.256s+2`.
 fn is_between_events(line: &str) -> bool {
     let count = line.strip_prefix("at ").and_then(|at| at.split_once('+'));
     count.is_some_and(|(_, events)| events != "0")

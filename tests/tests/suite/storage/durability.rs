@@ -72,7 +72,7 @@ fn a_fuzzy_snapshot_is_no_state_that_ever_was_and_recovery_from_it_is_exact() {
     assert_eq!(compared, 1);
 }
 
-/// Bytes that were written and not forced are gone from the disk itself after a power loss.
+/// A power loss removes from the disk the bytes that were written but not fsynced.
 #[test]
 fn a_power_loss_takes_bytes_that_were_written() {
     let name = "storage/an-fsync-makes-bytes-durable-and-a-power-loss-takes-the-rest";

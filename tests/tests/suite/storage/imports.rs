@@ -118,7 +118,7 @@ fn zxids(view: &ImportView) -> Vec<Option<&str>> {
         .collect()
 }
 
-/// Plays until somebody leads in broadcast.
+/// Steps the run until a server is leading in the broadcast phase.
 fn elect(lab: &mut Lab) {
     for _ in 0..20_000 {
         lab.dispatch(Action::Step(1));
@@ -250,7 +250,7 @@ fn three_real_disks_become_an_ensemble_that_runs_on() {
         .expect("it starts");
     assert_eq!(format!("{:#x}", database.last_zxid.0), last);
 
-    // Undo, redo, an edit of the script, and another branch know the disks.
+    // The imported disks stay available after undo, redo and an edit of the script, and in another branch.
     let script = lab.script();
     lab.dispatch(Action::Undo);
     assert!(!lab.script().contains("load"));
@@ -271,7 +271,8 @@ fn three_real_disks_become_an_ensemble_that_runs_on() {
     assert_eq!(lab.transport().branches.len(), 2);
 }
 
-/// The recorded servers with their logs apart. `#` in a name stands for the number of the server.
+/// The files of the recorded servers, with the transaction logs moved to a separate directory. `#` in a directory's name
+/// stands for the server's number.
 fn split_ensemble(data: &str, logs: &str) -> Vec<(String, Vec<u8>)> {
     let moved = |(path, bytes): (String, Vec<u8>)| {
         let (server, rest) = path.split_once('/').expect("it lies in a directory");

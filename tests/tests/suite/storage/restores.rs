@@ -1,4 +1,4 @@
-//! A joint restore loses only what it declares, whatever happened before.
+//! Checks that a joint restore, which restores all servers together, loses only the writes that it declares in advance.
 //!
 //! The checker must catch a restore that declares too little, or gives a server a different history. To test that, some
 //! tests feed it falsified steps.
@@ -14,7 +14,7 @@ use zablab_core::scenario::{Action, Progress, Runner, parse};
 use zablab_core::world::vault::{Declared, VaultEvent};
 use zablab_core::world::{Outcome, Step, World};
 
-/// Random workloads.
+/// The number of random workloads.
 const SEEDS: u64 = 300;
 
 /// A history with a backup in the middle, and a restore of it.
@@ -58,7 +58,7 @@ fn watched(script: &str, change: impl Fn(&mut Step)) -> Monitor {
         change(&mut step);
         monitor.observe(&step, world);
     };
-    // The scripts here wait for nothing longer than this.
+    // Replace each wait by three seconds of simulated time, which is enough for all scripts here.
     let pause = |world: &World| zablab_core::base::Instant(world.now().0 + 3_000_000);
     for action in program.actions() {
         match action {
@@ -162,7 +162,7 @@ fn an_answer_that_arrives_after_the_restore_which_ended_its_write_binds_nobody()
     assert_eq!(broken(runner.timeline().monitor()), []);
 }
 
-/// A backup has the sessions that it had, whatever restores ended meanwhile.
+/// Restoring a backup brings back the sessions that it contains, even if earlier restores have dropped them.
 #[test]
 fn sessions_that_two_restores_ended_come_back_with_an_older_backup() {
     let runner = finished(
@@ -231,7 +231,7 @@ fn an_empty_server_that_was_left_out_comes_back_to_the_new_history() {
         "{script}until leader within=30s\nrestart 3\nuntil synced 3 within=30s\nuntil quiet within=30s\n\
          expect data /p \"old\" on=1,2,3\nexpect absent /q on=1,2,3\nexpect equal 1,2,3\nexpect lost none"
     ));
-    // Its epoch files went with its disk.
+    // The server lost its epoch files together with its disk, which violates this one property.
     assert_eq!(broken(runner.timeline().monitor()), [Property::S2]);
 }
 
@@ -257,7 +257,8 @@ fn damage(dice: &mut Dice, backups: u64) -> String {
     }
 }
 
-/// A history of writes, crashes, backups and joint restores; all of class A, or with damage.
+/// A random script of writes, crashes, backups and joint restores. It has only faults that ZooKeeper must survive (class
+/// A), unless `damaged` adds damage to disks and backups.
 fn random(seed: u64, damaged: bool) -> String {
     let mut dice = Dice::new(seed, Subject::Generator);
     let mut lines = vec![

@@ -14,7 +14,7 @@ use zablab_core::storage::ReadFiles;
 use zablab_core::world::vault::{VaultFault, VaultOrder};
 use zablab_core::world::{Command, World};
 
-/// Random scenarios.
+/// The number of random scenarios.
 const SEEDS: u64 = 400;
 
 /// An ensemble of three with something to back up.
@@ -159,7 +159,8 @@ fn a_streamed_snapshot_starts_a_server_whose_disk_is_gone() {
     assert!(!broken(&runner).contains(&Property::S5));
 }
 
-/// A lagging follower is handed the leader's tree; the power fails `after` milliseconds later.
+/// Restores a backup of the leader's tree into a lagging follower, and cuts that follower's power `after` milliseconds
+/// later.
 fn restored_and_killed(after: u64) -> Runner {
     finished(&format!(
         "{PEACE}slow 2 3 500ms\na set /p \"new\"\na create /q\nuntil applied /q on=1,3 within=5s\n\
@@ -200,8 +201,8 @@ fn an_older_tree_on_the_only_server_loses_what_came_after_and_says_so() {
     }
 }
 
-/// Random scenarios of class B take backups and bring them back in every way; a restore that is
-/// written down stays, unless its disk was damaged or lies.
+/// Random scenarios with any faults (class B) take backups and restore them by every method. A restore that has reached the
+/// disk must persist, unless the disk was damaged or only pretended to fsync.
 #[test]
 fn random_operators_use_the_vault_and_a_durable_restore_stays() {
     let mut used = [0; 3];
@@ -246,7 +247,7 @@ fn a_rule_that_was_replaced_wakes_nobody() {
     assert_eq!(names.collect::<Vec<_>>(), ["b", "r-1", "r-2"]);
 }
 
-/// Operators of random scenarios of both classes give every order, and it is carried out.
+/// The random scenarios of both fault classes use every backup and restore command, and each is carried out.
 #[test]
 fn random_operators_give_every_order() {
     for (class, least) in [(Class::A, 9), (Class::B, 11)] {

@@ -1,6 +1,7 @@
-//! Moves: golden texts of lessons, and what must hold for the moves of any run.
+//! Tests of moves, which group the steps of a run under one caption: their expected (golden) texts for some lessons, and
+//! the rules that hold for any run.
 //!
-//! `ZABLAB_ACCEPT=1` writes the texts in `tests/moves/` anew; their difference is then read like code.
+//! `ZABLAB_ACCEPT=1` rewrites the texts in `tests/moves/`. Review the resulting diff like a change of code.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -28,7 +29,7 @@ const GOLDEN: [&str; 8] = [
     "point-in-time",
 ];
 const WORDS_MAX: usize = 25;
-/// Seeds of each class, unless `ZABLAB_SEEDS` asks for more.
+/// The number of random runs for each fault class, unless `ZABLAB_SEEDS` asks for more.
 const SEEDS: u64 = 150;
 
 #[test]
@@ -97,7 +98,8 @@ pub(super) fn keep_the_rules(
     if let Some(pair) = moves.windows(2).find(|it| it[0].position >= it[1].position) {
         return Err(format!("the positions do not rise: {pair:?}"));
     }
-    // The first parts of a step are followed by the step. Only a recovery has more than one of them.
+    // A move that shows only the beginning of a step must be followed by the move that holds that step. Only a recovery can
+    // have several such partial moves in a row.
     for (at, part) in moves.iter().enumerate() {
         let is_of_recovery = |it: &&Move| matches!(it.kind, Kind::Recovery(_));
         let whole = match part.kind {
@@ -139,7 +141,8 @@ pub(super) fn keep_the_rules(
             Cause::Delivered(message) => place_of.get(&message.step).copied(),
             _ => None,
         };
-        // Commands to different clients have nothing to do with each other.
+        // The steps of one actor must stay in order. The world's own steps are exempt, because commands to different
+        // clients are independent of each other.
         let own = last_of
             .insert(step.actor, place)
             .filter(|_| step.actor != Actor::World);
@@ -170,7 +173,8 @@ fn is_fault(step: &Step) -> bool {
     dies || matches!(&step.cause, Cause::Command(it) if matches!(**it, Command::Partition(_) | Command::Restart(_)))
 }
 
-/// Backups and restores keep the sentences of the list of events, which may be longer.
+/// Checks that a move's caption is short. Moves of backups and restores are exempt, because they reuse the longer sentences
+/// of the event list.
 fn has_a_short_line(it: &Move, steps: &[Step]) -> Result<(), String> {
     let is_of_backups = it
         .steps

@@ -16,7 +16,7 @@ use zablab_core::world::{Actor, Host};
 
 /// The stage sizes of the three layouts, and the smallest sizes that a page leaves for them.
 const BOXES: [(u32, u32); 5] = [(1220, 600), (374, 400), (696, 316), (374, 290), (696, 230)];
-/// Seeds of each class, unless `ZABLAB_SEEDS` asks for more or `ZABLAB_SEED` for one.
+/// The number of random runs for each fault class, unless `ZABLAB_SEEDS` asks for more or `ZABLAB_SEED` for a single one.
 const SEEDS: u64 = 12;
 
 #[test]
@@ -40,7 +40,8 @@ fn the_stage_of_random_runs_is_the_engines_state_and_can_be_read() {
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
-/// Every other run is shown without folding, and the moves take turns in the two languages.
+/// Checks the stage of one random run. Even seeds show every detail of the run, and the moves alternate between the two
+/// languages.
 fn check(seed: u64, class: Class) -> Result<(), String> {
     let (runner, _) = generate::play(seed, class);
     let timeline = runner.timeline();
@@ -78,7 +79,7 @@ fn every_move_of_every_scenario_can_be_read_in_every_size() {
         while forward(&mut lab) {
             shots.extend(lab.shot());
         }
-        // The boxes take turns in the two languages, from move to move.
+        // Each stage size alternates between the two languages from move to move.
         let readable = shots.iter().enumerate().try_for_each(|(at, shot)| {
             let lang = |nth: usize| [Lang::En, Lang::Zh][(at + nth) % 2];
             let mut boxes = BOXES.into_iter().enumerate();
@@ -163,7 +164,8 @@ fn can_be_read(shot: &Shot, (width, height): (u32, u32), lang: Lang) -> Result<(
     }
 }
 
-/// After each move, each server is as the engine has it after the last step shown of that server, or of a fault.
+/// Checks that after each move, the stage shows each server in the state that the engine had after the last shown step of
+/// that server, or after the last shown fault.
 fn equals_engine(stage: &Stage, timeline: &Timeline) -> Result<(), String> {
     let mut actors = Vec::new();
     timeline.replay_from(0, &mut |step| {
@@ -208,7 +210,7 @@ fn equals_engine(stage: &Stage, timeline: &Timeline) -> Result<(), String> {
     Ok(())
 }
 
-/// The parts of a recovery lead to the very tree that the server has after its start.
+/// Checks that the moves of a recovery end with the same data tree that the engine's server has after it starts.
 fn recoveries_end_as_the_engines(stage: &Stage, timeline: &Timeline) -> Result<(), String> {
     let mut walk = timeline.walk(0);
     for (moves, pair) in (1..).zip(stage.moves().windows(2)) {
@@ -271,7 +273,7 @@ fn is_as(shown: &Server, host: &Host) -> Result<(), &'static str> {
         "what is applied",
     )?;
     let logged = |from| scan::records(&host.disk, from, LastLog::MayBeTorn).map_while(Result::ok);
-    // A record below the snapshot may be one that a restore has left behind.
+    // Ignore records at or below the snapshot's zxid, because a restore may have left them behind.
     let Some(last) = logged(status.applied)
         .last()
         .filter(|it| Some(it.record.zxid()) > shown.snapshot)
@@ -282,8 +284,8 @@ fn is_as(shown: &Server, host: &Host) -> Result<(), &'static str> {
         .records
         .iter()
         .find(|it| it.zxid == last.record.zxid());
-    // A release with a defect can log a write twice, and one forced copy is enough.
-    // The scan of all files ends at the first damage, so the newest are read on their own too.
+    // A release with a defect can log a write twice, and it is durable if either copy was fsynced. A scan from the first
+    // log file stops at the first damaged record, so also scan from the last record's own file.
     let all = logged(Zxid::ZERO).chain(logged(last.record.zxid()));
     let mut copies = all.filter(|it| it.record == last.record);
     let is_forced = copies.any(|copy| {

@@ -262,7 +262,7 @@ fn an_election_that_has_just_ended_shows_each_first_vote_beside_the_winning_one(
     ];
     assert_eq!(ended.states("ballot"), ballots);
     assert!(ended.says("S3/ballotS3", "e1·3"));
-    // A latecomer compares nothing, and discovery takes the ballots away.
+    // No ballots are shown for a server that joins after the election, or once discovery has begun.
     assert_eq!(
         chapter("election", "Latecomers follow").states("ballot"),
         [""; 0]

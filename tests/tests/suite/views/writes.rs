@@ -1,7 +1,8 @@
-//! The model of writes against the checker, against recovery, and against the views that format it.
+//! Compares the `Writes` model, which says where each write is and what became of it, with the invariant checker, with real
+//! recovery, and with the views that display it.
 //!
-//! The checker follows disks by the effects of each step, and the model reads their bytes. Both are asked after every
-//! step that is not a heartbeat.
+//! The checker tracks disks through the effects of each step, while the model reads their bytes. They are compared after
+//! every step that is not a heartbeat.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -22,11 +23,11 @@ use zablab_core::world::vault::VaultEvent;
 use zablab_core::world::{Outcome, Step, World};
 use zablab_tests::scripts;
 
-/// Seeds of each class, unless `ZABLAB_SEEDS` asks for more.
+/// The number of random runs for each fault class, unless `ZABLAB_SEEDS` asks for more.
 const SEEDS: u64 = 50;
 /// The expensive comparisons are made once in this many steps.
 const SAMPLE: usize = 16;
-/// A script with more writes than this is about something else, and would take most of the time.
+/// Scripts with more writes than this are left out, because they test other things and would take most of the time.
 const WRITES_MAX: usize = 100;
 
 type States = BTreeMap<WriteId, WriteState>;
@@ -142,7 +143,7 @@ fn with_checker(
 ) -> Result<(), String> {
     let world = writes.world();
     let lost = monitor.lost();
-    // The checker reads a log from its start when no snapshot is durable, and sees nothing behind the first fault in it.
+    // If no snapshot is durable, the checker reads a log from its start and misses all records after the first damaged one.
     let has_fault = |server: &ServerId| {
         let mut records = scan::records(&world.host(*server).disk, Zxid(1), LastLog::MayBeTorn);
         records.any(|it| it.is_err())
@@ -164,7 +165,8 @@ fn with_checker(
         let known = monitor
             .transaction(zxid)
             .ok_or_else(|| format!("unknown: {}", brief(write)))?;
-        // The reply to a multi that fails has no error of its own, so the checker counts it.
+        // A failed multi reports its errors per operation and not in the reply itself, so the checker counts it as
+        // confirmed.
         let is_multi = matches!(known.record.txn.body, TxnBody::Multi(_));
         let is_answered = is_ok || is_multi && matches!(write.told, Told::Refused(_));
         ensure!(
@@ -181,13 +183,14 @@ fn with_checker(
             "committed {committed}: {}",
             brief(write)
         );
-        // Until a leader is established after a joint restore, the checker still names the one before it.
+        // After a joint restore, the checker still refers to the previous leader until a new one is established.
         let overruled =
             monitor.overruled(zxid, world.steps()).is_some() && !(is_just_restored && committed);
         let is_found = || !lost.contains(&zxid) || write.durable_on.iter().all(has_fault);
         let agrees = match write.fate {
             Fate::Kept => is_found() && !overruled,
-            // The checker does not look into memory, and follows only the newer of two leaders.
+            // The checker ignores copies that are only in memory, and tracks only the newer of two leaders, so either
+            // result agrees.
             Fate::AtRisk => is_found() || overruled,
             Fate::Lost(Gone::Overruled { .. }) | Fate::Dropped(Gone::Overruled { .. }) => overruled,
             Fate::Lost(_) => lost.contains(&zxid) || zxid <= monitor.origin(),
@@ -214,7 +217,8 @@ fn keeps_promises(world: &World, monitor: &Monitor) -> bool {
     monitor.assumptions_hold() && world.config().protocol.has_leader()
 }
 
-/// While the assumptions hold, a write that is called gone does not come back, unless a restore brings it.
+/// Compares the writes with those of the previous step. As long as ZooKeeper's fault assumptions hold, a write that was
+/// reported as gone must not come back, except through a restore.
 fn with_step_before(monitor: &Monitor, before: &States, now: &States) -> Result<(), String> {
     for (old, new) in before
         .values()
@@ -242,7 +246,7 @@ fn with_step_before(monitor: &Monitor, before: &States, now: &States) -> Result<
 fn with_recovery(world: &World, now: &States) -> Result<(), String> {
     for host in world.hosts() {
         let places = || now.values().map(|write| (write, write.on(host.id)));
-        // Recovery ends at a damaged record, and the model also tells of the records behind it.
+        // Skip damaged logs. Recovery stops at a damaged record, but the model also reports the records after it.
         if places().any(|(_, place)| matches!(place.record, InLog::Damaged(_))) {
             continue;
         }

@@ -1,4 +1,4 @@
-//! Watch order and linearizability are judged at the end of any run, or the run says that they are not.
+//! Checks that every run is tested for watch order and linearizability at its end, or else reports that it was not tested.
 
 use zablab_core::check::{Property, REQUESTS_MAX, Unjudged};
 use zablab_core::history::{Keep, Timeline};

@@ -1,10 +1,10 @@
-//! Random client programs in an ensemble with faults, judged from the histories of the clients.
+//! Runs random client programs in an ensemble with faults, and checks the histories that the clients observed.
 //!
 //! - 500 programs by fixed seeds against five servers: every answer, event and last read is that of one
-//!   sequential tree, in the order of the zxids (`check::history` says what is asked).
+//!   sequential tree, in the order of the zxids (`check::history` lists the conditions).
 //! - A history that is corrupted in one place is rejected with the right kind of error, which shows that the checker
 //!   can fail.
-//! - With a real defect and a power loss a confirmed write is gone, and the histories alone show it.
+//! - When a real defect and a power loss make a confirmed write disappear, the histories alone reveal the loss.
 
 use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Mutex, OnceLock};

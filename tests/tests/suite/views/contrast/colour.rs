@@ -1,6 +1,6 @@
 //! Colour arithmetic: contrast, perceived difference, and simulated colour blindness.
 
-/// A colour of sRGB, its parts from 0 to 1.
+/// An sRGB colour, with components from 0 to 1.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Colour([f64; 3]);
 
@@ -16,7 +16,7 @@ pub(crate) enum Eyes {
 impl Eyes {
     pub(crate) const ALL: [Self; 4] = [Self::Full, Self::Protan, Self::Deutan, Self::Tritan];
 
-    /// The matrix that simulates it in linear RGB.
+    /// The matrix that simulates this kind of colour vision in linear RGB.
     const fn matrix(self) -> [[f64; 3]; 3] {
         match self {
             Self::Full => [[1.0, 0.0, 0.0], [0.0, 1.0, 0.0], [0.0, 0.0, 1.0]],
@@ -70,13 +70,13 @@ impl Colour {
         0.2126 * r + 0.7152 * g + 0.0722 * b
     }
 
-    /// WCAG's contrast of the two.
+    /// The contrast ratio of two colours, as WCAG defines it.
     pub(crate) fn contrast(self, other: Self) -> f64 {
         let (a, b) = (self.luminance(), other.luminance());
         (a.max(b) + 0.05) / (a.min(b) + 0.05)
     }
 
-    /// The colour as those eyes see it.
+    /// The colour as it appears with this kind of colour vision.
     pub(crate) fn seen_by(self, eyes: Eyes) -> Self {
         let light = self.linear();
         Self(eyes.matrix().map(|row| {
@@ -90,7 +90,7 @@ impl Colour {
         }))
     }
 
-    /// CIEDE2000 between the two.
+    /// The perceived difference between two colours, by the CIEDE2000 formula.
     pub(crate) fn apart(self, other: Self) -> f64 {
         ciede2000(self.lab(), other.lab())
     }

@@ -1,11 +1,11 @@
-//! Every colour of the page can be read and told apart, by everybody.
+//! Checks that the page's colours have enough contrast and can be told apart, also with colour blindness.
 //!
 //! `static/tokens.css` is read as it is shipped, and its figures are computed anew:
 //! - contrast by the formula of WCAG 2, between 1 and 21;
 //! - the difference of hues by CIEDE2000, as seen by people with full colour vision and by people who
 //!   lack one kind of cone (Machado et al. 2009, severity 1.0).
 //!
-//! A number here is what the design states. Whoever changes a colour below it fails this test.
+//! The numbers in these tests are the minimums that the design requires.
 
 mod colour;
 
@@ -60,7 +60,7 @@ impl Theme {
         );
     }
 
-    /// Asserts that a hue has the stated contrast with paper and with panel, to one decimal.
+    /// Asserts that a hue has the stated contrast, to one decimal, with the backgrounds `paper` and `panel`.
     fn assert_stated(&self, hue: &str, shown: [f64; 2]) {
         for (ground, stated) in ["paper", "panel"].into_iter().zip(shown) {
             let contrast = self.contrast(hue, ground);
@@ -72,7 +72,8 @@ impl Theme {
         }
     }
 
-    /// The two hues that are hardest to tell apart, and by whom.
+    /// The smallest difference between any two hues under any kind of colour vision, and a text that names them and that
+    /// kind.
     fn worst_pair(&self) -> (f64, String) {
         let mut worst = (f64::MAX, String::new());
         for eyes in Eyes::ALL {
