@@ -40,7 +40,7 @@ fn permissions(letters: &str, complaints: &mut Vec<String>) -> i32 {
     bits
 }
 
-/// The lines of `getAcl`: two for each entry.
+/// The output of `getAcl`. Each ACL entry takes two lines: its scheme and id, then its permission letters.
 pub fn lines(list: &[Acl]) -> Vec<String> {
     let entry = |acl: &Acl| {
         let given = LETTERS.into_iter().filter(|(_, bit)| acl.perms & bit != 0);

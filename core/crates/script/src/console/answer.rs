@@ -1,6 +1,6 @@
 //! Formats the reply to a request as the console prints it.
 //!
-//! In ZooKeeper: the second half of the `exec` methods of the classes in `cli`.
+//! In ZooKeeper: the part of each `exec` method in the package `cli` that runs after the reply has arrived.
 
 use super::command::ConsoleCommand;
 use super::wording::{keeper_error, refused};
@@ -74,7 +74,7 @@ fn success(command: &ConsoleCommand, body: &ReplyBody) -> Vec<String> {
 
 fn failure(command: &ConsoleCommand, error: ErrorCode) -> Vec<String> {
     match command {
-        // A failed authentication ends the session, which the watcher reports.
+        // `addauth` prints nothing itself. A failed authentication ends the session, and that is printed as a watch event.
         ConsoleCommand::AddAuth { .. } => Vec::new(),
         ConsoleCommand::Sync { .. } => vec![format!("Sync has failed. rc={}", error.code())],
         ConsoleCommand::WhoAmI => identities(&ReplyBody::Empty),
@@ -95,7 +95,7 @@ fn failure(command: &ConsoleCommand, error: ErrorCode) -> Vec<String> {
     }
 }
 
-/// The path that an error names.
+/// The path to include in the command's error message.
 fn path_of(command: &ConsoleCommand) -> Option<&str> {
     match command {
         ConsoleCommand::AddWatch { path, .. }

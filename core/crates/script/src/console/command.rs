@@ -36,7 +36,7 @@ pub enum ConsoleCommand {
     Close,
     /// Reads the configuration of the ensemble.
     Config {
-        /// Only what a client needs to connect.
+        /// Whether to print only the version and the client addresses of the servers (`-c`).
         client: bool,
         watch: bool,
         stat: bool,
@@ -47,7 +47,7 @@ pub enum ConsoleCommand {
         host: Option<String>,
     },
     Create {
-        /// Path, or prefix for the sequential kinds.
+        /// The path of the znode. For a sequential znode, this is the prefix to which the server appends a number.
         path: String,
         data: Option<String>,
         /// Access control list; never empty.
@@ -65,7 +65,7 @@ pub enum ConsoleCommand {
         /// The number of deletes per multi. Zero or less puts all into one multi.
         batch: i32,
     },
-    /// Removes one limit, or for `None` the whole quota with its znodes.
+    /// Removes one limit of a quota. If `limit` is `None`, removes the whole quota and the znodes that store it.
     DelQuota {
         path: String,
         limit: Option<Limit>,
@@ -119,7 +119,7 @@ pub enum ConsoleCommand {
     Reconfig(Reconfig),
     /// Repeats a command from the history.
     Redo {
-        /// Its number in the history. Nothing happens without one.
+        /// The command's number in the history. If it is `None`, nothing is repeated.
         index: Option<i32>,
     },
     /// Removes the watches of a node.
@@ -141,7 +141,7 @@ pub enum ConsoleCommand {
         path: String,
         /// The new ACL. The client library rejects an empty one.
         acl: Vec<Acl>,
-        /// Expected aversion; -1 for any.
+        /// The expected ACL version (`aversion`), or -1 for any.
         version: i32,
         /// Whether to set it on all descendants too.
         recursive: bool,
@@ -204,11 +204,11 @@ impl Limit {
         ("B", Self::BytesHard),
     ];
 
-    /// True for the two that count nodes.
+    /// True for the limits on the number of znodes, and false for the limits on bytes.
     pub const fn is_count(self) -> bool {
         matches!(self, Self::Count | Self::CountHard)
     }
 }
 
-/// The released name of [`ParsedLine`].
+/// An alias of [`ParsedLine`], kept because an earlier release used this name.
 pub use ParsedLine as Entry;

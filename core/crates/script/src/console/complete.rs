@@ -1,4 +1,4 @@
-//! Completions for the word at the cursor.
+//! Tab completion for the word at the cursor. Each example shows a line, with `▮` as the cursor, and the completions offered.
 //!
 //! ```text
 //!   cr▮                create
@@ -6,7 +6,7 @@
 //!   addWatch -m P▮     PERSISTENT  PERSISTENT_RECURSIVE
 //!   ls /zoo▮           zookeeper           the names in the parent directory
 //! ```
-//! The real tool offers command names wherever the word is not a path, and never offers options.
+//! The real `zkCli.sh` does less: it offers command names for every word that is not a path, and never offers options.
 //!
 //! In ZooKeeper: `JLineZNodeCompleter`.
 
@@ -53,7 +53,7 @@ pub fn complete(line: &str, cursor: usize, children: &dyn Fn(&str) -> Vec<String
     Completion { from, candidates }
 }
 
-/// The offset at which the last word begins. After an unclosed quote, it begins behind that quote.
+/// The offset at which the last word begins. If a quote is still open, the word begins just after that quote.
 fn last_word(text: &str) -> usize {
     let (mut from, mut quote, mut blank) = (0, None, true);
     for (at, c) in text.char_indices() {
@@ -132,7 +132,7 @@ mod tests {
         names.iter().map(|name| (*name).to_owned()).collect()
     }
 
-    /// `▮` is the cursor.
+    /// Completes a line in which `▮` marks the cursor. Returns the text before the replaced part, and the candidates.
     fn completed(line: &str) -> (String, Vec<String>) {
         let cursor = line.find('▮').expect("a cursor");
         let line = line.replace('▮', "");

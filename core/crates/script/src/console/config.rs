@@ -2,13 +2,13 @@
 //!
 //! In ZooKeeper: `ConfigUtils.getClientConfigStr`.
 
-/// Formats the data of `/zookeeper/config` as `version host:port,host:port`.
+/// Formats the data of `/zookeeper/config` as `version host:port,host:port`. In the data, the address for clients follows the `;`:
 ///
 /// ```text
 ///   server.1=a.example:2888:3888:participant;0.0.0.0:2181
 ///   version=100000000                         └ what a client needs
 /// ```
-/// The real tool lists the servers in hash order. Here they keep the order of the text.
+/// The real `zkCli.sh` lists the servers in hash order. Here they keep the order of the text.
 pub fn for_clients(text: &str) -> String {
     let pairs = || text.lines().filter_map(|line| line.split_once('='));
     let version = pairs().find(|(key, _)| key.trim() == "version");

@@ -32,11 +32,11 @@ pub enum Problem {
         /// The command that looks most like it.
         nearest: Option<&'static str>,
     },
-    /// The word after a four-letter word is not a server id.
+    /// The argument of a four-letter command, such as `srvr`, is not a server id.
     NoServer(String),
     /// The options are wrong.
     Options(OptionError),
-    /// `zkCli.sh` prints these lines.
+    /// Any other error. Holds the lines that `zkCli.sh` prints for it.
     Said(Vec<String>),
     /// `zkCli.sh` exits with an uncaught Java exception.
     Uncaught {
@@ -97,7 +97,7 @@ impl ConsoleError {
         .into()
     }
 
-    /// Puts earlier warnings before this error.
+    /// Adds `notices` in front of this error's own warnings, so that they are printed first.
     pub fn after(mut self, mut notices: Vec<String>) -> Self {
         notices.append(&mut self.notices);
         Self { notices, ..self }
@@ -162,7 +162,7 @@ impl Problem {
     }
 }
 
-/// What `help` adds to the list of the real tool.
+/// The text that `help` prints after the command list of `zkCli.sh`. It lists the four-letter commands.
 pub fn help_advice() -> Text {
     let words = FOUR_LETTER_WORDS.join(", ");
     text!(

@@ -1,8 +1,8 @@
 //! The quota commands, each of which sends many requests.
 //!
-//! Each command is written as if its requests were synchronous. Whenever a reply arrives, it is run again from the
-//! start with all replies so far, and stops at the first request that has none. Its only state is therefore the list of
-//! replies.
+//! Each command is written as if its requests were synchronous. Whenever a reply arrives, the command is run again from the start
+//! with all replies so far, and stops at the first request that has no reply yet. Its only state is therefore the list of replies.
+//! For example, `setquota` checks the znode, looks for conflicting quotas, and then creates the znodes of the new quota:
 //!
 //! ```text
 //!   setquota -n 5 /a/b    exists /a/b          is there a quota below it? above it?
@@ -144,8 +144,8 @@ impl<'a> Talk<'a> {
         Ok(())
     }
 
-    /// The first descendant of `root` that has limits. Like `zkCli.sh`, it lists each znode twice: when it visits it,
-    /// and when it descends.
+    /// The first descendant of `root` that has limits. Like `zkCli.sh`, this lists the children of each znode twice: once to check
+    /// the znode, and once to descend into it.
     fn quota_below(&mut self, root: &str) -> Result<Option<String>, Stop> {
         match self.ask(get_data(root, false))?.error {
             ErrorCode::Ok => {}
@@ -220,7 +220,8 @@ impl<'a> Talk<'a> {
         }
     }
 
-    /// As [`Self::track`], where a missing node means that `path` has no quota.
+    /// Reads the limits or the usage stored in `node`, like [`Self::track`]. If `node` is missing, reports that `path` has no
+    /// quota.
     fn quota_of(&mut self, path: &str, node: &str) -> Result<Track, Stop> {
         let reply = self.ask(get_data(node, false))?;
         self.check_for(path, node, reply)?;
@@ -256,7 +257,7 @@ impl<'a> Talk<'a> {
         Ok(names(reply))
     }
 
-    /// A missing node means that `path` has no quota.
+    /// Ends the command if `reply` is an error. A missing `node` is reported as `path` having no quota.
     fn check_for(&mut self, path: &str, node: &str, reply: &Reply) -> Result<(), Stop> {
         match reply.error {
             ErrorCode::Ok => Ok(()),

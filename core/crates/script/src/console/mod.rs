@@ -1,4 +1,5 @@
-//! The console of a client: zkCli.sh for the simulated ensemble.
+//! The console of a client: zkCli.sh for the simulated ensemble. A line is parsed into a command, which finds every error that can
+//! be found without a server. The command then becomes a task, which sends requests and prints their results.
 //!
 //! ```text
 //!   line ──▶ words ──▶ options ──▶ ConsoleCommand ──▶ Task ──Ask──▶ Request ─ ─ ▶ the client
@@ -10,14 +11,14 @@
 //! words, suggestions for unknown commands, and a limit on the length of a line. [`shell`] lists the deliberate
 //! differences. Also, `deleteall` waits for each multi, while the real tool has up to ten in flight.
 //!
-//! The console does not know the world. A [`Task`] returns requests, and the front end sends them through a client.
-//! Four-letter words are parsed here and answered elsewhere.
+//! The console has no access to the simulated world. A [`Task`] returns requests, and the front end sends them through a client.
+//! Four-letter commands are parsed here and answered elsewhere.
 //!
 //! # Guarantees
 //!
 //! - No line and no reply can make it panic.
-//! - Words of the real tool are printed in its English; what this console adds is a
-//!   [`Text`](zablab_view::Text) in both languages.
+//! - Messages that `zkCli.sh` also has are printed in its English wording. Messages that only this console has are a
+//!   [`Text`](zablab_view::Text) in English and Chinese.
 //!
 //! In ZooKeeper: `ZooKeeperMain` and the package `cli`.
 
@@ -52,5 +53,5 @@ pub use parse::parse;
 pub use shell::{Entered, Run, Shell};
 pub use task::{Next, Task};
 
-/// The released name of [`ParsedLine`].
+/// An alias of [`ParsedLine`], kept because an earlier release used this name.
 pub use ParsedLine as Entry;

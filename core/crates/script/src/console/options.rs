@@ -28,9 +28,9 @@ pub enum Group {
     /// The options do not exclude each other.
     #[default]
     Free,
-    /// At most one of them.
+    /// At most one of the options may be given.
     OneAtMost,
-    /// Exactly one of them. The text lists them as the real tool does in its error.
+    /// Exactly one of the options must be given. The string lists them as the error message of `zkCli.sh` does.
     ExactlyOne(&'static str),
 }
 
@@ -67,7 +67,7 @@ pub enum OptionError {
     Unrecognized(String),
     /// The option has no value.
     MissingArgument(&'static str),
-    /// A second option of a group.
+    /// Two options that exclude each other were given.
     AlreadySelected {
         /// The option that came second.
         option: &'static str,
@@ -79,7 +79,7 @@ pub enum OptionError {
 }
 
 impl fmt::Display for OptionError {
-    /// The real tool prints the whole exception, so this does too.
+    /// Includes the name of the Java exception class, because `zkCli.sh` prints the whole exception.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str("org.apache.commons.cli.")?;
         match self {
@@ -125,7 +125,7 @@ pub fn take(words: &[String], spec: &Spec) -> Result<Taken, OptionError> {
 struct Reader<'a> {
     spec: &'a Spec,
     taken: Taken,
-    /// The option that waits for its value.
+    /// The option that was just read and whose value is expected in the next word.
     open: Option<&'static str>,
 }
 

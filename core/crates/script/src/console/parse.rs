@@ -1,7 +1,8 @@
 //! Parses a line into a command. It makes the same checks, in the same order, as `zkCli.sh` and its client library do
 //! before they send anything.
 //!
-//! In ZooKeeper: the `parse` methods of the classes in `cli`, and the first half of their `exec`.
+//! In ZooKeeper: the `parse` methods of the classes in `cli`, and the part of their `exec` methods that runs before a request is
+//! sent.
 
 use super::acl;
 use super::command::{ConsoleCommand, Limit, ParsedLine, Reconfig};
@@ -71,7 +72,8 @@ fn command(words: Vec<String>, notices: &mut Vec<String>) -> Result<ConsoleComma
     }
 }
 
-/// `stat` counts as a four-letter word only if a number follows, because a number cannot be a path.
+/// The four-letter command that the line starts with, if any. `stat` is also a `zkCli.sh` command, so it counts as a four-letter
+/// command only if a number follows, which cannot be a path.
 fn four_letter_word(words: &[String]) -> Option<&'static str> {
     let mut known = FOUR_LETTER_WORDS.into_iter();
     let word = known.find(|word| words[0] == **word)?;

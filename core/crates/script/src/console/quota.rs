@@ -22,12 +22,12 @@ pub const ROOT: &str = "/zookeeper/quota";
 /// Name of the node with the limits.
 pub const LIMITS: &str = "zookeeper_limits";
 
-/// The node below which the quota of `path` lies.
+/// The path of the znode whose children store the quota of `path`.
 pub fn quota_path(path: &str) -> String {
     format!("{ROOT}{path}")
 }
 
-/// The node with the limits of `path`.
+/// The path of the znode that stores the limits of `path`.
 pub fn limit_path(path: &str) -> String {
     format!("{ROOT}{path}/{LIMITS}")
 }
@@ -149,7 +149,7 @@ const fn key(limit: Limit) -> &'static str {
     }
 }
 
-/// The parts between runs of `,` and `;`.
+/// Splits quota data into its `name=value` pairs. Consecutive `,` and `;` count as one separator.
 fn pairs(text: &str) -> Vec<&str> {
     if text.is_empty() {
         return Vec::new();

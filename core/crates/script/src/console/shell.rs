@@ -1,7 +1,7 @@
 //! The state that a client's console keeps between lines: the history, and whether watch events are printed.
 //!
-//! It handles commands that need no server itself. It returns the others as a [`Run`], which the front end executes
-//! with the console's client.
+//! The shell itself handles the commands that need no server. It returns every other command as a [`Run`], which the front end
+//! executes with the console's client.
 //!
 //! It differs from the real tool in four ways. A blank line does nothing. An uncaught exception does not end the
 //! console. `addWatch` without `-m` does not reuse the previous mode. `help` and the four-letter words are commands.
@@ -31,7 +31,7 @@ pub struct Shell {
 /// The result of entering a line.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Entered {
-    /// To print at once, in the words of the real tool.
+    /// The lines to print immediately, worded as in `zkCli.sh`.
     pub print: Vec<String>,
     /// An explanation that only this console prints.
     pub advice: Option<Text>,
@@ -165,7 +165,8 @@ impl Shell {
         }
     }
 
-    /// The `redo` is already in the history, and is replaced there by the line that it repeats.
+    /// Repeats the history entry at `index`. The `redo` line has already been added to the history, and is replaced there by the
+    /// repeated line.
     fn redo(&mut self, index: Option<i32>, alive: bool) -> Entered {
         let Some(index) = index else {
             return checked(Vec::new(), alive);

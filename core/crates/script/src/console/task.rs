@@ -1,4 +1,5 @@
-//! A command in progress. It sends one request at a time and prints the results.
+//! A console command in progress. It sends one request at a time and prints the results. The caller keeps calling `next`, passing
+//! in the reply after each `Ask`, until the result is `Done`.
 //!
 //! ```text
 //!   Task::new(command) ──▶ next(None) ──▶ Print(lines)   next(None) again
@@ -10,10 +11,10 @@
 //!
 //! | command | requests |
 //! | --- | --- |
-//! | most of them | one, see [`super::request`] |
-//! | `ls -R`, `setAcl -R` | a walk, see `walk` |
+//! | most commands | one request, see [`super::request`] |
+//! | `ls -R`, `setAcl -R` | a traversal of the subtree, see `walk` |
 //! | `deleteall` | a listing of the subtree, then multis, see `walk` |
-//! | `setquota`, `delquota`, `listquota` | a program, see `limits` |
+//! | `setquota`, `delquota`, `listquota` | a sequence of reads and writes, see `limits` |
 
 use super::answer::answer;
 use super::command::ConsoleCommand;
@@ -25,7 +26,7 @@ use zablab_store::model::{Reply, Request};
 /// The next action of a task.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Next {
-    /// Send this and come back with the reply.
+    /// The caller must send this request and pass its reply to [`Task::next`].
     Ask(Request),
     Print(Vec<String>),
     Done,
@@ -56,7 +57,7 @@ impl Turn {
         }
     }
 
-    /// Prints one line and is done.
+    /// A final turn, which prints one line and sends no further request.
     pub fn last(line: String) -> Self {
         Self {
             print: vec![line],

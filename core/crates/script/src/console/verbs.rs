@@ -1,7 +1,7 @@
 //! Every word that a line may start with, with its options and its usage.
 //!
-//! The usage texts and their order are those of `zkCli.sh`. It has no `help` command, and four-letter words normally go
-//! directly to a server's port, so both are listed separately.
+//! The usage texts and their order are those of `zkCli.sh`. That tool has neither `help` nor the four-letter commands, which
+//! normally go directly to a server's port, so both are listed separately here.
 //!
 //! In ZooKeeper: `ZooKeeperMain.commandMap`, `CommandFactory`.
 
@@ -24,7 +24,7 @@ impl Verb {
     }
 }
 
-/// The words that ask a server for its state.
+/// ZooKeeper's four-letter commands, which ask a server for its state.
 pub const FOUR_LETTER_WORDS: [&str; 11] = [
     "conf", "cons", "dump", "isro", "mntr", "ruok", "srvr", "stat", "wchc", "wchp", "wchs",
 ];

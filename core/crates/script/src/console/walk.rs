@@ -1,10 +1,5 @@
-//! Commands that go through a subtree: `ls -R`, `setAcl -R`, `deleteall`.
-//!
-//! ```text
-//!   ls -R /t       getData /t, then for each node: list it, visit its children, go down
-//!                  /t  /t/a  /t/b  /t/a/x  …     a node is visited with its siblings
-//!   deleteall /t   list level by level, then delete from the end, so leaves come first
-//! ```
+//! Commands that go through a subtree: `ls -R`, `setAcl -R`, `deleteall`. The first two visit all children of a znode before they
+//! descend into any of them. `deleteall` lists the subtree level by level and deletes in reverse order, so leaves go first.
 //! A subtree may change meanwhile. A walk skips a znode that was deleted. A delete fails if its znode is gone or has
 //! gained a child.
 //!
@@ -46,7 +41,7 @@ pub(super) struct Walk {
     to_list: Vec<String>,
     /// Nodes whose access control list is to be set.
     to_set: VecDeque<String>,
-    /// Output that has no line break yet.
+    /// Output that is not printed yet, because `zkCli.sh` writes it without a line break.
     line: String,
 }
 

@@ -11,8 +11,8 @@
 
 /// The words of a line. A line of blanks has none.
 ///
-/// One oddity of the real tool is kept: blanks before a quote that is not closed belong to a word.
-/// This happens only at the start of the line or after another such quote, because other blanks have already been consumed.
+/// One oddity of `zkCli.sh` is kept: if blanks precede an unclosed quote, the last blank and the quote start a word. This happens
+/// only at the start of the line or after another unclosed quote, because elsewhere the blanks have already been skipped.
 pub fn words(line: &str) -> Vec<String> {
     let mut words = Vec::new();
     let mut rest = line;

@@ -1,5 +1,4 @@
-//! Tests of the console as a whole: against what the real tool printed, against a server that fails,
-//! and with random text.
+//! Tests of the console as a whole: against recorded output of the real `zkCli.sh`, against a failing server, and with random text.
 
 mod recorded;
 mod server;

@@ -1,4 +1,4 @@
-//! Random text and random replies: nothing makes the console fail.
+//! Checks that random input lines and random replies never make the console panic.
 
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
@@ -47,7 +47,7 @@ const PIECES: [&str; 36] = [
     "\u{0}\u{a0}\n",
 ];
 
-/// A line that often gets far: a command and words that commands take.
+/// Generates input lines. Most start with a known command followed by typical arguments, so that they get past the first checks.
 fn line() -> impl Strategy<Value = String> {
     let command = prop::sample::select(known_words());
     let pieces = prop::collection::vec(prop::sample::select(&PIECES[..]), 0..12);

@@ -1,8 +1,8 @@
-//! Every line that was entered in the real tool is entered here, and the same must be printed.
+//! Replays a recorded `zkCli.sh` session, and checks that the console prints the same output for every line.
 //!
-//! The real tool talked to a single server. So does this test, with a fresh tree for each `@server`, so
-//! that zxids, versions and sequence suffixes are the same. Dates and session ids are not compared,
-//! nor the watch events: the tool prints them from a thread of its own, at any place.
+//! The real `zkCli.sh` talked to a single server. So does this test, with a fresh tree for each `@server`, so that zxids, versions
+//! and sequence suffixes are the same. Dates and session ids are not compared. Neither are watch events, because `zkCli.sh` prints
+//! them from a separate thread, at unpredictable places in the output.
 
 use super::server::{Client, Server};
 use crate::console::wording::watched;
@@ -104,7 +104,7 @@ impl Stage {
         }
     }
 
-    /// Enters a line. The recorder entered a second line after each, to find the end of its output, so this does too.
+    /// Enters a line. The recording script entered `printwatches` after each line to find the end of its output, so this does too.
     fn enter(&mut self, entry: &Entry<'_>) -> Vec<String> {
         let (_, client) = self.clients.last_mut().expect("a client");
         let printed = self.server.enter(client, entry.line);
@@ -198,7 +198,7 @@ fn without_events<'a>(lines: &[&'a str]) -> Vec<&'a str> {
 /// Lines with dates and session ids masked.
 fn comparable<'a>(lines: impl Iterator<Item = &'a str>) -> Vec<String> {
     let mut rows = lines.map(masked).collect::<Vec<_>>();
-    // The real server has them in a hash table.
+    // Sort the rows of `whoami`, because the real server returns them in hash order.
     if rows.first().is_some_and(|row| row == "Auth scheme: User") {
         rows[1..].sort_unstable();
     }
@@ -208,7 +208,7 @@ fn comparable<'a>(lines: impl Iterator<Item = &'a str>) -> Vec<String> {
 fn masked(line: &str) -> String {
     let line = line.strip_suffix('¶').unwrap_or(line);
     let zero = "Thu Jan 01 00:00:00 UTC 1970";
-    // The real server has the ephemerals of a session in a hash table.
+    // Sort the paths, because the real server returns the ephemerals of a session in hash order.
     if let Some(paths) = line.strip_prefix("[/") {
         let mut paths: Vec<&str> = paths.trim_end_matches(']').split(", /").collect();
         paths.sort_unstable();

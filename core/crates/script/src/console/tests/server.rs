@@ -16,11 +16,11 @@ pub struct Server {
     watches: Watches,
     zxid: u32,
     sessions: i64,
-    /// Whether it answers requests.
+    /// Whether the server answers requests.
     pub up: bool,
-    /// Whether it enforces hard quota limits.
+    /// Whether the server enforces hard quota limits.
     pub enforce_quota: bool,
-    /// Its reply to `reconfig`.
+    /// The error code with which the server answers `reconfig`.
     pub reconfig: ErrorCode,
 }
 

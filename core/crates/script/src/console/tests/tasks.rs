@@ -57,7 +57,7 @@ fn printed(line: &str, at: usize, error: ErrorCode) -> Vec<String> {
 fn a_walk_passes_over_what_has_gone() {
     let whole = printed("ls -R /t", usize::MAX, ErrorCode::Ok);
     assert_eq!(whole, ["/t", "/t/a", "/t/b", "/t/a/x"]);
-    // 0 reads the root, 1 lists it, 2 lists /t/a.
+    // Request 0 reads /t, request 1 lists /t, and request 2 lists /t/a.
     assert_eq!(printed("ls -R /t", 2, ErrorCode::NoNode), whole[..3]);
     assert_eq!(printed("ls -R /t", 1, ErrorCode::NoNode), whole[..1]);
     let gone = printed("ls -R /t", 0, ErrorCode::NoNode);
@@ -80,7 +80,7 @@ fn what_a_walk_cannot_set_is_said_on_one_line() {
     assert_eq!(printed(line, usize::MAX, ErrorCode::Ok), none);
     let said = "KeeperErrorCode = NoAuth for /t";
     assert_eq!(printed(line, 1, ErrorCode::NoAuth), [said]);
-    // 0 reads /t, 1 sets it, 2 lists it, 3 sets /t/a, 4 sets /t/b, 5 lists /t/a.
+    // The requests are numbered: 0 reads /t, 1 sets its ACL, 2 lists it, 3 and 4 set the ACLs of /t/a and /t/b, and 5 lists /t/a.
     let lost = printed(line, 5, ErrorCode::ConnectionLoss);
     assert_eq!(lost, ["KeeperErrorCode = ConnectionLoss for /t/a"]);
 }
@@ -90,7 +90,7 @@ fn a_delete_of_a_subtree_ends_with_the_first_multi_that_fails() {
     let failure = ["Failed to delete some node(s) in the subtree!"];
     let none: [&str; 0] = [];
     assert_eq!(printed("deleteall /u", usize::MAX, ErrorCode::Ok), none);
-    // 0 and 1 list /u and /u/v, 2 deletes.
+    // Requests 0 and 1 list /u and /u/v, and request 2 deletes them.
     assert_eq!(
         printed("deleteall /u", 2, ErrorCode::ConnectionLoss),
         failure
