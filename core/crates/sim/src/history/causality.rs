@@ -1,9 +1,8 @@
 //! The causal past and future of a step.
 //!
-//! This is Lamport's happens-before relation: the steps of one server or client are ordered, and a
-//! message is sent before it arrives. Each cone is computed in one pass over the step index. It is
-//! stored as one boundary per actor, because the past is a prefix of each actor's steps and the
-//! future is a suffix.
+//! This is Lamport's happens-before relation: the steps of one actor (a server or a client) are ordered, and a message is sent
+//! before it arrives. The past or future of a step is called a cone, and is computed in one pass over the step index. A cone is
+//! stored as one boundary per actor, because the past is a prefix of each actor's steps and the future is a suffix.
 //!
 //! Causality through the user is not modelled. Two consecutive commands are unrelated unless they
 //! concern the same server.

@@ -2,13 +2,13 @@
 //!
 //! # The cost of a checkpoint
 //!
-//! A clone shares almost everything: trees, file contents, histories and ghost state are persistent, and messages and
-//! records are behind `Arc`. A checkpoint exclusively owns only (a) the non-shared fields of the world and the monitor,
-//! and (b) the nodes of persistent structures that later steps replaced. Neither size follows from the types, so both
-//! are *estimated* from what happened between two checkpoints. The unit costs were calibrated by measuring process
-//! memory in runs of 100,000 steps, with and without history. Five idle servers used 24 bytes per step for checkpoints
-//! (estimate: 30), and a constantly writing client used 66 (estimate: 88). An event queue with thousands of messages in
-//! flight costs more than anything else, so it is counted per message.
+//! A clone shares almost everything: trees, file contents, histories and the monitor's record of the run are persistent data
+//! structures, and messages and records are behind `Arc`. A checkpoint exclusively owns only (a) the non-shared fields of the world
+//! and the monitor, and (b) the nodes of persistent structures that later steps replaced. Neither size follows from the types, so
+//! both are *estimated* from what happened between two checkpoints. The unit costs were calibrated by measuring process memory in
+//! runs of 100,000 steps, with and without history. Five idle servers used 24 bytes per step for checkpoints (estimate: 30), and a
+//! constantly writing client used 66 (estimate: 88). An event queue with thousands of messages in flight costs more than anything
+//! else, so it is counted per message.
 
 use std::sync::Arc;
 
@@ -20,13 +20,13 @@ use zablab_store::base::Ordered;
 /// The complete state of a run at one step.
 #[derive(Clone, Debug)]
 pub(super) struct Checkpoint {
-    /// The number of steps before it.
+    /// The number of steps that had run when the checkpoint was taken.
     pub steps: u64,
     pub world: World,
     pub monitor: Monitor,
-    /// The sending step of each message in flight, which a fork needs for its index.
+    /// For each message in flight, the step that sent it. A timeline that forks here needs this to continue its step index.
     pub senders: Ordered<u64, u32>,
-    /// The estimated size of the memory that it does not share.
+    /// The estimated number of bytes that this checkpoint does not share with others.
     pub bytes: usize,
 }
 
@@ -36,15 +36,15 @@ const PER_SERVER: usize = 6_000;
 const PER_CLIENT: usize = 400;
 /// Bytes per new message in flight, including its event queue entry. Older messages are shared.
 const PER_MESSAGE: usize = 100;
-/// Replaced nodes per record applied on a server.
+/// Estimated bytes that stop being shared each time a server applies a transaction.
 const PER_APPLY: usize = 400;
-/// Replaced chunks and ghost nodes per record appended on a server.
+/// Estimated bytes of file chunks and monitor state that stop being shared each time a server appends a log record.
 const PER_APPEND: usize = 250;
-/// Replaced nodes per answer that reached a client.
+/// Estimated bytes that stop being shared each time a reply reaches a client.
 const PER_TOLD: usize = 300;
 
-/// A checkpoint is due after this many outcomes at the latest. One fsync of a busy log can have thousands, and such a step
-/// takes as long as thousands of others.
+/// A checkpoint is taken at the latest when the steps since the previous one have had this many outcomes. Counting steps is not
+/// enough: one fsync of a busy log can have thousands of outcomes, and takes as long to replay as thousands of ordinary steps.
 const OUTCOMES: usize = 4_096;
 
 /// Tracks the activity since the last checkpoint, to estimate the size of the next one.
@@ -84,7 +84,7 @@ impl Growth {
     }
 }
 
-/// Checkpoints in order, within a budget.
+/// The checkpoints of a run in step order, kept within a memory budget.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Checkpoints {
     all: Vec<Arc<Checkpoint>>,
@@ -100,13 +100,13 @@ impl Checkpoints {
         }
     }
 
-    /// The last one at or before `steps`.
+    /// The last checkpoint at or before `steps`.
     pub(super) fn nearest(&self, steps: u64) -> Option<&Arc<Checkpoint>> {
         let after = self.all.partition_point(|c| c.steps <= steps);
         after.checked_sub(1).map(|i| &self.all[i])
     }
 
-    /// The last one at which message `number` had not been sent.
+    /// The last checkpoint taken before message `number` was sent.
     pub(super) fn before_message(&self, number: u64) -> Option<&Arc<Checkpoint>> {
         let after = self
             .all
@@ -134,9 +134,9 @@ impl Checkpoints {
         self.bytes
     }
 
-    /// Drops the checkpoint with the smallest gap around it, or the oldest such one. The density thus halves starting
-    /// from the old end, and no gap is more than twice another, except among the newest. Only the dropped checkpoint's
-    /// unshared bytes are subtracted, since shared bytes were never counted.
+    /// Drops the checkpoint whose two neighbours are closest together, or the oldest one in a tie. Repeated calls thus remove every
+    /// second checkpoint, starting with the oldest, and keep the rest evenly spread. Only the dropped checkpoint's unshared bytes
+    /// are subtracted from the total, since shared bytes were never counted.
     fn thin(&mut self) {
         let inner = 1..self.all.len() - NEWEST_KEPT;
         let gap = |i: &usize| self.all[i + 1].steps - self.all[i - 1].steps;
@@ -147,7 +147,7 @@ impl Checkpoints {
     }
 }
 
-/// Thinning stops here: with fewer, looking back would be slow.
+/// At least this many checkpoints are kept even over budget, because seeking to an earlier step would be slow with fewer.
 const KEPT_MIN: usize = 16;
-/// The newest ones are never thinned out.
+/// The number of newest checkpoints that are never dropped.
 const NEWEST_KEPT: usize = 4;

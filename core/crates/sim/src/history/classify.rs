@@ -1,4 +1,5 @@
-//! The importance and the topic of each step, defined once for all code that filters or ranks steps.
+//! The importance and the topic of each step, defined once for all code that filters or ranks steps. The diagram shows which
+//! features use the classification, with their crates in parentheses.
 //!
 //! ```text
 //!   Decision, Outcome, Cause ──table──► Topic, Weight ──► step sizes, playback     (lab)
@@ -23,10 +24,10 @@ use crate::world::{
 /// How much something matters, from least to most.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Weight {
-    /// It also happens in an idle ensemble, like a ping.
+    /// Routine activity that also happens in an idle ensemble, such as a ping.
     #[default]
     Background,
-    /// It changes nothing: a vote that is kept, an ACK that comes too late.
+    /// An event that changes nothing, such as a server keeping its vote or an ACK arriving too late.
     Detail,
     /// An ordinary action of a server or a client.
     Event,
@@ -39,13 +40,13 @@ pub enum Weight {
 /// The topic by which a reader can filter steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Topic {
-    /// Who leads, and how the others are brought up to date.
+    /// Leader election, and the synchronisation of the other servers with the leader.
     Election,
     /// The path of a write: proposal, ACK, commit.
     Write,
     /// Clients: requests, answers, sessions.
     Client,
-    /// Files: written, forced, cut, lost, copied.
+    /// Files being written, fsynced, truncated, lost or copied.
     Disk,
     /// What the user does to machines and links.
     Fault,
@@ -58,9 +59,9 @@ pub enum Milestone {
     Leader,
     /// A quorum agreed on a new epoch.
     Epoch,
-    /// No quorum serves any more.
+    /// The ensemble no longer has a quorum that serves clients.
     QuorumLost,
-    /// A quorum serves under one leader.
+    /// A quorum of servers is serving clients under one leader.
     QuorumBack,
     /// A server truncated its log.
     Truncated,
@@ -208,7 +209,7 @@ const fn of_effect(effect: &Effect) -> Class {
         Effect::Halt(_) => class(Fault, Weight::Milestone),
         Effect::Write(_) | Effect::Sync { .. } => class(Disk, Background),
         Effect::ToClient { .. } | Effect::CloseClient { .. } => class(Client, Background),
-        // A sent message is classified through its own outcome.
+        // These effects count as background. A message that is sent is classified separately, as `Outcome::Sent`.
         Effect::Connect(_)
         | Effect::Close(_)
         | Effect::Send { .. }
@@ -253,7 +254,7 @@ fn of_message(message: &Message) -> Class {
     class(topic, weight)
 }
 
-/// The importance of a recipe entering this state. Gaining and losing a lock or the lead matter most.
+/// The importance of a client recipe entering this state. Gaining or losing a lock or the leadership matters most.
 pub const fn recipe(state: RecipeState) -> Weight {
     match state {
         RecipeState::Starting | RecipeState::Leaving => Weight::Event,
@@ -289,7 +290,7 @@ fn cause(step: &Step) -> Class {
                 Event
             },
         ),
-        // Both ends get a step for the same bytes, and only one of them needs to be reported.
+        // The progress of a transfer causes a step at both the sender and the receiver. Only the receiver's step is reported.
         Cause::Passes(message) if step.actor == Actor::from(message.to) => class(Election, Event),
         Cause::Passes(_) => class(Election, Background),
         Cause::DiskFailed => class(Disk, Weight::Milestone),
@@ -303,7 +304,7 @@ fn cause(step: &Step) -> Class {
     }
 }
 
-/// Whether a command belongs to a client's topic. All other commands act on the ensemble.
+/// Whether the command creates a client or makes it send a request. All other commands are classified as faults.
 const fn is_asked_of_client(command: &Command) -> bool {
     matches!(command, Command::Client { .. } | Command::Invoke { .. })
 }

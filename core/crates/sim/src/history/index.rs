@@ -1,11 +1,11 @@
 //! The step index: sixteen bytes per step, enough to draw the slider, a density strip or causal links
 //! without replaying anything.
 //!
-//! Chunks are shared between a timeline and its forks.
+//! The index is stored in chunks of steps, which a timeline shares with its forks.
 //!
-//! The space-time view gives a column to every "loud" step, which is any step that is not background.
-//! Columns are counted in cells: a loud step takes one, plus one before it if a long idle period is
-//! collapsed ("folded") there. Converting between a step and its cell scans one chunk.
+//! The space-time view gives a column to every "loud" step, which is any step that is not background activity such as a ping. Its
+//! width is measured in cells. A loud step takes one cell. If a long idle period precedes the step, that period is collapsed
+//! ("folded") into one extra cell. Converting between a step and its cell scans one chunk.
 
 use std::sync::Arc;
 
@@ -24,7 +24,7 @@ pub enum StepKind {
     /// The user did something.
     Command,
     Delivered,
-    /// A message reached nobody.
+    /// A message arrived, but its receiver was no longer listening.
     Dropped,
     /// A timer ran out.
     Timer,
@@ -46,15 +46,15 @@ pub struct StepBrief {
     pub at: Instant,
     pub actor: Actor,
     pub kind: StepKind,
-    /// A server died in it.
+    /// Whether a server went down in this step.
     pub died: bool,
     /// A transaction was committed, or a client received a reply or a notification.
     pub milestone: bool,
-    /// The step that sent the message which arrived.
+    /// If a message arrived in this step, the step that sent it.
     pub sender: Option<u64>,
     /// True unless it is a background step. Only such steps get a column in the space-time view.
     pub loud: bool,
-    /// True if the idle period before it is collapsed into a cell of its own.
+    /// True if a long idle period precedes this step, which the space-time view collapses into one extra cell.
     pub folded: bool,
 }
 
@@ -62,7 +62,8 @@ pub struct StepBrief {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 struct Packed {
     at_us: u64,
-    /// Sending step plus one; 0 for none. A run has at most a million steps.
+    /// The number of the step that sent the arriving message, plus one, or 0 if there is none. A run has at most a million steps,
+    /// so 32 bits are enough.
     sender: u32,
     actor: u16,
     kind: StepKind,
@@ -80,11 +81,11 @@ const ACTOR_WORLD: u16 = 1 << 15;
 #[derive(Clone, Debug, Default)]
 pub struct StepIndex {
     full: Vec<Arc<[Packed]>>,
-    /// Cells up to the end of each full chunk.
+    /// For each full chunk, the total number of cells of the space-time view up to the end of that chunk.
     cells: Vec<u64>,
     open: Vec<Packed>,
     senders: Ordered<u64, u32>,
-    /// When the last loud step happened.
+    /// The time of the last step that was not background activity.
     loud_at: Option<Instant>,
 }
 
@@ -172,7 +173,7 @@ impl StepIndex {
         &self.senders
     }
 
-    /// The index of the first `steps` steps, with the senders as they were then.
+    /// A copy of the index that covers only the first `steps` steps. `senders` must describe the messages in flight at that point.
     pub(super) fn before(&self, steps: u64, senders: Ordered<u64, u32>) -> Self {
         let steps = steps as usize;
         let full = self.full[..(steps / CHUNK).min(self.full.len())].to_vec();
@@ -191,7 +192,7 @@ impl StepIndex {
         before
     }
 
-    /// The total number of cells.
+    /// The total number of cells (columns) in the space-time view.
     pub fn cells(&self) -> u64 {
         self.cells.last().copied().unwrap_or(0) + count(&self.open)
     }
@@ -207,13 +208,13 @@ impl StepIndex {
         before + count(&steps[..rest.min(steps.len())])
     }
 
-    /// The cell that is the column of a loud step.
+    /// The cell in which the space-time view draws `step`, or `None` for a background step.
     pub fn cell(&self, step: u64) -> Option<u64> {
         let packed = self.packed(step).filter(|p| p.flags & LOUD != 0)?;
         Some(self.cells_before(step) + packed.cells() - 1)
     }
 
-    /// The loud step to which a cell belongs.
+    /// The step that the space-time view draws in `cell`. For a collapsed idle period, this is the step that follows it.
     pub fn step_at_cell(&self, cell: u64) -> Option<u64> {
         let chunk = self.cells.partition_point(|cells| *cells <= cell);
         let mut before = chunk.checked_sub(1).map_or(0, |last| self.cells[last]);
@@ -249,7 +250,7 @@ fn count(steps: &[Packed]) -> u64 {
 }
 
 impl Packed {
-    /// Cells it takes in the space-time view.
+    /// The number of cells that this step takes in the space-time view: 0, 1 or 2.
     const fn cells(self) -> u64 {
         (self.flags & LOUD != 0) as u64 + (self.flags & FOLDED != 0) as u64
     }
@@ -268,8 +269,8 @@ impl Packed {
     }
 }
 
-/// The actor that a step is attributed to. A command about one server or client belongs to it, and so
-/// does copying a server's files.
+/// The actor that a step is attributed to. A command about one server or client is attributed to that server or client. A step that
+/// copies a server's files is attributed to that server.
 pub(super) fn subject(step: &Step) -> Actor {
     let Cause::Command(command) = &step.cause else {
         let copied_from = step.outcomes.iter().find_map(|o| match o {

@@ -1,10 +1,5 @@
 //! Traces one message: the step that sent it, and the step in which it was delivered, dropped or
 //! lost.
-//!
-//! ```text
-//!   number ──► the checkpoint before it was sent ──► its step, by replay
-//!          ──► the steps behind that one ──► it arrives, is dropped, or is lost
-//! ```
 //! Messages are numbered in sending order, and every checkpoint records how many had been sent, so
 //! the sending step can be found without an index of messages. A lookup replays some hundred steps,
 //! so frequent callers should cache the result.
@@ -24,7 +19,7 @@ pub struct MessageTrace {
     pub message: Arc<Message>,
     /// The step that sent it.
     pub sent: u64,
-    /// Its position, from 1, among this step's messages with the same endpoints, type and zxid.
+    /// Distinguishes messages that one step sent with the same endpoints, type and zxid. The first of them is 1.
     pub nth: u32,
     /// The step in which it ended, and how. `None` while it is in flight or waiting at a frozen
     /// process.

@@ -1,5 +1,5 @@
-//! The history of a run. Only the recording is authoritative; everything else is derived from it by
-//! replay.
+//! The history of a run. Only the recording is authoritative; everything else is derived from it by replay. In the diagram, time
+//! runs from left to right, `■` is a checkpoint, and `▲` is the viewed position, which is replayed from the preceding checkpoint.
 //!
 //! ```text
 //!   Recording   config, commands with their instants, beats          the source of truth
@@ -17,13 +17,12 @@
 //!
 //! # Invariants
 //!
-//! - Replay from any checkpoint gives the same worlds, digest included. `tests` compare them.
-//! - Viewing the past never changes the head.
+//! - Replaying from any checkpoint gives the same worlds, with the same hash of the run. The `tests` module checks this.
+//! - Viewing the past never changes the head, which is the latest state of the run.
 //! - A fork shares all checkpoints and index chunks up to its step, and leaves the original timeline
 //!   unchanged.
-//! - A breach is permanent and records its step, so the verdicts at an earlier moment are the head's
-//!   without the later breaches. Viewing the past does not rerun the checks, but a fork does, from its
-//!   checkpoint.
+//! - A violation of a guarantee (a breach) is permanent and records its step. The verdicts at an earlier moment are therefore the
+//!   latest verdicts without the later breaches. Viewing the past does not rerun the checks, but a fork does, from its checkpoint.
 //!
 //! # What it costs
 //!

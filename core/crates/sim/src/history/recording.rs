@@ -1,7 +1,7 @@
 //! A recording: the inputs from which a run can be reproduced exactly.
 //!
-//! It holds the configuration, including the seed, and the commands, each with its step number and
-//! instant. Beats and notes only label positions and do not affect the run.
+//! It holds the configuration, including the seed, and the commands, each with its step number and instant. Beats (named moments)
+//! and notes only label positions and do not affect the run.
 
 use std::sync::Arc;
 
@@ -18,7 +18,7 @@ pub struct Recording {
     pub commands: Vec<Recorded>,
     /// Named moments, in order.
     pub beats: Vec<Beat>,
-    /// Remarks, in order; `name` is the text.
+    /// The user's remarks, in order. The text of each is stored in its `name` field.
     pub notes: Vec<Beat>,
 }
 
@@ -35,7 +35,7 @@ pub struct Recorded {
 /// A named position in a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Beat {
-    /// The number of steps before it.
+    /// The number of steps that precede this position.
     pub at_step: u64,
     pub name: String,
 }

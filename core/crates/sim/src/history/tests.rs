@@ -63,7 +63,7 @@ fn eventful(seed: u64, keep: Keep) -> Timeline {
             3 => Command::Snapshot(server),
             _ => create(&format!("/n{round}")),
         };
-        // Some are refused: a refused command is not part of the run.
+        // Some random commands are refused. That is harmless, because a refused command is not recorded.
         let _ = line.perform(command);
         let pause = dice.between(0, 1_500_000);
         run_for(&mut line, Duration(pause));

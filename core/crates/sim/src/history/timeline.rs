@@ -1,4 +1,4 @@
-//! A timeline: a run that advances at its head and can be viewed at any earlier step.
+//! A timeline: a run that advances at its latest step, called the head, and can be viewed at any earlier step.
 
 use std::sync::Arc;
 
@@ -12,7 +12,7 @@ use crate::protocol::Config;
 use crate::world::{Command, Refusal, Step, World};
 use zablab_store::base::{Instant, StepId, StepLog};
 
-/// Steps between two checkpoints at most.
+/// The maximum number of steps between two checkpoints.
 pub const INTERVAL: u64 = 1024;
 /// The distance in steps between the extra worlds that are cached near the viewed position.
 const CLOSE: u64 = 128;
@@ -26,7 +26,7 @@ pub const BUDGET: usize = 32 * 1024 * 1024;
 pub enum Keep {
     /// Checkpoints and the step index.
     Everything,
-    /// Nothing: only the head and the recording. Looking back replays from the start.
+    /// Keeps only the latest state and the recording, so viewing an earlier step replays from the start.
     NoHistory,
 }
 
@@ -45,7 +45,7 @@ pub struct Timeline {
     finds_causes: bool,
 }
 
-/// The state of a run with its checks.
+/// The latest state of a run, and the monitor that checks its invariants.
 #[derive(Clone, Debug)]
 struct Head {
     world: World,
@@ -63,7 +63,7 @@ struct View {
 #[derive(Clone, Debug)]
 pub struct Moment {
     pub world: World,
-    /// What the checks had found by then.
+    /// The results of the invariant checks up to this moment.
     pub verdicts: Verdicts,
     /// The last step that had happened; `None` at the start.
     pub step: Option<Step>,
@@ -121,9 +121,9 @@ impl Timeline {
         (&mut self.head.monitor, &self.head.world)
     }
 
-    /// Sets whether the cause of a breach is searched for as soon as it occurs. A caller that has the script turns this
-    /// off and calls [`Self::find_causes`]. A script replays better, because it waits for conditions while a recording
-    /// has only fixed instants.
+    /// Sets whether the timeline searches for the cause of a violation as soon as it occurs. A caller that has the run's script
+    /// turns this off and calls [`Self::find_causes`] instead. The search replays the run under other configurations, and a script
+    /// adapts to them better: it waits for conditions, while a recording has only fixed instants.
     pub fn set_finds_causes(&mut self, itself: bool) {
         self.finds_causes = itself;
     }
@@ -164,7 +164,7 @@ impl Timeline {
         self.head.world.next_at()
     }
 
-    /// Moves the clock of the head without a step.
+    /// Advances the simulated clock to `at` without running a step.
     pub fn advance_to(&mut self, at: Instant) {
         self.head.world.advance_to(at);
     }
@@ -273,7 +273,7 @@ impl Timeline {
         fork
     }
 
-    /// Steps of the past, by replay. An empty range gives nothing.
+    /// Replays the past steps in `range` and returns them.
     pub fn steps(&self, range: std::ops::Range<u64>) -> Vec<Step> {
         let mut steps = Vec::new();
         if !range.is_empty() {
@@ -359,8 +359,8 @@ impl Timeline {
         }
     }
 
-    /// The best starting point for seeking to `steps`: that moment itself if it is available, or else the nearest
-    /// earlier one, so that the last step is replayed and can be returned.
+    /// The moment from which a seek to `steps` starts. This is the target itself if it is the head or the viewed moment. Otherwise
+    /// it is a stored moment strictly before the target, so that the last step is replayed and can be returned.
     fn start_for(&mut self, steps: u64) -> Moment {
         if steps == self.len() {
             return Moment::new(self.head.world.clone(), self.last.clone());

@@ -1,4 +1,4 @@
-//! A recording played again under another configuration, to find the [cause](crate::check::blame) of a breach.
+//! Replays a recording under another configuration, to find the [cause](crate::check::blame) of a violated guarantee.
 
 use super::recording::Recording;
 use crate::check::Monitor;
