@@ -4,10 +4,10 @@
 //!   sent ─► is that way cut? ─ no ──► on the wire ─► arrives
 //!                 └ yes ─► lost; the sender's kernel keeps it ─ heal ─► sent again, in order
 //! ```
-//! A cut does not close a connection. Each end notices it only by its own timeout. A short cut just delays messages.
-//! During a long cut an end closes the connection, and the other end learns of that when the link heals. A new
-//! connection needs both directions. Votes are not retransmitted, because only the newest counts and it is sent when
-//! the link is up again.
+//! A cut does not close a connection. Each end notices the cut only by its own timeout. A short cut just delays messages. During a
+//! long cut one end closes the connection, and the other end learns of that when the link heals. A new connection needs both
+//! directions. Votes are not retransmitted, because only a server's newest vote counts, and the server sends that when the link is
+//! up again.
 //!
 //! This is simpler than real TCP in two ways. Retransmission happens as soon as the link heals, without exponential
 //! backoff. Unsent data is dropped when its end closes, although a real orphaned socket may keep trying.
@@ -90,7 +90,7 @@ impl World {
         }
     }
 
-    /// The sender and the receiver of an event that travels on a link.
+    /// The sender and the receiver of an event, or `None` if the event does not travel over a link.
     fn way(&self, event: &Event) -> Option<(End, End)> {
         Some(match event {
             Event::Deliver(message) => (message.from, message.to),
@@ -139,7 +139,8 @@ impl World {
         self.network.held.push_back(held);
     }
 
-    /// Closes one end of a connection. Messages in flight to it and its unsent messages are lost.
+    /// Closes the end `me` of a connection. Messages in flight to `me` are lost, and so are those that `me` has not finished
+    /// sending.
     pub(in crate::world) fn shut(&mut self, me: End, conn: ConnId, outcomes: &mut Vec<Outcome>) {
         let receiver = self.stream(me, conn).map(|tree| tree.to);
         let streams = receiver.is_some();

@@ -33,7 +33,7 @@ impl Conn {
         }
     }
 
-    /// Whether the end of `me` is open.
+    /// Whether server `me` has its end of the connection open.
     pub fn is_open_at(&self, me: ServerId) -> bool {
         if self.learner == me {
             self.learner_open
@@ -42,7 +42,7 @@ impl Conn {
         }
     }
 
-    /// Closes the end of `me`.
+    /// Closes the end of the connection that belongs to server `me`.
     pub fn close_at(&mut self, me: ServerId) {
         if self.learner == me {
             self.learner_open = false;
@@ -76,7 +76,7 @@ pub struct Held {
 pub struct Network {
     /// The directions that are cut, as (sender, receiver).
     cuts: BTreeSet<(End, End)>,
-    /// What was sent in a cut direction, in order.
+    /// The events that were sent in a cut direction and wait for retransmission, oldest first.
     pub held: Queue<Held>,
     /// Pairs that could not open an election channel, because one direction was cut.
     without_votes: BTreeSet<(ServerId, ServerId)>,
@@ -191,7 +191,7 @@ impl Network {
         self.forget_arrivals(b, a, channel);
     }
 
-    /// Opens the end of `me`. Returns false if the connection is broken or no longer known.
+    /// Opens the end of connection `id` that belongs to server `me`. Returns false if the connection is broken or no longer known.
     pub fn open_end(&mut self, me: ServerId, peer: ServerId, id: ConnId) -> bool {
         for key in [(me, peer), (peer, me)] {
             if let Some(conn) = self.conns.get_mut(&key).filter(|c| c.id == id && !c.dead) {
@@ -202,7 +202,7 @@ impl Network {
         false
     }
 
-    /// Whether `me` could open its end of that connection.
+    /// Whether connection `id` between `me` and `peer` exists and is not broken.
     pub fn is_alive(&self, me: ServerId, peer: ServerId, id: ConnId) -> bool {
         let both = [(me, peer), (peer, me)];
         let mut known = both.iter().filter_map(|key| self.conns.get(key));

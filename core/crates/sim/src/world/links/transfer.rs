@@ -1,12 +1,13 @@
-//! The transfer of a SNAP packet, which holds a whole tree. It is the only packet that is large enough to take time.
+//! The transfer of a SNAP packet, which holds a whole tree. It is the only packet that is large enough to take time. Once per tick
+//! during the transfer, both servers are told that bytes are passing, so each knows that the other is alive.
 //!
 //! ```text
 //!   SNAP sent ── bytes / snap-rate ──► arrives
 //!        └ tick ─► bytes pass ─► bytes pass ─► …    both ends see that the other is there
 //! ```
-//! Later messages on the same connection queue behind it. If the sender closes the connection or crashes, they are lost
-//! with the rest of the tree, because a socket buffer holds only a small part of it. All other packets take only the
-//! latency of their link. Without `snap-rate`, so does a SNAP.
+//! Later messages on the same connection queue behind the SNAP. If the sender closes the connection or crashes, those messages and
+//! the rest of the SNAP are lost, because a socket buffer holds only a small part of a tree. All other packets take only the
+//! latency of their link, and so does a SNAP if `snap-rate` is not set.
 
 use std::sync::Arc;
 
@@ -35,7 +36,7 @@ impl World {
             .find(|m| m.from == me && m.conn == conn && takes_time(m))
     }
 
-    /// Whether `me` is still sending a tree on that connection.
+    /// Whether `me` is still sending a SNAP packet on this connection.
     pub(in crate::world) fn streams(&self, me: End, conn: ConnId) -> bool {
         self.stream(me, conn).is_some()
     }

@@ -62,7 +62,7 @@ pub(super) fn delete(path: String) -> Request {
     Request::Delete { path, version: -1 }
 }
 
-/// A read that sets a watch only if the znode exists. A watch on a missing znode would never be removed.
+/// A `getData` request with a watch. Unlike `exists`, it sets no watch on a missing znode, where the watch would never be removed.
 pub(super) fn get_and_watch(path: String) -> Request {
     Request::GetData { path, watch: true }
 }

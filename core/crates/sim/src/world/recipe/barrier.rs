@@ -1,4 +1,5 @@
-//! The double barrier: a fixed number of clients enter together and leave together.
+//! The double barrier: a fixed number of clients enter together and leave together. The diagram shows the steps of one client when
+//! it enters (`in`) and leaves (`out`). The barrier is open while the znode `ready` exists.
 //!
 //! ```text
 //!   in:   own node ─► is `ready` there? ─┬─ yes ────────────────────────────► Inside
@@ -24,7 +25,7 @@ use zablab_store::base::{Duration, Order};
 use zablab_store::model::request::CreateMode;
 use zablab_store::model::{ErrorCode, EventKind, Reply, Request, WatchEvent};
 
-/// The node that opens the barrier.
+/// The name of the znode whose creation opens the barrier.
 const READY: &str = "ready";
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -46,15 +47,15 @@ enum Step {
     IsReady,
     /// Count the clients that have arrived.
     Count,
-    /// The client opens the barrier.
+    /// Create the `ready` znode, which opens the barrier.
     Open,
-    /// Wait until it is open.
+    /// Wait until another client opens the barrier.
     Wait,
     /// The barrier is open.
     Inside,
-    /// See who has not left yet.
+    /// List the clients that have not left yet.
     Others,
-    /// Wait for one of them to leave.
+    /// Watch the znode of the named client, and wait until that client leaves.
     Behind(String),
     /// Like `Behind`, with the watch already set.
     Watching(String),
@@ -73,9 +74,9 @@ pub(in crate::world) struct Barrier {
     making: Making,
     asking: Asking<Question>,
     step: Step,
-    /// The number of clients at the barrier when it last listed them.
+    /// The number of clients at the barrier in the most recent listing.
     there: usize,
-    /// It has been inside.
+    /// Whether this client has passed into the barrier.
     entered: bool,
     stopped: bool,
     failed: bool,
@@ -166,7 +167,8 @@ impl Barrier {
         }
     }
 
-    /// A stopped client leaves together with the others if it is inside the barrier, and alone otherwise.
+    /// Handles the user stopping the recipe. A client inside the barrier leaves together with the others, and any other client
+    /// leaves alone.
     fn turn_back(&mut self) {
         match self.step {
             Step::Inside => self.step = Step::Others,

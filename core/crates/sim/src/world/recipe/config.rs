@@ -36,7 +36,7 @@ pub(in crate::world) struct Config {
     mzxid: Option<Zxid>,
     seen: u32,
     next: Next,
-    /// Whether it has had a reply, even one that says that the znode is missing.
+    /// Whether any read has been answered yet, even with NONODE.
     begun: bool,
     asking: Asking<Question>,
     stopped: bool,

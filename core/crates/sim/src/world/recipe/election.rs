@@ -1,7 +1,7 @@
 //! Leader election among clients: the client with the first sequential znode leads.
 //!
-//! It works like the lock, except that leadership is meant to last and the other clients act as followers. A leader
-//! that loses its connection steps down until it reconnects, because its session may have expired.
+//! It works like the lock recipe, except that leadership is meant to last and the other clients act as followers. A leader that
+//! loses its connection steps down until it reconnects, because its session may have expired.
 //!
 //! This is unrelated to the leader election among the servers.
 

@@ -28,7 +28,7 @@ pub(in crate::world) struct Group {
     making: Making,
     asking: Asking<Question>,
     members: usize,
-    /// The list is not known, or not up to date.
+    /// Whether the list of members must be read, because it is unknown or out of date.
     stale: bool,
     begun: bool,
     stopped: bool,
@@ -126,7 +126,7 @@ impl Group {
         self.members = names.len();
         let own = self.making.own().map(|own| own.name.as_str());
         if names.iter().all(|name| Some(name.as_str()) != own) {
-            // Its znode was deleted, so it joins again.
+            // This member's own znode was deleted, so create it again to rejoin the group.
             self.making.gone();
             self.stale = true;
         }

@@ -23,11 +23,11 @@ const PERIOD: Duration = Duration::from_s(1);
 pub(in crate::world) struct Lock {
     place: QueuePosition,
     hold: Option<Duration>,
-    /// It has held the lock since it last became first.
+    /// Whether the client has held the lock since its znode last became the first in line.
     held: bool,
-    /// The remaining time for which it holds the lock.
+    /// How much longer the client will hold the lock, or `None` to hold it until the recipe is stopped.
     left: Option<Duration>,
-    /// The duration of its current timer.
+    /// The duration of the timer that is currently set.
     asleep: Duration,
     refused: bool,
     over: bool,

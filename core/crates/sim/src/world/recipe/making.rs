@@ -1,4 +1,5 @@
-//! Creates a client's own znode exactly once, even if the connection breaks.
+//! Creates a client's own znode exactly once, even if the connection breaks. The diagram shows the stages. If a create fails with
+//! NONODE, the missing ancestors are created first. If its outcome is unknown, the client syncs and looks for the znode.
 //!
 //! ```text
 //!            NONODE: the nodes above it first
@@ -10,10 +11,10 @@
 //!              ▼                             │ │
 //!            Sync ──────────────────────► Look ┘
 //! ```
-//! If the connection breaks after a create, the znode may exist, or may appear a moment later. The client gets its
-//! session back only after the leader has recorded its new server, and from then on the leader rejects what the old
-//! server still forwards. A `sync` then waits for all earlier writes, so listing the children after it gives a final
-//! answer. The client recognises its znode by a name that no other client uses.
+//! If the connection breaks after a create, the znode may exist, or may appear a moment later. When the client reconnects, the
+//! leader first records which server now owns the session, and from then on rejects requests that the old server still forwards. A
+//! `sync` then waits for all earlier writes, so listing the children after it shows for certain whether the create succeeded. The
+//! client recognises its znode by a name that no other client uses.
 //!
 //! In Curator: `ProtectedMode`.
 
@@ -37,7 +38,7 @@ pub(super) enum Part {
 pub(super) struct Own {
     /// The name of the znode, without its parent's path.
     pub(super) name: String,
-    /// Unknown if the znode was found by listing, because the reply to the create was lost.
+    /// The zxid that created the znode. It is `None` if the reply to the create was lost and the znode was found by listing.
     pub(super) czxid: Option<Zxid>,
 }
 
@@ -45,9 +46,9 @@ pub(super) struct Own {
 enum Stage {
     /// The znode does not exist.
     Create,
-    /// It may exist, so a `sync` comes next.
+    /// The znode may exist, so a `sync` comes next.
     Sync,
-    /// It may exist, and the `sync` is done, so listing the children decides.
+    /// The znode may exist and the `sync` is done, so listing the children will show whether it does.
     Look,
     /// The znode exists.
     Made(Own),

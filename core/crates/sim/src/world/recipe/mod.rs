@@ -1,5 +1,5 @@
-//! Recipes: programs that clients run on top of plain requests, as the applications of a real
-//! ZooKeeper do.
+//! Recipes: programs that clients run on top of plain requests, as the applications of a real ZooKeeper do. A program receives
+//! events, such as a reply or a lost connection, and returns effects, such as a request or a timer.
 //!
 //! ```text
 //!   ProgramEvent ──► program ──► ProgramEffect, ProgramEffect, …
@@ -12,8 +12,8 @@
 //!
 //! # Rules for every program
 //! - It has at most one outstanding request.
-//! - After a lost connection it does not guess. It looks for a znode that it may have created by its unique name, after
-//!   a `sync`. It retries requests that are safe to repeat.
+//! - After a lost connection it does not guess whether a create succeeded. It sends a `sync` and then looks for the znode by its
+//!   unique name. It retries requests that are safe to repeat.
 //! - It watches as little as it can. A waiting client watches only its predecessor, so a release wakes one client and
 //!   causes no herd effect.
 //!
@@ -50,7 +50,7 @@ use zablab_store::model::{Reply, Request, WatchEvent, Zxid};
 pub enum Recipe {
     /// Acquires a lock, holds it and releases it.
     Lock {
-        /// How long it is held. `None` means until the recipe is stopped.
+        /// How long the lock is held. `None` means until the recipe is stopped.
         hold: Option<Duration>,
     },
     /// Puts items into a queue.
@@ -68,7 +68,7 @@ pub enum Recipe {
     Barrier {
         /// The number of clients that must arrive before any enters.
         size: u32,
-        /// How long it stays inside. `None` means until the recipe is stopped.
+        /// How long the client stays inside the barrier. `None` means until the recipe is stopped.
         hold: Option<Duration>,
     },
     /// Joins a group and tracks its members.
@@ -79,7 +79,7 @@ impl Recipe {
     /// The names of the recipes in scripts, without duplicates.
     pub const WORDS: [&str; 6] = ["lock", "queue", "config", "election", "barrier", "group"];
 
-    /// The word in scripts.
+    /// The name of this recipe in scripts.
     pub const fn word(self) -> &'static str {
         match self {
             Self::Lock { .. } => "lock",
@@ -96,32 +96,32 @@ impl Recipe {
 /// long passed to another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum RecipeState {
-    /// It is still setting up.
+    /// The client is still setting up.
     Starting,
-    /// It waits for others.
+    /// The client waits for other clients.
     Waiting,
-    /// It holds the lock.
+    /// The client holds the lock.
     Holding,
     Leading,
     /// Another client leads.
     Following,
-    /// The connection is lost, so it cannot know whether it still holds the lock or leads.
+    /// The connection is lost, so the client cannot know whether it still holds the lock or leads.
     Doubting,
-    /// It puts items into a queue.
+    /// The client puts items into a queue.
     Producing,
-    /// It takes items from a queue.
+    /// The client takes items from a queue.
     Taking,
-    /// It knows the value and watches for changes.
+    /// The client knows the configuration value and watches for changes.
     Watching,
-    /// It is inside the barrier.
+    /// The client is inside the barrier.
     Inside,
-    /// It is a member.
+    /// The client is a member of the group.
     Member,
-    /// It is about to leave.
+    /// The client is about to leave.
     Leaving,
-    /// It has finished its work.
+    /// The client has finished its work.
     Done,
-    /// It has lost its lock or role, because its session ended or the store refused its token.
+    /// The client has lost its lock or role, because its session ended or the external store refused its fencing token.
     Lost,
     /// A request failed with an error that retrying cannot fix.
     Failed,
@@ -146,7 +146,7 @@ impl RecipeState {
         Self::Failed,
     ];
 
-    /// The word in scripts.
+    /// The name of this state in scripts.
     pub const fn word(self) -> &'static str {
         match self {
             Self::Starting => "starting",
@@ -180,7 +180,7 @@ pub struct Standing {
     /// Depending on the recipe: items put or taken, values seen, clients at the barrier, or members of the group.
     /// Otherwise 0.
     pub count: u32,
-    /// The item that was taken last, or the value that is known.
+    /// For a consumer, the item that it took last. For a configuration reader, the value that it read last.
     pub data: Option<Data>,
     /// The fencing token, which distinguishes this holder or leader from earlier ones: the czxid of its znode.
     pub token: Option<Zxid>,
@@ -229,11 +229,11 @@ pub enum ProgramEvent<'a> {
     Disconnected,
     /// The session has ended, which deletes its ephemeral znodes.
     SessionOver,
-    /// The timer that it set has expired.
+    /// The timer that the recipe set has expired.
     Woken,
-    /// The external store answered its write.
+    /// The external store answered a write of the lock holder.
     Stored {
-        /// False when it was refused.
+        /// False if the store refused the write.
         accepted: bool,
     },
     /// The user stops the recipe.
@@ -251,7 +251,7 @@ pub enum ProgramEffect {
     },
     /// Sets the timer, replacing any earlier one.
     Wake(Duration),
-    /// A write to the store outside of the ensemble.
+    /// Writes to the external store, which stands for the resource that a lock protects.
     Store {
         /// The fencing token to present.
         token: Zxid,
@@ -301,7 +301,7 @@ impl Program {
         }
     }
 
-    /// For a lock or an election, the preceding znode, which it waits for.
+    /// For a lock or an election, the znode just before the client's own, whose deletion the client waits for.
     pub(super) fn behind(&self) -> Option<&str> {
         match self {
             Self::Lock(program) => program.behind(),
@@ -310,7 +310,7 @@ impl Program {
         }
     }
 
-    /// Its visible state.
+    /// The visible state of the recipe.
     pub(super) fn standing(&self) -> Standing {
         match self {
             Self::Lock(program) => program.standing(),

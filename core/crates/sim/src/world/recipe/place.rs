@@ -5,9 +5,9 @@
 //!                     ▲    └─ watch the one before ─┐
 //!                     └── it is gone ◄──────────────┘
 //! ```
-//! Every client creates an ephemeral sequential znode. The ensemble's leader assigns the numbers, so they are totally
-//! ordered. Each client watches only the znode just before its own, so one departure wakes one client. A stale list can
-//! show predecessors that are already gone, but cannot miss one. A client that sees itself first therefore is first.
+//! Every client creates an ephemeral sequential znode. The ensemble's leader assigns the numbers, so they are totally ordered. Each
+//! client watches only the znode just before its own, so one departure wakes one client. A stale list can show predecessors that
+//! are already gone, but cannot miss one. So if a client's znode is first in the list that it reads, the client really is first.
 //!
 //! A client whose connection breaks does not know whether its session lives. It does not act as first again until a
 //! server confirms that its znode still exists.
@@ -31,11 +31,11 @@ enum Question {
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Order {
     Unknown,
-    /// The name of its predecessor.
+    /// Another znode precedes the client's own. Holds the name of that predecessor.
     Behind(String),
     /// Like `Behind`, with the watch already set.
     Watching(String),
-    /// It has no predecessor. `sure` turns false when the connection is lost.
+    /// The client's znode has no predecessor. `sure` turns false when the connection is lost.
     First {
         sure: bool,
     },
@@ -48,7 +48,7 @@ pub(super) struct QueuePosition {
     making: Making,
     asking: Asking<Question>,
     order: Order,
-    /// It has listed the children and found its own znode among them.
+    /// Whether the client has listed the children and found its own znode among them.
     in_line: bool,
     token: Option<Zxid>,
     leaving: bool,
@@ -73,23 +73,23 @@ impl QueuePosition {
         }
     }
 
-    /// Whether it has seen its own znode in the line, at any position.
+    /// Whether the client has seen its own znode in the line, at any position.
     pub(super) const fn is_in_line(&self) -> bool {
         self.in_line
     }
 
-    /// Whether it had no predecessor when it last checked.
+    /// Whether the client's znode had no predecessor at the last check.
     pub(super) const fn was_first(&self) -> bool {
         matches!(self.order, Order::First { .. })
     }
 
-    /// Its fencing token, if it is sure to be first and is not leaving.
+    /// The client's fencing token, if it is certain to be first in line and is not leaving.
     pub(super) fn first(&self) -> Option<Zxid> {
         let first = self.order == Order::First { sure: true };
         self.token.filter(|_| first && !self.leaving)
     }
 
-    /// Its predecessor when it last checked.
+    /// The name of the znode that preceded the client's own at the last check.
     pub(super) fn before(&self) -> Option<&str> {
         match &self.order {
             Order::Behind(before) | Order::Watching(before) => Some(before),
@@ -101,7 +101,7 @@ impl QueuePosition {
         self.leaving
     }
 
-    /// Whether its znode is definitely gone.
+    /// Whether the client has left the line, so that its znode is definitely gone.
     pub(super) const fn has_left(&self) -> bool {
         self.left
     }
@@ -214,7 +214,7 @@ impl QueuePosition {
         };
     }
 
-    /// Its znode was deleted, so it queues again at the end.
+    /// Handles the deletion of the client's znode by someone else: the client queues again at the end of the line.
     fn thrown_out(&mut self) {
         self.making.gone();
         self.order = Order::Unknown;

@@ -8,10 +8,10 @@
 //! ```
 //! The delete decides which consumer gets an item, because it succeeds for only one of them.
 //!
-//! Delivery is not exactly-once. A producer whose connection breaks after a create looks for its item, and adds it
-//! again if a consumer has taken it meanwhile. A consumer whose connection breaks after a delete counts the item as not
-//! taken, so if the delete succeeded, nobody processes it. The well-known recipe has both gaps too. Only a transaction
-//! that records the work together with the item closes them.
+//! Delivery is not exactly-once. A producer whose connection breaks after a create looks for its item, and adds it again if a
+//! consumer has taken it meanwhile. A consumer whose connection breaks after a delete counts the item as not taken, so if the
+//! delete succeeded, nobody processes it. ZooKeeper's standard queue recipe has the same two problems. Avoiding them takes a
+//! transaction that records the work together with the item.
 
 use std::collections::VecDeque;
 

@@ -1,4 +1,4 @@
-//! The events that result from an operator's orders to the vault.
+//! The events that result from an operator's commands to the vault, which is where backups are kept.
 
 use std::sync::Arc;
 
@@ -26,7 +26,7 @@ pub enum VaultEvent {
         backup: Arc<str>,
         server: ServerId,
         file: FileName,
-        /// Their offset in the file.
+        /// The offset in the file at which the copied bytes start.
         from: u64,
         bytes: u64,
         /// The bytes of the backup copied so far.
@@ -86,7 +86,7 @@ pub enum VaultEvent {
         backup: Arc<str>,
         /// The backups that are deleted.
         gone: Arc<[Arc<str>]>,
-        /// The backups that are due but kept, because another depends on them.
+        /// The backups that the rule would delete, but keeps because another backup depends on them.
         held: Arc<[Held]>,
     },
     /// The files of one server were replaced by those of a backup.
@@ -96,7 +96,7 @@ pub enum VaultEvent {
         /// The size of the files, without preallocated zeros.
         bytes: u64,
     },
-    /// A joint restore begins, and declares what it will keep and lose.
+    /// A restore of all servers together (a joint restore) begins, and declares which writes it will keep and lose.
     Declared(Declared),
     /// The files for a restore are staged beside the server's own.
     Staged {
@@ -106,15 +106,15 @@ pub enum VaultEvent {
     },
     /// The joint restore is done: every server has the new files, and starts.
     Restored {
-        /// The declaration, updated with the writes confirmed since.
+        /// What the restore keeps and loses, updated with the writes that were confirmed after it began.
         declared: Declared,
-        /// The epoch in the epoch files.
+        /// The new epoch, which the restore wrote to the servers' epoch files.
         epoch: Epoch,
     },
     /// The joint restore is aborted. No server has lost a file.
     GivenUp {
         backup: Arc<str>,
-        /// The server that prevented it.
+        /// The server that prevented the restore, because it is running or its disk is full.
         server: ServerId,
     },
 }
@@ -146,7 +146,7 @@ pub struct Declared {
     pub servers: Arc<[ServerId]>,
     /// The last transaction that is kept.
     pub zxid: Zxid,
-    /// The confirmed writes that it discards, oldest first.
+    /// The writes that were confirmed to clients and that the restore discards, oldest first.
     pub lost: Arc<[Zxid]>,
     /// The number of ephemerals that are deleted with their sessions.
     pub ephemerals: u32,
@@ -154,7 +154,7 @@ pub struct Declared {
 }
 
 impl VaultEvent {
-    /// The name of the backup or rule that it concerns.
+    /// The name of the backup or rule that this event concerns.
     pub fn backup(&self) -> &Arc<str> {
         match self {
             Self::Declared(declared) | Self::Restored { declared, .. } => &declared.backup,
@@ -173,7 +173,7 @@ impl VaultEvent {
         }
     }
 
-    /// The server that it concerns, if there is exactly one.
+    /// The server that this event concerns, if there is exactly one.
     pub const fn server(&self) -> Option<ServerId> {
         match self {
             Self::Begun { server, .. }
@@ -193,7 +193,7 @@ impl VaultEvent {
         }
     }
 
-    /// Whether it only reports the progress of a longer operation.
+    /// Whether this event only reports the progress of a longer operation.
     pub const fn is_progress(&self) -> bool {
         matches!(
             self,
@@ -201,7 +201,7 @@ impl VaultEvent {
         )
     }
 
-    /// Whether all its bytes were copied in a single step.
+    /// Whether this event reports a copy that was completed in a single step.
     pub const fn is_at_once(&self) -> bool {
         matches!(
             self,

@@ -1,14 +1,16 @@
-//! Decides whether a transaction belongs to a history.
+//! Decides whether a transaction belongs to the history of a backup, even after restores have discarded parts of the run.
 //!
-//! The engine only knows the tree at a zxid. This module tracks the transactions that led there, to find the confirmed
-//! writes that a restored history lacks.
+//! A restore only yields the tree at a zxid. This module tracks the transactions that led there, to find the confirmed writes that
+//! the restored history lacks. In the example, zxids are written as `epoch.counter`. The first restore discards 1.41 to 1.60, and
+//! the second discards 3.3 to 3.9.
 //!
 //! ```text
 //!   epoch 1    1.1 … 1.40 … 1.60              a joint restore to 1.40
 //!   epoch 3            └──► 3.1 … 3.9         another one, to 3.2
 //!   epoch 5                  └──► 5.1 …       1.41 is in the first line alone, 3.3 in the second
 //! ```
-//! Each joint restore starts a new line. Transactions of its epoch or a later one follow its restore point.
+//! Each restore of all servers starts a new branch of the history. Transactions of its new epoch, or of a later one, continue from
+//! the zxid that was restored.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -52,7 +54,7 @@ impl HistoryForks {
         zxid <= end
     }
 
-    /// Whether the transaction is in the current history.
+    /// Whether the transaction is in the current history, which means that no restore has discarded it.
     pub fn stand(&self, zxid: Zxid) -> bool {
         self.lead(zxid, Zxid(i64::MAX))
     }

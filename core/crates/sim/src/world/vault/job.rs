@@ -6,10 +6,10 @@
 //!     │          └ a file purged, a log cut ──► broken for good
 //!     └ by an operator, by a rule, or as the next increment of a log that is shipped
 //! ```
-//! A backup always ends as complete, stopped or broken, and the last two report a reason.
+//! A backup is started by an operator, a policy or log shipping. It always ends as complete, stopped (it can be resumed) or broken
+//! (it cannot), and the last two report a reason.
 //!
-//! [`zablab_store::storage::backup`] decides what is copied and when a backup is complete. This module adds only timing
-//! and faults.
+//! [`zablab_store::storage::backup`] decides what is copied and when a backup is complete. This module adds only timing and faults.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -35,7 +35,7 @@ const PIECES: u64 = 256;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Job {
     pub(super) taking: Taking,
-    /// In bytes per second.
+    /// The copy rate in bytes per second.
     pub(super) rate: u64,
     /// The job number. Events of an earlier job for the same backup are ignored.
     pub(super) run: u64,
@@ -43,12 +43,12 @@ pub struct Job {
     pub(super) file: FileName,
     /// The piece that is being transferred.
     pub(super) transfer: Option<Transfer>,
-    /// The name of the policy or log shipping that started it.
+    /// The name of the policy or log shipping that started this job, or `None` if an operator did.
     pub(super) rule: Option<Arc<str>>,
 }
 
-/// A transfer between a disk and the vault, which occupies its job for a period. A piece of a backup is in the vault from
-/// the start of that period, and a restore has its files at the end.
+/// A transfer between a disk and the vault, which keeps its job busy from `since` to `until`. The data moves at one instant: a
+/// backup stores its piece at `since`, and a restore delivers its files at `until`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Transfer {
     /// The step that started it.
@@ -75,9 +75,9 @@ pub struct Shipping {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Work {
     Idle,
-    /// It is being copied.
+    /// The backup is being copied.
     Running(Box<Job>),
-    /// It stopped before the end.
+    /// The backup stopped before the end.
     Stopped(StopReason),
 }
 
@@ -102,7 +102,7 @@ impl Job {
         &self.file
     }
 
-    /// In bytes per second.
+    /// The copy rate in bytes per second.
     pub const fn rate(&self) -> u64 {
         self.rate
     }
@@ -112,7 +112,7 @@ impl Job {
         self.transfer
     }
 
-    /// The name of the policy or log shipping that started it.
+    /// The name of the policy or log shipping that started this job, or `None` if an operator did.
     pub fn rule(&self) -> Option<&Arc<str>> {
         self.rule.as_ref()
     }
@@ -230,8 +230,8 @@ impl World {
         })
     }
 
-    /// Passes the full backup of the parent's chain to `taking`. An incomplete chain has none, which verification
-    /// reports later.
+    /// Tells `taking` which full backup the chain of `parent` starts with. If a backup of that chain is missing, `taking` is
+    /// returned unchanged, and verification reports the problem later.
     fn on_its_base(&self, taking: Taking, parent: Option<&str>) -> Taking {
         let chain = parent.and_then(|parent| self.vault.chain(parent).ok());
         match chain.as_deref() {

@@ -1,7 +1,8 @@
 //! The vault: backups of servers, kept outside of the ensemble.
 //!
-//! A backup is a set of files from `version-2` with their metadata: the source server, the method, the time, and the
-//! transactions that they hold. Server crashes do not affect it.
+//! A backup is a set of files from a server's `version-2` directory with their metadata: the source server, the method, the time,
+//! and the transactions that they hold. Server crashes do not affect it. The diagram lists the commands that take a backup, and
+//! below them those that use one. The names in parentheses are submodules.
 //!
 //! ```text
 //!   backup cold         every file as the file system shows it       at once
@@ -16,8 +17,8 @@
 //!        └── restore        one history for all servers, its loss declared               (restore)
 //! ```
 //!
-//! Only `verify` and `restore` check the backup. Copying old files onto enough disks loses what was committed since,
-//! and the checker then reports the copy as the broken assumption.
+//! Only `verify` and `restore` check the backup. Copying old files onto enough disks loses the writes that were committed since the
+//! backup, and the checker then reports that the copy broke an assumption of the protocol.
 //!
 //! What a backup contains and whether it can be restored is decided in [`zablab_store::storage::backup`], which also
 //! works on real directories. In ZooKeeper: `cp -r`, `Commands.SnapshotCommand`,
@@ -76,19 +77,19 @@ pub enum BackupKind {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Backup {
     pub kind: BackupKind,
-    /// The server that it was taken from.
+    /// The server from which the backup was taken.
     pub source: ServerId,
-    /// The last transaction in it, committed or not.
+    /// The last transaction in the backup, committed or not.
     pub zxid: Zxid,
     pub begun_at: Instant,
-    /// When it was completed, or last worked on.
+    /// When the backup was completed or, if it is incomplete, last worked on.
     pub taken_at: Instant,
-    /// Its files by their names in `version-2`.
+    /// The files of the backup, by their names in the server's `version-2` directory.
     pub files: BTreeMap<FileName, Content>,
     pub manifest: Manifest,
     /// For a backup taken in one step, the parts of `files` that the manifest lists.
     parts: Option<BTreeMap<FileName, Content>>,
-    /// Whether it is being copied or has stopped.
+    /// Whether the backup is being copied or has stopped.
     pub work: Work,
     /// The result and time of the last verification.
     pub judged: Option<(Arc<TrialResult>, Instant)>,
@@ -118,7 +119,7 @@ pub struct Vault {
 impl BackupKind {
     pub const ALL: [Self; 4] = [Self::Full, Self::Incremental, Self::Cold, Self::Hot];
 
-    /// The word in scripts.
+    /// The name of this kind of backup in scripts.
     pub const fn word(self) -> &'static str {
         match self {
             Self::Cold => "cold",
@@ -137,7 +138,7 @@ impl BackupKind {
 }
 
 impl Backup {
-    /// Whether it is complete and has not failed a verification.
+    /// Whether the backup is complete and has not failed a verification.
     pub fn counts(&self) -> bool {
         let refused = |(verdict, _): &(Arc<TrialResult>, Instant)| verdict.restorable.is_err();
         self.manifest.is_whole() && !self.judged.as_ref().is_some_and(refused)
@@ -148,12 +149,12 @@ impl Backup {
         self.files.values().map(Content::data_end).sum()
     }
 
-    /// Whether it has failed and cannot be resumed.
+    /// Whether the backup has failed and cannot be resumed.
     pub const fn is_broken(&self) -> bool {
         matches!(self.manifest.state, State::Broken(_))
     }
 
-    /// Whether it has no parent.
+    /// Whether the backup has no parent, so that it can be restored without other backups.
     pub fn stands_alone(&self) -> bool {
         self.manifest.parent.is_none()
     }
@@ -224,7 +225,7 @@ impl Backup {
         self.parts.as_ref().unwrap_or(&self.files)
     }
 
-    /// The tree of a streamed snapshot; `None` for copied files, or when it cannot be read.
+    /// The tree in a hot backup. Returns `None` for other kinds of backup, or if the snapshot cannot be read.
     fn streamed(&self, config: &Config) -> Option<Database> {
         if self.kind != BackupKind::Hot {
             return None;
@@ -275,13 +276,13 @@ impl Vault {
         self.iter().map(|(_, backup)| backup.bytes()).sum()
     }
 
-    /// The chain of a backup, the full one first.
+    /// The manifests of a backup and all its ancestors, starting with the full backup.
     pub fn chain(&self, name: &str) -> Result<Vec<Manifest>, NotRestorable> {
         let manifest = |id: &Arc<str>| self.get(id).map(|backup| backup.manifest.clone());
         chain_of(&name.into(), manifest)
     }
 
-    /// The chain of a backup with its files.
+    /// The manifests and files of a backup and all its ancestors, starting with the full backup.
     fn links(&self, name: &str) -> Result<Links<BTreeMap<FileName, Content>>, NotRestorable> {
         let manifests = self.chain(name)?.into_iter();
         let link = |manifest: Manifest| {
@@ -398,8 +399,7 @@ impl World {
         Ok(())
     }
 
-    /// Lets a serving server stream a snapshot of its tree. It leaves the snapshot on its own disk,
-    /// too.
+    /// Takes a hot backup: a server that is serving clients streams a snapshot of its tree, and also saves it on its own disk.
     fn back_up_stream(
         &mut self,
         from: ServerId,
@@ -438,7 +438,7 @@ impl World {
         Ok(())
     }
 
-    /// The files of a chain, as they lay in `version-2`.
+    /// Reassembles the files of a backup and its ancestors, as they were in the server's `version-2` directory.
     fn put_together(&self, name: &str) -> Result<BTreeMap<FileName, Content>, Refusal> {
         let refused = |why| Refusal::NotRestorable {
             name: name.to_owned(),

@@ -1,4 +1,4 @@
-//! The orders that an operator can give to the vault.
+//! The commands that an operator can give to the vault, which is where backups are kept.
 
 use std::sync::Arc;
 
@@ -36,7 +36,7 @@ pub struct TakeOrder {
     pub parent: Option<Arc<str>>,
     /// What a full backup copies first.
     pub order: CopyOrder,
-    /// In bytes per second.
+    /// The copy rate in bytes per second.
     pub rate: u64,
 }
 
@@ -44,12 +44,12 @@ pub struct TakeOrder {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ShipOrder {
     pub from: ServerId,
-    /// Its incremental backups get this name with a number.
+    /// The name of this log shipping. Each of its incremental backups gets this name followed by a number.
     pub name: Arc<str>,
     /// The parent of the first incremental backup.
     pub parent: Arc<str>,
     pub every: Duration,
-    /// In bytes per second.
+    /// The copy rate in bytes per second.
     pub rate: u64,
 }
 
@@ -57,7 +57,7 @@ pub struct ShipOrder {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PolicyOrder {
     pub from: ServerId,
-    /// Its backups get this name with a number.
+    /// The name of the policy. Each of its backups gets this name followed by a number.
     pub name: Arc<str>,
     /// The interval between full backups.
     pub full: Duration,
@@ -67,7 +67,7 @@ pub struct PolicyOrder {
     pub keep: Option<u32>,
     /// Backups older than this are deleted.
     pub age: Option<Duration>,
-    /// In bytes per second.
+    /// The copy rate in bytes per second.
     pub rate: u64,
 }
 
@@ -75,7 +75,7 @@ pub struct PolicyOrder {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RestoreOrder {
     pub name: String,
-    /// Must name every server of the ensemble, except those that are down with an empty disk.
+    /// The servers to restore. The list must name every server of the ensemble, except those that are down with an empty disk.
     pub to: Vec<ServerId>,
     /// The point to restore to. `None` means the end of the backup.
     pub until: Option<Point>,
@@ -92,7 +92,7 @@ pub enum VaultFault {
     Capacity(Option<u64>),
     /// Cuts (true) or heals (false) the link between all servers and the vault.
     Cut(bool),
-    /// One bit of a file in it changes.
+    /// Flips one bit of a file in a backup.
     Flip {
         backup: Arc<str>,
         /// File name in the backup.
@@ -123,7 +123,7 @@ impl RestoreOrder {
 }
 
 impl VaultOrder {
-    /// The name of the backup that it concerns.
+    /// The name of the backup that this command concerns.
     pub fn backup(&self) -> Option<&str> {
         match self {
             Self::Take(order) => Some(&order.name),
@@ -137,7 +137,7 @@ impl VaultOrder {
         }
     }
 
-    /// The server that it acts on, if there is exactly one.
+    /// The server that this command acts on, if there is exactly one.
     pub const fn server(&self) -> Option<ServerId> {
         match self {
             Self::Take(order) => Some(order.from),

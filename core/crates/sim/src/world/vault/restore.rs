@@ -10,8 +10,8 @@
 //! - **All servers.** Every server of the ensemble gets the same tree at the same zxid. A server that is left out must
 //!   be down and have an empty disk. Otherwise its old history could later win an election, or be truncated at a zxid
 //!   that the new history never had.
-//! - **A new epoch**, above every one on any disk, in the vault, or seen by a client. So no zxid is used
-//!   twice, and a server that appears later with an old epoch is behind.
+//! - **A new epoch.** It is higher than any epoch on a disk, in the vault, or seen by a client. So no zxid is used twice, and a
+//!   server that appears later with an old epoch counts as out of date.
 //! - **One consistent snapshot**, named after the last zxid that is kept. All other snapshots and logs are deleted.
 //! - **Declared loss.** The confirmed writes that the new history does not have are listed before the restore, and
 //!   again after it.
@@ -87,7 +87,7 @@ impl World {
         Ok(self.finish_step(Actor::World, cause, outcomes, None))
     }
 
-    /// What a joint restore would keep and lose, without performing it.
+    /// Computes which writes a restore of all servers would keep and lose, without performing it.
     pub fn forecast(&self, order: &RestoreOrder) -> Result<Declared, Refusal> {
         self.plan_restore(order).map(|restoring| restoring.declared)
     }

@@ -1,12 +1,8 @@
-//! Backup rules. A policy takes backups periodically and deletes them when there are too many or they are too old.
-//!
-//! ```text
-//!   full ──► increment ──► increment ──► full ──► …        each goes on from the one before
-//!   keep=2   [full inc inc] [full inc] [full inc]          the oldest chain goes, child first
-//!   age=1h   a backup goes when it is older, and nothing goes on from it
-//! ```
-//! A policy never deletes a backup that another depends on. If the source's log is truncated or purged, the chain
-//! breaks and the next backup is a full one.
+//! Backup rules. A policy takes backups periodically and deletes them when there are too many or they are too old. A full backup
+//! and the incremental backups that build on it form a chain. With `keep=2`, only the two newest chains are kept. With `age=1h`, a
+//! backup is deleted when it is older than an hour and a newer chain exists. A child is always deleted before its parent. A policy
+//! never deletes a backup that another depends on. If the source's log is truncated or purged, the chain breaks and the next backup
+//! is a full one.
 //!
 //! Log shipping is a rule too. It takes only incremental backups, and stops with a report when its chain breaks.
 
@@ -279,7 +275,8 @@ impl World {
                 }),
             }
         }
-        // Report only backups whose child is not due itself. Their ancestors are kept for the same reason.
+        // Report a kept backup only if its child is not due for deletion itself. Its ancestors are kept for the same reason, so
+        // listing them would add nothing.
         held.retain(|held: &Held| !due.contains(&held.child));
         let known = self.vault.held.iter().eq(held.iter());
         if !gone.is_empty() || !known {

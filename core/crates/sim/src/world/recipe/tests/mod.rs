@@ -21,10 +21,10 @@ use zablab_store::model::{Acl, Epoch, ErrorCode, Reply, Request, WatchEvent, Zxi
 use zablab_store::tree::read::Reader;
 use zablab_store::tree::{Applied, Database, Prep, PrepContext, TreeRules, Watches};
 
-/// More turns than any test needs. A program that is still busy after them is in a loop.
+/// The limit on rounds of the test harness. A recipe that is still busy after this many is in an endless loop.
 const TURNS: usize = 10_000;
 
-/// What is on its way to a client.
+/// A reply or a watch event that has not been delivered to its client yet.
 enum News {
     Reply(Tag, Request, Reply),
     Event(WatchEvent),
@@ -47,7 +47,7 @@ struct Fellow {
     asked: usize,
 }
 
-/// The service and its clients.
+/// A minimal ZooKeeper service with one tree, and the clients that run recipes against it.
 struct Town {
     db: Database,
     prep: Prep,
@@ -139,12 +139,12 @@ impl Town {
         applied
     }
 
-    /// A write by another client.
+    /// Performs a write from a session that belongs to none of the recipe clients.
     fn other(&mut self, request: &Request) -> ErrorCode {
         self.write(SessionId(1), request).error
     }
 
-    /// Carries out the first request of a client.
+    /// Executes the oldest pending request of client `i`, and queues the reply.
     fn serve(&mut self, i: usize) {
         let Some((tag, request)) = self.fellows[i].asks.pop_front() else {
             return;

@@ -1,4 +1,4 @@
-//! The other recipes, and every recipe with its connection lost at each of its requests.
+//! Tests of the recipes other than the lock and the election, and of losing the connection at each request of every recipe.
 
 use super::*;
 use zablab_store::base::Duration;
