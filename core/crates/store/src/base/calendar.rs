@@ -19,7 +19,7 @@ pub struct Moment {
     /// Hour, minute and second.
     pub time: [i64; 3],
     pub ms: i64,
-    /// Days since a Thursday, 0 to 6.
+    /// The day of the week, from 0 (Thursday, the weekday of 1 January 1970) to 6.
     weekday: usize,
 }
 

@@ -1,9 +1,4 @@
 //! A queue that clones cheaply, however long it is.
-//!
-//! ```text
-//!   front ─► [gone gone c d … ] ─► [ … ] ─► [ … x y ] ◄─ back
-//!             └── shared with clones ──┘      └ copied when it grows and is shared
-//! ```
 //! Items are stored in chunks that a queue shares with its clones. Popping from the front only
 //! advances an offset, so a shared chunk is copied only when the back of the queue changes. This
 //! keeps checkpoints cheap: each one clones the world, which may have thousands of requests in

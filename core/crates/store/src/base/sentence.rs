@@ -1,4 +1,5 @@
-//! Bilingual format strings. They are stored as data and formatted by one small shared function.
+//! Bilingual format strings. They are stored as data and formatted by one small shared function. At compile time, `text!` checks
+//! that both languages use the same arguments, and replaces each `{name}` with one byte that holds the argument's number.
 //!
 //! ```text
 //!   text!("{s} votes for {leader}.", "{s} 投票给 {leader}。"; s, leader = vote.leader)

@@ -1,4 +1,5 @@
-//! The structure of a file: it is divided into parts, and each part into fields.
+//! The structure of a server's file, for display: a file is divided into parts, and each part into fields. The diagram lists the
+//! parts of each kind of file. `cut` is an incomplete record, `unread` is data that readers never reach, and `seal` is a checksum.
 //!
 //! ```text
 //!   log        header │ record │ record │ … │ cut │ unread │ zeros
@@ -29,7 +30,7 @@ use crate::model::Zxid;
 /// The kind of a file, judged by its name and its last bytes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub enum FileKind {
-    /// A snapshot that looks whole.
+    /// A snapshot that appears to be complete.
     Snapshot,
     /// A snapshot that was never finished, or still has its temporary name.
     UnfinishedSnapshot,
@@ -86,7 +87,7 @@ pub enum ItemKind {
     /// An access control list.
     List,
     Node,
-    /// There are no more nodes.
+    /// The marker after the last znode.
     End,
     /// A checksum.
     Seal,
@@ -94,18 +95,18 @@ pub enum ItemKind {
     Digest,
     /// The last zxid of the server.
     LastZxid,
-    /// It cannot be read.
+    /// An item that cannot be parsed.
     Broken,
 }
 
 /// The result of reading a part.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum PartStatus {
-    /// It is intact.
+    /// The part is intact.
     Whole,
     /// Only this many bytes of the record are left.
     Torn(u64),
-    /// A record without its end byte.
+    /// A record that lacks its end-of-record byte.
     NoEndByte,
     /// A record that is too short for its transaction.
     Short,
@@ -334,7 +335,7 @@ impl Anatomy {
         match log.pass() {
             Ok(Ok(passed)) => {
                 self.starts.push((at, PartKind::Record(passed.zxid)));
-                // A record without its end byte ends the log, unless a valid record follows it.
+                // A record that lacks its end-of-record byte ends the log, unless a valid record follows it.
                 if passed.ended || matches!(log.clone().next_record(), Ok(Ok(_))) {
                     self.work = Work::Log(log);
                 } else {
@@ -456,5 +457,5 @@ const fn kind_of(item: &Item) -> ItemKind {
     }
 }
 
-/// The released name of [`PartStatus`].
+/// An alias of [`PartStatus`], kept because an earlier release used this name.
 pub use PartStatus as Verdict;

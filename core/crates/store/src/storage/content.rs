@@ -52,7 +52,7 @@ impl fmt::Debug for Content {
 }
 
 impl Content {
-    /// Length in bytes, holes included.
+    /// The length in bytes, including ranges of zeros that are not stored.
     pub fn len(&self) -> u64 {
         self.len
     }

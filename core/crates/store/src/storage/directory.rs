@@ -1,9 +1,8 @@
 //! A disk's directory: the visible file names, the durable ones, and the pending changes between them.
 //!
-//! See [`super::disk`] for the fault model. Each disk keeps one journal of name changes, and a power loss keeps a
-//! prefix of it. Syncing a file makes its creation durable ahead of the rest of the journal, together with the earlier
-//! changes that it depends on. The entries that precede it and stay pending involve only other names, so their order is
-//! still valid.
+//! See [`super::disk`] for the fault model. Each disk keeps one journal of name changes, and a power loss keeps a prefix of it.
+//! Syncing a file makes its creation durable ahead of the rest of the journal, together with the earlier changes that the creation
+//! depends on. Any earlier entries that stay pending involve only other names, so overtaking them does not change the result.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -109,7 +108,8 @@ impl Directory {
         let waiting = self.pending.partition_point(|p| p.seq <= upto);
         let mut unnamed = false;
         for p in self.pending.drain(..waiting) {
-            // A file that was removed before it became durable was referenced only by the journal.
+            // A file that was removed before its creation became durable was referenced only by the journal, so it can now be
+            // freed.
             unnamed |= matches!(p.change, NameChange::Unlink { .. });
             unnamed |= p.change.apply(&mut self.durable, p.file);
         }
@@ -130,7 +130,7 @@ impl Directory {
     pub(super) fn crash(&mut self, keep: Option<Unsynced>, dice: &mut Dice) -> Vec<NameChange> {
         let kept = match (keep, self.pending.len() as u64) {
             (Some(Unsynced::None), _) | (_, 0) => 0,
-            // Keep all names for a torn write too, or the torn file might vanish.
+            // When a script asks for a torn write, keep all name changes too. Otherwise the torn file might vanish altogether.
             (Some(Unsynced::All | Unsynced::Torn), all) => all,
             (None, all) => dice.between(0, all),
         };

@@ -22,7 +22,7 @@
 //!   cut at any byte: a *torn* write. Preallocation is a change like any other, so a file may end up longer than
 //!   its data or shorter than it was. A file that was created but never synced may vanish or be empty
 //!   (ZOOKEEPER-2332). Durable data always survives.
-//! - **A lying disk** reports that an fsync succeeded but leaves everything pending.
+//! - **A lying disk** is one whose fsync reports success but leaves everything pending.
 //! - **A full disk** rejects creates and writes. It can still truncate, rename and remove files.
 //! - **Bit rot and operators** change both the durable and the cached state: [`Disk::flip`], [`Disk::zero`],
 //!   [`Disk::delete`], [`Disk::wipe`], [`Disk::replace`]. If an operator deletes an open file, the process can
@@ -43,8 +43,7 @@ use super::inode::{FileId, Inode, Kept, Seq};
 use super::op::{FileName, FileOp, SyncTarget};
 use crate::base::{Dice, Gather};
 
-/// The marker file with which an operator declares that a disk is intentionally empty. It is next to `version-2`,
-/// not inside it.
+/// The marker file with which an operator declares that a disk is intentionally empty. It is next to `version-2`, not inside it.
 pub const INITIALIZE: &str = "../initialize";
 
 /// Why an operation was refused.
@@ -75,7 +74,7 @@ pub struct SyncTicket {
     upto: Seq,
 }
 
-/// What a power loss destroyed. Captions describe it.
+/// What a power loss destroyed, recorded so that the page can describe it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct PowerLoss {
     /// Files that had changes pending, in order of their names.
@@ -103,7 +102,7 @@ pub struct FileLoss {
 #[derive(Clone, Copy, Debug)]
 pub struct FileView<'a>(&'a Inode);
 
-/// Files that can be listed and read: a disk, a backup, a dropped directory.
+/// Files that can be listed and read: a simulated disk, a backup, or a real directory that the user dropped on the page.
 pub trait ReadFiles {
     /// The file names in alphabetical order. For a real directory, they are in the reverse of its listing order.
     fn names(&self) -> Vec<FileName>;
@@ -169,7 +168,7 @@ impl Disk {
         self.inode(name).map(FileView)
     }
 
-    /// The durable content of the file that durably has this name.
+    /// The content that a file of this name would have if all pending changes, including renames, were lost.
     pub fn durable_content(&self, name: &str) -> Option<&Content> {
         let id = self.directory.durable().get(name)?;
         self.files.get(id).map(|file| &file.durable)
@@ -302,7 +301,8 @@ impl Disk {
                 });
             }
         }
-        // These files had no visible name, but may be back because their removal or replacement was undone.
+        // The remaining files had no name before the power loss, but may have one again because their removal or replacement was
+        // undone.
         for file in self.files.values_mut().filter(|file| file.has_pending()) {
             file.crash(keep, dice);
         }
@@ -326,7 +326,7 @@ impl Disk {
         self.full
     }
 
-    /// True while the disk lies about fsync.
+    /// True while fsyncs report success without making anything durable.
     pub fn is_lying(&self) -> bool {
         self.lying
     }
@@ -485,7 +485,7 @@ impl<'a> FileView<'a> {
         self.0.durable.data_end()
     }
 
-    /// Bytes written and not yet durable; the zero byte of a preallocation does not count.
+    /// The number of bytes written but not yet durable. The zero byte that is written to preallocate a log does not count.
     pub fn pending_bytes(self) -> u64 {
         self.0.pending_bytes()
     }

@@ -16,7 +16,7 @@ use super::disk::ReadFiles;
 use super::op::{DiskStep, FileName, FileOp, SyncTarget};
 use crate::model::{Epoch, Zxid};
 
-/// One of the two files.
+/// One of the two epoch files.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum EpochFile {
     /// The newest epoch that the server promised to follow.
@@ -77,8 +77,8 @@ pub fn read(disk: &impl ReadFiles, last: Zxid, resume: bool) -> Result<Epochs, E
     examine(disk, last, resume, &mut Vec::new())
 }
 
-/// The files that a server has already written when [`read`] refuses its start, in order. ZooKeeper writes each value as
-/// soon as it has chosen it, and compares the two epochs last.
+/// The epoch files that a server has already written, in order, by the time [`read`] refuses to let it start. There can be some,
+/// because ZooKeeper writes each value as soon as it has chosen it, and compares the two epochs only at the end.
 pub fn written_before_refusal(
     disk: &impl ReadFiles,
     last: Zxid,

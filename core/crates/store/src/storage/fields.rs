@@ -1,10 +1,5 @@
-//! Labels the bytes of a file with field names as they are parsed.
-//!
-//! ```text
-//!   Reader   takes values                       Named   takes them under a name ──► Notes
-//!   00 00 00 01 00 00 00 07 00 00 00 04 …
-//!   └─────── zxid ────────┘ └── type ──┘
-//! ```
+//! Labels the bytes of a file with field names as they are parsed. A `Reader` only decodes values. [`Named`] wraps one, and also
+//! records the name and byte range of each value in [`Notes`].
 //!
 //! The byte view and recovery must never read a file differently, so they share one reader. It names every value that it
 //! reads, and records the names if it is given [`Notes`]. Each field starts where the previous one ended, so there are no
@@ -25,7 +20,7 @@ pub enum Name {
     Magic,
     /// The version of the format.
     Format,
-    /// The number of the database.
+    /// The database id (`dbid`) in a file header.
     DbId,
     /// Adler-32 of a payload.
     Checksum,
@@ -35,7 +30,7 @@ pub enum Name {
     End,
     /// The session that requested a transaction, or that a snapshot lists.
     Session,
-    /// The number of the request.
+    /// The number that the client gave its request (`cxid`).
     Cxid,
     /// The zxid of a transaction.
     Zxid,
@@ -50,7 +45,7 @@ pub enum Name {
     Acl,
     /// Whether the znode is ephemeral.
     Ephemeral,
-    /// The parent's cversion afterwards.
+    /// The child version (`cversion`) of the parent znode after the transaction.
     ParentCversion,
     /// Time to live.
     Ttl,
@@ -61,7 +56,7 @@ pub enum Name {
     /// The ephemerals that are deleted with a session.
     Paths,
     Code,
-    /// How many parts a multi has.
+    /// The number of operations in a multi.
     Parts,
     /// The type of one operation of a multi.
     PartType,
@@ -73,25 +68,25 @@ pub enum Name {
     Sessions,
     /// How many access control lists follow.
     Lists,
-    /// The number of an access control list.
+    /// The id by which znodes refer to an access control list.
     AclId,
-    /// The transaction that made the node.
+    /// The transaction that created the znode.
     Czxid,
-    /// The transaction that changed its data last.
+    /// The transaction that last changed the znode's data.
     Mzxid,
-    /// When it was made.
+    /// When the znode was created.
     Ctime,
-    /// When it was changed last.
+    /// When the znode's data was last changed.
     Mtime,
-    /// Changes of its children.
+    /// The number of changes to the znode's children.
     Cversion,
-    /// Changes of its access control list.
+    /// The number of changes to the znode's access control list.
     Aversion,
     /// The session that owns an ephemeral znode.
     Owner,
-    /// The transaction that changed its children last.
+    /// The transaction that last changed the znode's children.
     Pzxid,
-    /// Adler-32 of everything before.
+    /// A snapshot's checksum: the Adler-32 of all preceding bytes.
     Seal,
     /// The string `"/"` after a snapshot's checksum.
     Slash,
@@ -180,7 +175,7 @@ impl Notes {
 #[derive(Debug)]
 pub struct Named<'a, 'n> {
     reader: Reader<'a>,
-    /// The file offset of its first byte.
+    /// The file offset of the reader's first byte.
     base: u64,
     notes: Option<&'n mut Notes>,
 }

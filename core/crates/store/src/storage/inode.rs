@@ -67,7 +67,8 @@ impl Change {
         }
     }
 
-    /// The length up to the last byte that is not zero. Trailing zeros cannot be told from preallocation.
+    /// The length of a write up to its last non-zero byte. Trailing zeros are left out, because they look the same as preallocated
+    /// space.
     fn told_from_zeros(&self) -> u64 {
         match self {
             Self::Write { bytes, .. } => {
@@ -199,8 +200,8 @@ impl Inode {
         }
     }
 
-    /// The cut position in the middle of the last pending write. It is 0, which keeps nothing, if no write can be
-    /// torn.
+    /// The position at which a power loss tears the last pending write in half, counted across all pending changes. It is 0, which
+    /// keeps nothing, if no write can be torn.
     fn middle_of_last_write(&self) -> u64 {
         let (mut before, mut middle) = (0, 0);
         for Pending { change, .. } in &self.pending {

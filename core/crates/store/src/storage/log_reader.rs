@@ -37,11 +37,11 @@ const WINDOW: u64 = 64 << 10;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Found {
     pub file: FileName,
-    /// Where its frame starts.
+    /// The byte offset at which the record starts.
     pub offset: u64,
-    /// Where the next frame starts.
+    /// The byte offset at which the next record starts.
     pub end: u64,
-    /// Its verified checksum.
+    /// The record's checksum, which has been verified.
     pub checksum: u32,
     pub record: Arc<Record>,
 }
@@ -60,11 +60,11 @@ impl Found {
 /// A record that was skipped without being decoded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Passed {
-    /// Where the next one starts.
+    /// The byte offset at which the next record starts.
     pub end: u64,
     /// Its zxid, or `None` if the record is too short to hold one.
     pub zxid: Option<Zxid>,
-    /// True if its end byte is present.
+    /// True if the record's end-of-record byte (`0x42`) is present.
     pub ended: bool,
 }
 
@@ -80,7 +80,7 @@ pub enum StopWhy {
     Padding,
     /// The file ends inside a record.
     Torn,
-    /// A record is not followed by its end byte.
+    /// A record lacks its end-of-record byte (`0x42`).
     NoEndByte,
     /// A record has a valid checksum, but its payload is too short for its transaction.
     Short,
@@ -207,7 +207,8 @@ impl LogFile {
         }))
     }
 
-    /// Returns the zxid of a valid record that directly follows the one at which reading stopped for `why`.
+    /// After reading has stopped for the reason `why`, looks past the bad record and returns the zxid of a valid record directly
+    /// behind it. If there is one, the log is damaged and has not really ended.
     pub fn hidden_record(&self, why: StopWhy) -> Option<Zxid> {
         let mut behind = self.clone();
         let stopped = matches!(why, StopWhy::NoEndByte | StopWhy::Short);

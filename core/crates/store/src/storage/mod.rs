@@ -68,8 +68,8 @@ pub use snapshot::{LoadedSnapshot, Packing, SnapshotPolicy, SnapshotReader, Snap
 #[cfg(test)]
 mod tests;
 
-/// The released name of [`PartStatus`].
+/// An alias of [`PartStatus`], kept because an earlier release used this name.
 pub use PartStatus as Verdict;
 
-/// The released name of [`ArchiveFault`].
+/// An alias of [`ArchiveFault`], kept because an earlier release used this name.
 pub use ArchiveFault as Fault;

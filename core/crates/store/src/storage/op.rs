@@ -60,8 +60,7 @@ pub enum SyncTarget {
 }
 
 impl SyncTarget {
-    /// True if there is nothing to sync. Its completion then only confirms that all earlier
-    /// operations were accepted.
+    /// True if there is nothing to sync. The completion of such a sync only confirms that all earlier operations were accepted.
     pub fn is_nothing(&self) -> bool {
         matches!(self, Self::Files(names) if names.is_empty())
     }

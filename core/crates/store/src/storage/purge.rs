@@ -16,7 +16,7 @@ use crate::model::Zxid;
 /// The smallest number of snapshots that a purge keeps.
 pub const RETAIN_MIN: usize = 3;
 
-/// Which snapshots a purge relies on.
+/// Which snapshots a purge counts as usable when it decides what to delete.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Trust {
     /// Every snapshot that looks complete, as in ZooKeeper.

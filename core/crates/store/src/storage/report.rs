@@ -17,13 +17,13 @@ pub enum Finding {
     SnapshotCorrupt(Corrupt),
     /// A snapshot contains changes after the requested point.
     SnapshotTooNew { file: FileName },
-    /// The log cannot make this fuzzy snapshot consistent, because it ends too early or continues a
-    /// different history. The snapshot's state never existed.
+    /// The log cannot make this fuzzy snapshot consistent, because the log ends too early or continues a different history. The
+    /// tree in the snapshot may never have existed.
     SnapshotUnrepaired {
         file: FileName,
-        /// The last transaction whose effects may be in it.
+        /// The last transaction whose effects may be in the snapshot.
         seen: Zxid,
-        /// The last transaction of that history in the log.
+        /// The last transaction in the log that belongs to the same history as the snapshot.
         log_ends: Zxid,
     },
     /// A record or a node's data is longer than a server accepts by default.
@@ -35,7 +35,7 @@ pub enum Finding {
     /// A snapshot was loaded as the starting state.
     SnapshotLoaded {
         file: FileName,
-        /// The zxid in its name.
+        /// The zxid in the snapshot's file name.
         zxid: Zxid,
         /// The number of znodes.
         nodes: usize,
@@ -50,9 +50,9 @@ pub enum Finding {
     /// Consecutive records from one file were applied.
     Replayed {
         file: FileName,
-        /// Zxid of the first.
+        /// The zxid of the first record.
         first: Zxid,
-        /// Zxid of the last.
+        /// The zxid of the last record.
         last: Zxid,
         records: u64,
     },
@@ -93,9 +93,9 @@ pub enum Finding {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Misplaced {
     pub file: FileName,
-    /// In bytes from the start of the file.
+    /// The offset of the transaction in bytes from the start of the file.
     pub offset: u64,
-    /// The last transaction before it.
+    /// The zxid of the preceding transaction.
     pub after: Zxid,
     pub found: Zxid,
 }

@@ -28,7 +28,8 @@ pub struct Stop {
     pub offset: u64,
     /// Why this counts as the end.
     pub why: StopWhy,
-    /// The zxid of a readable record after that place. If there is one, the log is damaged and has not just ended.
+    /// The zxid of a valid record after the point where reading stopped. If there is one, the log is damaged and has not really
+    /// ended.
     pub hides: Option<Zxid>,
 }
 
@@ -82,8 +83,8 @@ pub struct LogScan {
     passed: u64,
 }
 
-/// Iterates over the records from zxid `from` on, starting in the newest file whose name has a lower zxid. Only
-/// leading records are skipped: a lower zxid that appears later is still returned.
+/// Iterates over the records from zxid `from` on, starting in the newest file whose name has a lower zxid. Records below `from` are
+/// skipped only at the start: one that appears later, out of order, is still returned.
 pub fn records(disk: &impl ReadFiles, from: Zxid, last_log: LastLog) -> LogScan {
     let files = log_files(disk);
     let first = files.iter().rposition(|(zxid, _)| *zxid < from);

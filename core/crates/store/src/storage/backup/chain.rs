@@ -1,4 +1,5 @@
-//! Follows a backup's parents back to its full backup, and assembles the files of the whole chain.
+//! Follows a backup's parents back to its full backup, and assembles the files of the whole chain. In the example, three backups
+//! (left) hold byte ranges of files, which are joined into complete files (right).
 //!
 //! ```text
 //!   full         log.1 [0……400)   snapshot.0          log.1 [0………………700)

@@ -29,9 +29,9 @@ pub(super) struct SnapshotCopy {
     pub(super) name: FileName,
     pub(super) at: u64,
     pub(super) len: u64,
-    /// For a compressed snapshot, what it contained when it was chosen. The copy must match this.
+    /// For a compressed snapshot, its hash and digest zxid from when it was chosen. The copy must have the same hash.
     packed: Option<Packed>,
-    /// The first log to replay over it.
+    /// The first log that recovery would replay on top of this snapshot.
     log: Option<FileName>,
     sum: Sum,
     seals: Seals,
@@ -62,7 +62,7 @@ pub(super) struct LogCopy {
     sum: Sum,
     created: bool,
     records: Option<Records>,
-    /// The zxid that the next record must follow, if it is known.
+    /// The highest zxid reached so far, if it is known. The next newer record must follow it without a gap.
     reaches: Option<Zxid>,
 }
 
@@ -70,7 +70,7 @@ pub(super) struct LogCopy {
 struct Passage {
     /// The length of the complete records in bytes.
     good: usize,
-    /// These records together with the earlier ones.
+    /// A summary of all records copied from this log, including the ones just scanned.
     records: Option<Records>,
     reaches: Option<Zxid>,
     then: Then,
@@ -112,7 +112,7 @@ impl Sum {
         self.0.update(bytes);
     }
 
-    /// Adds bytes to the digest, unless the store computes the digest itself.
+    /// Adds bytes to the SHA-256, unless the store computes that hash itself.
     fn pass(&mut self, store: &mut impl Store, bytes: &[u8]) {
         if store.digester().is_none() {
             self.add(bytes);
@@ -415,7 +415,7 @@ impl LogCopy {
     }
 }
 
-/// Adds a record to those of a part.
+/// Updates the summary `records` (count, first and last record) with one more record.
 pub(super) fn note(records: &mut Option<Records>, last: LastRecord, time_ms: i64) {
     match records {
         Some(records) => {

@@ -1,10 +1,5 @@
 //! Splits a stream of log bytes into records, buffering at most one incomplete record.
 //!
-//! ```text
-//!   piece ──► waiting bytes ──► whole records with right checksums ──► copied on
-//!                          └──► what is left: more is needed, or here is the end
-//! ```
-//!
 //! The rules are those of [`crate::storage::log_reader`], except that transactions are not decoded, so an
 //! invalid body is only noticed by recovery. A record longer than the default limit is copied if its
 //! checksum is valid, since that shows that the server has a larger `jute.maxbuffer`.
@@ -25,7 +20,7 @@ pub(super) const RECORD_MAX: u64 = log_reader::RECORD_MAX + RECORD_FRAME;
 /// The size of the largest record that a server writes with default settings.
 pub(super) const USUAL: usize = LENGTH_MAX as usize + RECORD_FRAME as usize;
 
-/// A record's frame and the main fields of its transaction header.
+/// The length and checksum of a log record, and the main fields of its transaction header.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Framed {
     /// The length in bytes, including the frame.
@@ -41,8 +36,8 @@ pub(super) enum Frame {
     Record(Framed),
     /// The record needs this many bytes, counted from the start.
     Needs(usize),
-    /// The end of the log, with the byte range of the record that ends it. Another record may follow one
-    /// that lacks its end byte.
+    /// The log ends here. Holds the reason and the byte range of the record that ends it. If that record only lacks its
+    /// end-of-record byte, another record may still follow.
     End(StopWhy, Range<usize>),
     Damaged(Corrupt),
 }

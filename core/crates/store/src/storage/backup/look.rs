@@ -35,7 +35,7 @@ pub(super) struct Candidate {
 pub(super) struct Packed {
     /// The SHA-256 of the compressed file.
     pub(super) sum: Sum,
-    /// The zxid of the digest.
+    /// The zxid stored with the snapshot's tree digest. The snapshot is fuzzy: it may contain changes up to this zxid.
     pub(super) fuzzy_to: Option<Zxid>,
 }
 
@@ -178,7 +178,8 @@ pub(super) fn record_at(
     }
 }
 
-/// Whether a record follows the one at which reading stopped. If so, that one is damaged and not the end of the log.
+/// Whether more records follow the one at which reading stopped. If so, the record at the stop is damaged and is not the real end
+/// of the log.
 pub(super) fn hides(
     source: &impl Source,
     name: &FileName,

@@ -22,7 +22,7 @@ pub type BackupId = Arc<str>;
 pub enum Kind {
     /// A snapshot, and the log from there on.
     Full,
-    /// The log records after the last one of its parent.
+    /// The log records that follow the last record of the parent backup.
     Incremental,
 }
 
@@ -32,7 +32,7 @@ pub enum Kind {
 pub enum CopyOrder {
     /// The correct order: the log then reaches the last transaction in the snapshot.
     SnapshotFirst,
-    /// The log may end before the last transaction in the fuzzy snapshot, so this order is a mistake.
+    /// The logs are copied first. This order is a mistake, because they may end before the last transaction in the fuzzy snapshot.
     LogsFirst,
 }
 
@@ -64,7 +64,7 @@ pub enum Tail {
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum State {
-    /// It is being taken, or it was interrupted; it can be resumed.
+    /// The backup is being taken, or was interrupted and can be resumed.
     Taking {
         /// The number of bytes copied so far.
         done: u64,
@@ -72,7 +72,7 @@ pub enum State {
         all: u64,
     },
     Whole,
-    /// It can never be completed.
+    /// The backup can never be completed.
     Broken(Broken),
 }
 
@@ -82,7 +82,7 @@ pub enum State {
 pub enum Broken {
     /// The source has no finished snapshot.
     NoSnapshot,
-    /// The log that repairs the snapshot was removed before it was copied.
+    /// The log that is needed to make the fuzzy snapshot consistent was removed before it was copied.
     Uncovered(#[serde(with = "hex")] Zxid),
     /// The log skips transactions, because the server received a snapshot from its leader in between. A full backup is
     /// needed.
@@ -112,7 +112,7 @@ pub enum Broken {
         file: FileName,
         /// The record's byte offset.
         offset: u64,
-        /// What is there instead.
+        /// What the source has in place of the record.
         found: Standing,
     },
 }
@@ -125,8 +125,8 @@ pub enum Standing {
     NoFile,
     /// The log was truncated before the record.
     NoRecord,
-    /// Another record, because the log was truncated and continued with another history, or another snapshot with the same
-    /// name.
+    /// A different record is there, because the log was truncated and continued with another history. For a chain without log
+    /// records, a different snapshot has the same name.
     Other(#[serde(with = "hex")] Zxid),
 }
 
@@ -134,9 +134,9 @@ pub enum Standing {
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct LastRecord {
     pub file: FileName,
-    /// Where its frame starts.
+    /// The byte offset at which the record starts.
     pub offset: u64,
-    /// Where the next one starts.
+    /// The byte offset at which the next record starts.
     pub end: u64,
     #[serde(with = "hex")]
     pub zxid: Zxid,
@@ -150,7 +150,7 @@ pub struct Records {
     /// The zxid of the first record.
     #[serde(with = "hex")]
     pub first: Zxid,
-    /// The time of the first record, on its leader's clock.
+    /// The timestamp of the first record, on the clock of the leader that proposed it.
     pub first_ms: i64,
     /// The time of the last record.
     pub last_ms: i64,
@@ -160,11 +160,11 @@ pub struct Records {
 /// A whole file, or the part of a file that follows what the parent backup holds.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct FilePart {
-    /// Its name in `version-2`.
+    /// The file's name in the server's `version-2` directory.
     pub name: FileName,
-    /// Where the part starts in the file; 0 for a whole one.
+    /// The offset in the file at which the part starts. It is 0 for a whole file.
     pub from: u64,
-    /// In bytes.
+    /// The length of the part in bytes.
     pub len: u64,
     /// The SHA-256 of its bytes, as 64 hexadecimal digits.
     pub sha256: String,
@@ -177,13 +177,14 @@ pub struct FilePart {
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Base {
     pub file: FileName,
-    /// The zxid in its name.
+    /// The zxid in the snapshot's file name.
     #[serde(with = "hex")]
     pub zxid: Zxid,
-    /// The last transaction whose effects may be in the snapshot. The log must reach it. `None` if the file does not say.
+    /// The last transaction whose effects may be in the snapshot. The log must reach this zxid. `None` if the snapshot does not
+    /// record it.
     #[serde(with = "hex_or_none")]
     pub fuzzy_to: Option<Zxid>,
-    /// The first log to replay over it: the newest that starts at or before its zxid, or else the oldest.
+    /// The first log to replay on top of the snapshot: the newest that starts at or before the snapshot's zxid, or else the oldest.
     pub log: Option<FileName>,
 }
 
@@ -194,7 +195,7 @@ pub struct LogRange {
     pub last: Zxid,
     /// The checksum of the last record.
     pub last_checksum: u32,
-    /// The time of the first record, on its leader's clock.
+    /// The timestamp of the first record, on the clock of the leader that proposed it.
     pub first_ms: i64,
     /// The time of the last record.
     pub last_ms: i64,
@@ -224,7 +225,7 @@ pub struct Manifest {
     pub parent: Option<BackupId>,
     /// The start time on the source's clock, in milliseconds since 1970.
     pub started_ms: i64,
-    /// When it was completed, or when it was last worked on.
+    /// When the backup was completed or, if it is incomplete, last worked on.
     pub taken_ms: i64,
     /// The snapshot of a full backup.
     pub snapshot: Option<Base>,
@@ -233,7 +234,7 @@ pub struct Manifest {
     /// The last transaction of the chain before this backup.
     #[serde(with = "hex_or_none")]
     pub follows_zxid: Option<Zxid>,
-    /// Whether its last transactions might be uncommitted.
+    /// Whether the last transactions of the backup might be uncommitted.
     pub tail: Tail,
     /// Its files, in the order in which they were copied.
     pub files: Vec<FilePart>,
@@ -262,13 +263,13 @@ impl Heading {
 }
 
 impl Manifest {
-    /// The size of its own files in bytes, excluding those of its parents.
+    /// The size of this backup's files in bytes, excluding those of its parents.
     pub fn bytes(&self) -> u64 {
         let lens = self.files.iter().map(|part| part.len);
         lens.fold(0, u64::saturating_add)
     }
 
-    /// The last transaction in it or in its parents.
+    /// The last transaction in this backup or its parents.
     pub fn zxid(&self) -> Zxid {
         let base = self.snapshot.as_ref().map(|base| base.zxid);
         let logged = self.log().map(|log| log.last);
@@ -294,7 +295,7 @@ impl Manifest {
         base.chain(parts).chain(before)
     }
 
-    /// The transactions in its own logs.
+    /// The range of transactions in this backup's logs, excluding those of its parents.
     pub fn log(&self) -> Option<LogRange> {
         let mut logs = self.files.iter().filter_map(|part| part.records.as_ref());
         let first = logs.next()?;
@@ -321,7 +322,8 @@ impl Manifest {
         self.state == State::Whole
     }
 
-    /// Sets [`Self::tail`] from the logs.
+    /// Sets [`Self::tail`]. The backup may end with uncommitted transactions if it is incremental or its log goes beyond its
+    /// snapshot.
     pub(super) fn judge_tail(&mut self) {
         let seen = self.snapshot.as_ref().and_then(|base| base.fuzzy_to);
         let logged = self.log().map(|log| log.last);
@@ -342,7 +344,8 @@ impl Broken {
         }
     }
 
-    /// A missing file breaks a backup for good. After any other fault it can be resumed.
+    /// The permanent failure that a fault causes, if any. Only a missing file is permanent: after any other fault the backup can be
+    /// resumed.
     pub(super) fn of_fault(fault: &SourceFault) -> Option<Self> {
         match fault {
             SourceFault::Gone(file) => Some(Self::Vanished(file.clone())),
@@ -368,7 +371,7 @@ pub(super) mod hex {
 
     pub(super) fn parse(text: &str) -> Option<Zxid> {
         let digits = text.strip_prefix("0x")?;
-        // A negative one is written as its two's complement.
+        // A negative zxid is written as its two's complement.
         let bits = u64::from_str_radix(digits, 16).ok()?;
         Some(Zxid(bits.cast_signed()))
     }

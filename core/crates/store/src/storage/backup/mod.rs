@@ -64,8 +64,8 @@ pub use source::{Digester, Source, SourceFault, Store};
 pub use taking::{CannotResume, Step, Stopped, Taking};
 pub use verify::{NotRestorable, Range, TrialResult, Verifying, Warning};
 
-/// The released name of [`TrialResult`].
+/// An alias of [`TrialResult`], kept because an earlier release used this name.
 pub use TrialResult as Verdict;
 
-/// The released name of [`SourceFault`].
+/// An alias of [`SourceFault`], kept because an earlier release used this name.
 pub use SourceFault as Fault;

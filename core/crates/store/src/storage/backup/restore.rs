@@ -1,8 +1,5 @@
-//! Restores the files of a stopped server to any point that a backup covers.
-//!
-//! ```text
-//!   verify the chain ► which transaction? ► replay up to it ► sealed snapshot ► epoch files
-//! ```
+//! Restores the files of a stopped server to any point that a backup covers. It verifies the chain, finds the target transaction,
+//! replays the log up to that transaction, and writes the result.
 //! The output is one snapshot, named after the target zxid, and the two epoch files. No log is
 //! written, so no later transaction can reappear. By default the epoch is higher than any in the
 //! backup. When several servers are restored, all must get the same epoch, higher than that of every
@@ -21,7 +18,7 @@ use crate::storage::scan::{self, LastLog, LogScan};
 use crate::storage::snapshot::{SnapshotPolicy, SnapshotWriter};
 use crate::tree::Database;
 
-/// How many nodes are written per kilobyte of work requested.
+/// How many znodes are written to the snapshot for each kilobyte that the caller asks [`Restoring::advance`] to process.
 const NODES_PER_KB: u64 = 4;
 
 /// The point to restore to. History is ordered by zxid; a time is only used to find a zxid.
@@ -49,7 +46,7 @@ pub enum Keep {
 pub enum NotThere {
     /// The backup cannot be restored at all.
     Backup(NotRestorable),
-    /// The point is before the first one that can be restored.
+    /// The requested point is earlier than the first zxid that can be restored.
     Before { first: Zxid },
     /// The point is after the end of the backup.
     Behind {
@@ -114,7 +111,7 @@ struct Seeking {
 struct Writing {
     db: Database,
     writer: SnapshotWriter,
-    /// What is to be written next.
+    /// The file operations that have not been applied to the store yet.
     ops: Vec<FileOp>,
     whole: bool,
 }
@@ -197,7 +194,7 @@ impl<S: Source> Restoring<S> {
         })
     }
 
-    /// The epoch for the files.
+    /// The epoch to write to both epoch files: the requested one, or else the highest in the backup plus one.
     fn epoch(&self) -> Epoch {
         let known = self.verdict().map_or(Epoch(0), |verdict| verdict.epoch);
         self.epoch.unwrap_or(Epoch(known.0.saturating_add(1)))

@@ -1,4 +1,5 @@
-//! Verifies the checksums ("seals") of a snapshot while its bytes are streamed.
+//! Verifies the checksums ("seals") of a snapshot while its bytes are streamed. The diagram shows the end of a snapshot file, with
+//! the size of each section in bytes.
 //!
 //! ```text
 //!   … nodes "/" │ seal 1 │ zxid version digest │ seal 2 │ zxid │ seal 3

@@ -26,7 +26,7 @@ pub enum SourceFault {
     Failed(Arc<str>),
 }
 
-/// Files that a backup is taken of, or that it consists of.
+/// A readable set of files: either a server's files that are being backed up, or the files of a stored backup.
 pub trait Source {
     /// The names of the files that currently exist.
     fn names(&self) -> Result<Vec<FileName>, SourceFault>;

@@ -1,4 +1,5 @@
-//! Takes a backup, one piece at a time.
+//! Takes a backup, one piece at a time. The diagram lists the stages that each kind of backup goes through. `Choose` finds the
+//! snapshot, `List` finds the logs, and `Standing` checks that the parent's last record is still in the source.
 //!
 //! ```text
 //!   full, snapshot first   Choose ► Snapshot ► List ► Log, Log, … ► Epochs ► Done
@@ -57,11 +58,11 @@ pub enum Stopped {
 /// Why an interrupted backup cannot be resumed.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum CannotResume {
-    /// It is already complete.
+    /// The backup is already complete.
     Whole,
-    /// It can never be completed.
+    /// The backup can never be completed.
     Broken(Broken),
-    /// Its unfinished files cannot be removed from the store.
+    /// The backup's unfinished files cannot be removed from the store.
     Fault(SourceFault),
 }
 
@@ -141,10 +142,10 @@ impl Taking {
 
     /// Sets the full backup that the chain of this new or resumed incremental backup starts with.
     ///
-    /// A chain without log records can be matched to its source only by its snapshot. But restoring the source to the
-    /// same transaction writes a snapshot of the same name, with or without the sessions, and later logs belong to that
-    /// new snapshot. The length is used to tell the two apart. A checksum would not work, because a server may rewrite
-    /// the same tree with its nodes in a different order.
+    /// An incremental backup must check that the source still has the history of its chain. If the chain has no log records, only
+    /// its snapshot can show that. The snapshot's name is not enough: restoring the source to the same transaction writes a new
+    /// snapshot of that name, possibly without the sessions, and later logs belong to the new one. So the lengths are compared too.
+    /// A checksum would not work, because a server may rewrite the same tree with its nodes in a different order.
     #[must_use]
     pub fn on_base(mut self, full: &Manifest) -> Self {
         let name = full.snapshot.as_ref().map(|base| &base.file);

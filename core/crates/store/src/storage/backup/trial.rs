@@ -103,7 +103,8 @@ pub(super) fn first_point(
         _ => None,
     });
     let wrong = match found.is_none() && zxid > Zxid::ZERO {
-        // It is unknown how fuzzy the snapshot is, so a mismatch counts only if no later digest matches.
+        // Without a digest in the snapshot, it is unknown up to which zxid the snapshot is fuzzy. Early mismatches are then
+        // expected, so a mismatch counts only if no later digest matches.
         true => wrong.next_back().filter(|at| !digested_after(files, *at)),
         false => wrong.next(),
     };

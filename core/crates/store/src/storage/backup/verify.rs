@@ -1,16 +1,13 @@
-//! Verifies a backup by a trial recovery, which shows whether it can be restored and to which zxids.
-//!
-//! ```text
-//!   chain whole? ► every byte digested ► trial recovery, strictest rules ► the promised end reached?
-//! ```
-//! The tree in a fuzzy snapshot may never have existed. The first restorable point is where replaying the log makes it
-//! consistent. That is the zxid of the snapshot's digest, or the next one if the digest was recorded while the next
+//! Verifies a backup by a trial recovery, which shows whether it can be restored and to which zxids. Verification checks that the
+//! chain is complete and its hashes match, recovers under the strictest rules, and checks that the manifest's last zxid is reached.
+//! A fuzzy snapshot may hold a tree that never existed on any server. The first restorable point is where replaying the log makes
+//! the tree consistent. That is the zxid of the snapshot's digest, or the next zxid if the digest was recorded while the next
 //! transaction was being applied. The leader's digest in the log tells the two cases apart.
 //!
-//! A wrong snapshot digest is only a warning, because false alarms are possible. A wrong transaction digest is an error,
-//! because the tree then differs from the leader's. A snapshot without a digest, such as one that a crash cut off after its
-//! znodes, may hold the effects of any later transaction. Only the last zxid of such a backup can be restored, and the
-//! digests before it are trusted only from the point after which they all match.
+//! A wrong snapshot digest is only a warning, because false alarms are possible. A wrong transaction digest is an error, because
+//! the tree then differs from the leader's. A snapshot without a digest, such as one that a crash cut off after its znodes, may
+//! hold the effects of any later transaction. Such a backup can only be restored to its last zxid, and a wrong transaction digest
+//! in it is tolerated if a later one matches.
 
 use std::collections::BTreeMap;
 
@@ -29,7 +26,7 @@ use crate::tree::Database;
 /// The result of a trial recovery.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TrialResult {
-    /// The points it can be restored to, or why there are none.
+    /// The range of zxids that the backup can be restored to, or why it cannot be restored.
     pub restorable: Result<Range, NotRestorable>,
     /// Anomalies that do not prevent a restore.
     pub warnings: Vec<Warning>,
@@ -55,11 +52,11 @@ pub struct Range {
 pub enum NotRestorable {
     /// A backup in the chain is incomplete.
     Incomplete {
-        /// Which backup of the chain.
+        /// The backup that is incomplete.
         backup: BackupId,
         state: State,
     },
-    /// A backup that it depends on is missing.
+    /// A backup in the chain has a parent that is missing.
     ParentLost {
         /// The backup whose parent is missing.
         backup: BackupId,
@@ -67,38 +64,38 @@ pub enum NotRestorable {
     },
     /// A file is missing or has the wrong length.
     PartMissing {
-        /// Which backup of the chain.
+        /// The backup that the file belongs to.
         backup: BackupId,
         file: FileName,
     },
     /// A file has changed since it was copied.
     ChecksumWrong {
-        /// Which backup of the chain.
+        /// The backup that the file belongs to.
         backup: BackupId,
         file: FileName,
     },
-    /// A part does not begin where its parent ended.
+    /// A backup's part of a file does not begin at the offset where the parent backup's part ended.
     ChainBroken {
-        /// Which backup of the chain.
+        /// The backup that the part belongs to.
         backup: BackupId,
         file: FileName,
     },
     /// There is no snapshot to start from.
     NoSnapshot,
-    /// The logs end too early or continue with another history, so they do not repair the fuzzy snapshot. Its state never
-    /// existed.
+    /// The logs cannot make the fuzzy snapshot consistent, because they end too early or continue a different history. The tree in
+    /// the snapshot may never have existed.
     SnapshotUnrepaired {
         file: FileName,
-        /// The last transaction whose effects may be in it.
+        /// The last transaction whose effects may be in the snapshot.
         seen: Zxid,
-        /// The last transaction of that history in the logs.
+        /// The last transaction in the logs that belongs to the same history as the snapshot.
         log_ends: Zxid,
     },
     /// Transactions are missing or out of order.
     Gap(Misplaced),
     /// The logs end before the last transaction in the manifest.
     Torn {
-        /// The last zxid before the tear.
+        /// The last zxid that could be read from the logs.
         ends: Zxid,
         /// The last zxid according to the manifest.
         promised: Zxid,
@@ -123,13 +120,13 @@ pub enum Warning {
     },
     /// The transaction that the snapshot's digest refers to is not in the logs.
     SnapshotDigestNeverMet { zxid: Zxid },
-    /// The snapshot does not say how fuzzy it is, so only the last zxid can be restored.
+    /// The snapshot has no digest section, which would show up to which zxid it is fuzzy, so only the last zxid can be restored.
     NoDigest { file: FileName },
     /// A snapshot was damaged, so an older one was used.
     SnapshotCorrupt(Corrupt),
     /// A value is so long that a server needs a larger `jute.maxbuffer` to load it.
     LongValue {
-        /// The bytes of the longest record or value.
+        /// The length of the longest record or value in bytes.
         len: i32,
     },
     /// The last transactions may never have been committed.
@@ -225,7 +222,7 @@ impl<S: Source> Verifying<S> {
         &self.files
     }
 
-    /// The database at the last point.
+    /// The database that the trial recovery built, at the last zxid of the backup.
     pub fn database(&self) -> Option<&Database> {
         self.database.as_ref()
     }

@@ -32,7 +32,7 @@ pub enum Piece<'a> {
     File {
         /// Its path in the archive.
         path: &'a str,
-        /// In bytes.
+        /// The length of the file in bytes.
         len: u64,
     },
     /// Content of the current file.
@@ -48,7 +48,7 @@ pub enum Piece<'a> {
 pub enum Member<'a> {
     /// Part of an ordinary file.
     Piece(Piece<'a>),
-    /// A second name for a file that came before, as in copies made by `cp -al` or `rsync --link-dest`.
+    /// A hard link to a file earlier in the archive, as in copies made by `cp -al` or `rsync --link-dest`.
     HardLink {
         /// The path of the link.
         path: &'a str,
@@ -82,7 +82,7 @@ pub enum ArchiveFault {
     Size,
     /// A name exceeds the maximum length.
     LongName,
-    /// A file with holes whose map is damaged, or in an unknown format.
+    /// The map that locates the data of a sparse file is damaged or has an unknown format.
     Sparse,
     /// The archive ends inside a file.
     Cut,
@@ -118,11 +118,11 @@ pub struct Unpacking {
     size: Option<u64>,
     /// The target of the next link, when its header cannot hold it.
     target: Option<String>,
-    /// The map of the next file, if that has holes.
+    /// If the next file is sparse, the map that says at which offsets its stored bytes belong.
     sparse: Option<SparseMap>,
     /// The offset and length of each remaining part of the current file.
     parts: VecDeque<(u64, u64)>,
-    /// The zeros after its last part.
+    /// The number of zero bytes that pad the current file to a whole block.
     padding: u64,
     seen_one: bool,
 }
@@ -322,7 +322,7 @@ impl Unpacking {
 
     fn map_block(&mut self, block: &[u8], stored: u64, see: See<'_>) -> Option<()> {
         let map = self.sparse.as_mut()?;
-        // The size in a header includes the map of pax, but not that of GNU.
+        // The size in the header includes the blocks of the sparse map in pax format, but not in GNU format.
         let (map_follows, stored) = match map.is_in_file {
             true => (map.lines(block)?, stored.checked_sub(BLOCK as u64)?),
             false => (map.gnu_pairs(block)?, stored),
@@ -330,7 +330,7 @@ impl Unpacking {
         self.map_or_bytes(map_follows, stored, see)
     }
 
-    /// Waits for more of the map, or begins the file.
+    /// Continues with the next block of the sparse map if `map_follows`, and otherwise starts on the file's content.
     fn map_or_bytes(&mut self, map_follows: bool, stored: u64, see: See<'_>) -> Option<()> {
         if map_follows {
             self.now = Now::Map(stored);
@@ -366,7 +366,7 @@ impl Unpacking {
         let kind = header[156];
         match kind {
             b'1' => see(Member::HardLink { path, target }),
-            // A directory, its listing in an incremental archive, and the label of a volume.
+            // Ignore a directory (`5`), a directory listing in an incremental archive (`D`), and a volume label (`V`).
             b'5' | b'D' | b'V' => {}
             _ => see(Member::Special { path }),
         }
@@ -575,5 +575,5 @@ fn octal(field: &mut [u8], number: u64) {
     }
 }
 
-/// The released name of [`ArchiveFault`].
+/// An alias of [`ArchiveFault`], kept because an earlier release used this name.
 pub use ArchiveFault as Fault;

@@ -23,7 +23,7 @@ const PIECE: u64 = 256 << 10;
 
 #[derive(Clone, PartialEq, Eq)]
 pub struct Image {
-    /// What scripts call it.
+    /// The name by which scripts refer to this image.
     pub name: String,
     /// The digest of its files, 64 hexadecimal digits.
     pub sha256: String,

@@ -1,4 +1,5 @@
-//! Pairs log directories with snapshot directories, for servers that store them separately.
+//! Pairs log directories with snapshot directories, for servers that store them separately. In the diagram, each column is a pair
+//! of paths, with the rule that matches them on the right.
 //!
 //! ```text
 //!   zk1/data   zk1-data.tgz/data   data/zk1   data1        equal but for words such as data and log
@@ -7,8 +8,8 @@
 //!   var/zookeeper                                          else: called a log, and beside it or in it
 //!   var/txnlog
 //! ```
-//! The files do not show which directories belong together, so pairing uses their names. A wrong pair would be a
-//! disk that no server had, so two directories are paired only when neither has another match.
+//! The files do not show which directories belong together, so pairing uses the directory names. A wrong pair would combine the
+//! files of two different servers, so two directories are paired only when neither has another match.
 
 use crate::model::Zxid;
 use crate::storage::scan::zxid_in_name;
@@ -43,14 +44,15 @@ pub struct Folder {
 /// The result for a directory that has no log. Folders are identified by their index in the input.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Pairing {
-    /// Its log is in this folder.
+    /// The directory's log is in the folder with this index.
     Log(usize),
     /// These log folders are candidates, but the match is ambiguous.
     Unclear(Vec<usize>),
 }
 
 impl Folder {
-    /// `path` has `/` between its parts and ends above `version-2`. `names` are those of the files.
+    /// Describes a directory. `path` uses `/` as its separator and does not include `version-2`. `names` are the names of its
+    /// files.
     pub fn new<'a>(path: &str, names: impl Iterator<Item = &'a str>, myid: Option<i64>) -> Self {
         let (mut has_logs, mut has_data) = (false, false);
         for name in names {
@@ -69,7 +71,7 @@ impl Folder {
         }
     }
 
-    /// True for a directory that a server has used, and whose log must be elsewhere if there is one.
+    /// True if a server has used this directory but it has no log, so any log must be in another directory.
     pub const fn lacks_log(&self) -> bool {
         !self.has_logs && (self.has_data || self.myid.is_some())
     }
@@ -115,7 +117,7 @@ pub fn pair(folders: &[Folder]) -> Vec<Option<Pairing>> {
     let mut found = vec![None; folders.len()];
     let mut free: Vec<usize> = (0..folders.len()).collect();
     let rules = [Folder::is_twin, Folder::is_named_like, Folder::is_near];
-    // Folders with snapshots choose first, so that a folder with only a myid cannot compete with them.
+    // Match folders with snapshots first, so that a folder with only a `myid` file cannot claim the same log directory.
     let rounds = [true, false].map(|has_data| rules.map(|rule| (has_data, rule)));
     for (has_data, matches) in rounds.into_iter().flatten() {
         let mut claims = vec![0_usize; folders.len()];

@@ -1,4 +1,5 @@
-//! Recovery rebuilds the database from the files on a disk, and reports the reason for every step.
+//! Recovery rebuilds the database from the files on a disk, and reports the reason for every step. It loads the newest usable
+//! snapshot and replays the log from there. The lower lines of the diagram show what happens when either stage meets a problem.
 //!
 //! ```text
 //!   snapshots, newest first ──► first one that can be used ──► replay of the log from there
@@ -13,12 +14,12 @@
 //! |---|---|---|---|
 //! | transactions missing right after the snapshot | loads | loads | refuses |
 //! | transactions missing between others | loads | refuses | refuses |
-//! | a record lost its end byte, good ones behind it | drops them | drops them | refuses |
+//! | a record lacks its end byte, and valid records follow | drops them | drops them | refuses |
 //! | the newest log has 0 bytes | refuses | removes it | removes it |
 //! | a record is too short for its transaction | drops the rest of its file | the same | refuses |
-//! | the log ends before it repairs the snapshot | loads | loads | takes an older snapshot |
+//! | the log ends before the fuzzy snapshot is consistent | loads | loads | takes an older snapshot |
 //! | no snapshot is finished, and there is no log | starts empty | starts empty | refuses |
-//! | a finished snapshot has a temporary name | takes it | takes it | passes over it |
+//! | a finished snapshot has a temporary name | uses it | uses it | skips it |
 //!
 //! In all releases a wrong digest is reported but never stops a server. No transaction digest is compared until replay
 //! reaches the zxid of the snapshot's digest. If that transaction is missing, all later mismatches go unnoticed.
@@ -66,13 +67,13 @@ pub enum GapRule {
 pub struct RecoverOptions {
     /// Accept logs without a snapshot: `snapshot.trust.empty`.
     pub trust_empty: bool,
-    /// Trust an empty disk: `zookeeper.db.autocreate`.
+    /// Treat an empty disk as a valid empty database: `zookeeper.db.autocreate`.
     pub autocreate: bool,
     /// Which gaps in the log stop the server.
     pub gaps: GapRule,
     /// How to treat a last log with an incomplete header.
     pub last_log: LastLog,
-    /// A fuzzy snapshot that the log does not repair is not used.
+    /// Reject a fuzzy snapshot if the log does not reach far enough to make it consistent.
     pub snapshot_must_be_repaired: bool,
     /// Use a complete snapshot even if it has a temporary name. ZooKeeper ignores everything after the second dot.
     pub tmp_counts: bool,
@@ -81,7 +82,7 @@ pub struct RecoverOptions {
     /// Keep the sessions and ephemerals that were read from a snapshot before it proved corrupt. Also stop the server
     /// at a null or an invalid number, instead of trying an older snapshot.
     pub corrupt_snapshot_leaves_traces: bool,
-    /// The last section of a snapshot is read (3.9).
+    /// Read the last-processed-zxid section at the end of a snapshot, which was added in 3.9.
     pub last_processed: bool,
     /// How transactions are applied.
     pub rules: TreeRules,
@@ -153,11 +154,11 @@ pub struct Recovery {
     pub outcome: Result<Database, Refusal>,
     /// Zxid of the last record that was replayed.
     pub last_logged: Option<Zxid>,
-    /// The last records that were replayed, oldest first: the start of the committed log.
+    /// The last records that were replayed, oldest first. They become the server's initial in-memory committed log.
     pub window: VecDeque<Arc<Record>>,
     /// The operations that the server must now apply to its disk: removing an empty log or the `initialize` marker.
     pub ops: Vec<FileOp>,
-    /// The server starts from nothing and writes its first snapshot at once.
+    /// True if the server starts with an empty database and must write its first snapshot immediately.
     pub first_snapshot: bool,
 }
 

@@ -1,4 +1,5 @@
-//! Incremental recovery: chooses a snapshot, loads it, and replays the log.
+//! Incremental recovery: chooses a snapshot, loads it, and replays the log. If the snapshot is corrupt, or the log cannot make it
+//! consistent, recovery starts again with the next older one.
 //!
 //! ```text
 //!   candidates, newest first ──► Loading ──► Replaying ──► Done
@@ -50,7 +51,7 @@ pub struct Recovering {
     recovery: Recovery,
 }
 
-/// Files with the order in which they were listed.
+/// The files of the disk, and the order in which the disk listed them.
 struct Held {
     names: Vec<FileName>,
     files: BTreeMap<FileName, Content>,

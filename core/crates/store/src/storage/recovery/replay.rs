@@ -22,8 +22,7 @@ pub(super) struct Replay {
     pub(super) last_logged: Option<Zxid>,
     /// The snapshot's digest and its zxid, until replay reaches that zxid.
     noted: Option<(Zxid, i64)>,
-    /// Set once replay has skipped the zxid of the snapshot's digest and reported it: the last zxid
-    /// before the skip.
+    /// If the log skips the zxid of the snapshot's digest, the last zxid before the skip. It is set when the skip is reported.
     pub(super) missed: Option<Zxid>,
     /// The highest zxid applied so far.
     last: Zxid,
@@ -35,7 +34,7 @@ pub(super) struct Replay {
     longest: Option<(i32, FileName)>,
 }
 
-/// Records of one file, applied one after another.
+/// A series of consecutive records that were applied from one file. It is reported as one finding.
 struct Run {
     file: FileName,
     first: Zxid,

@@ -1,4 +1,5 @@
-//! A snapshot file as a sequence of items, in the order of the file.
+//! A snapshot file as a sequence of items, in the order of the file. In the layout below, `n` is a count, a `Seal` is a checksum,
+//! and brackets mark optional sections.
 //!
 //! ```text
 //!   Head  Sessions n  Session …  Lists n  List …  Node …  End
@@ -26,11 +27,11 @@ use crate::tree::{AclId, NodeStat, Znode};
 /// One item of a snapshot.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Item {
-    /// The rest of the file header after the magic number, which is ignored.
+    /// The file header after the magic number. Loading a snapshot ignores both values.
     Head {
         /// The version of the format.
         version: i32,
-        /// The number of the database.
+        /// The database id.
         dbid: i64,
     },
     /// The number of sessions that follow.
@@ -39,15 +40,15 @@ pub enum Item {
     Session(SessionId, i32),
     /// The number of access control lists that follow.
     Lists(i32),
-    /// An access control list under its number.
+    /// An access control list, with the id by which znodes refer to it.
     List(AclId, Vec<Acl>),
-    /// A node under its path.
+    /// A znode with its path.
     Node(String, Znode),
     /// There are no more nodes.
     End,
     /// A verified checksum of everything before it.
     Seal(u32),
-    /// The last zxid applied when the walk ended, and the tree's digest then.
+    /// The last zxid that was applied when the snapshot finished traversing the tree, and the tree's digest at that moment.
     Digest {
         zxid: Zxid,
         /// The version of the digest.
@@ -59,7 +60,7 @@ pub enum Item {
     LastProcessed(Zxid),
 }
 
-/// A digest of some version.
+/// The value of a tree digest, whose type depends on the digest version.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Digest {
     Number(i64),
@@ -97,7 +98,7 @@ enum Next {
     Nothing,
 }
 
-/// The section that follows a seal.
+/// The section that follows a checksum (seal) in the file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Behind {
     Digest,
@@ -370,5 +371,5 @@ fn stat(r: &mut Named<'_, '_>) -> Result<NodeStat, Corrupt> {
     })
 }
 
-/// The released name of [`ItemCursor`].
+/// An alias of [`ItemCursor`], kept because an earlier release used this name.
 pub use ItemCursor as Place;

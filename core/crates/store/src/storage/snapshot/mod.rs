@@ -46,11 +46,11 @@ const LAST: [u8; 5] = [0, 0, 0, 1, b'/'];
 /// How a snapshot is put on disk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct SnapshotPolicy {
-    /// Written under a temporary name and renamed when it is whole.
+    /// Write the snapshot under a temporary name, and rename it when it is complete.
     pub tmp: bool,
-    /// Synced when it is whole, before the rename if there is one.
+    /// Fsync the snapshot when it is complete, before any rename.
     pub fsync: bool,
-    /// The directory is synced after the rename.
+    /// Fsync the directory after the rename.
     pub sync_directory: bool,
     /// Write the last-processed-zxid section, which was added in 3.9.
     pub last_processed: bool,
@@ -83,7 +83,7 @@ impl SnapshotPolicy {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SnapshotWriter {
     name: FileName,
-    /// The name that it is written under until it is complete.
+    /// The file name under which the snapshot is written until it is complete.
     file: FileName,
     zxid: Zxid,
     policy: SnapshotPolicy,
@@ -96,9 +96,10 @@ pub struct SnapshotWriter {
 /// What a snapshot file holds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LoadedSnapshot {
-    /// Tree and sessions; its last zxid is the one in the file's name.
+    /// The tree and the sessions. The last zxid of this database is the one in the snapshot's file name.
     pub database: Database,
-    /// The digest section: last zxid applied when the walk ended, and the tree's digest then.
+    /// The digest section: the last zxid that was applied when the snapshot finished traversing the tree, and the tree's digest
+    /// then.
     pub digest: Option<(Zxid, i64)>,
     /// The last-processed-zxid section of 3.9. It does not affect recovery.
     pub last_processed: Option<Zxid>,
@@ -189,7 +190,7 @@ impl SnapshotWriter {
         &self.name
     }
 
-    /// The last zxid applied when it was started.
+    /// The last zxid that had been applied when the snapshot was started.
     pub fn zxid(&self) -> Zxid {
         self.zxid
     }
@@ -260,7 +261,8 @@ pub fn whole(db: &Database) -> Vec<u8> {
     bytes
 }
 
-/// The stream of a SNAP synchronization: sessions and tree, without header, seals and sections.
+/// Encodes the data of a SNAP synchronization: the sessions, ACLs and znodes, without a snapshot file's header, checksums and
+/// trailing sections.
 pub fn stream(db: &Database) -> Vec<u8> {
     let mut w = Writer::new();
     write_tables(&mut w, db);

@@ -1,9 +1,5 @@
 //! Reads the bytes of a snapshot file through a buffer, decompressing them if needed.
 //!
-//! ```text
-//!   file ──► plain │ gzip │ snappy ──► window ──► one value after another, each summed when taken
-//! ```
-//!
 //! The file name shows the compression: `snapshot.5.gz`, `snapshot.5.snappy`. Checksums cover the
 //! decompressed bytes. The buffer holds little more than the current value, so a file of any size needs
 //! little memory besides the resulting tree.
@@ -220,7 +216,8 @@ impl Source {
         }
     }
 
-    /// Refills the buffer with as many bytes as it still holds, and at least `PIECE`.
+    /// Drops the consumed bytes and refills the buffer. It reads as many new bytes as remain unconsumed, and at least `PIECE`, so
+    /// the buffer doubles while a long value is read.
     fn fill(&mut self) -> Result<(), Corrupt> {
         self.checksum();
         self.window.drain(..self.taken);

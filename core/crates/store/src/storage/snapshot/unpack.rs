@@ -147,7 +147,7 @@ pub(super) fn unpack_block(
 /// Reads up to `size` bytes, or fewer at the end of the input or on an error.
 pub(super) fn bytes(from: &mut impl Read, size: usize) -> Vec<u8> {
     let mut bytes = Vec::new();
-    // The file's reader has already recorded the error.
+    // An I/O error can be ignored here, because `Failing` records it and the caller notices the missing bytes.
     let _ = from.take(size as u64).read_to_end(&mut bytes);
     bytes
 }

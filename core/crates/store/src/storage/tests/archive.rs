@@ -140,7 +140,7 @@ fn what_cannot_be_read_is_refused_and_never_collected() {
     assert_eq!(with(&huge(b'0')), Err(ArchiveFault::Cut));
 }
 
-/// A member as GNU tar writes it, with further fields of the header by their offsets.
+/// Builds an archive member as GNU tar writes it. `fields` sets extra header fields, each given by its offset and bytes.
 fn member(name: &str, kind: u8, fields: &[(usize, &[u8])], bytes: &[u8]) -> Vec<u8> {
     let mut all = vec![0; 512];
     let size = format!("{:011o}", bytes.len());
@@ -173,7 +173,7 @@ fn properties(all: &[String]) -> Vec<u8> {
     member("properties", b'x', &[], records.as_bytes())
 }
 
-/// The files of an archive with their holes, and what else is in it.
+/// Reads an archive, and returns its files, with holes filled with zeros, and descriptions of its other members.
 fn members(bytes: &[u8], piece: usize) -> Result<(Files, Vec<String>), ArchiveFault> {
     let (mut unpacking, mut files, mut others) = (Unpacking::new(), Files::new(), Vec::new());
     let mut open = String::new();

@@ -62,7 +62,7 @@ fn restore(links: &Links<Files>, point: Point, keep: Keep) -> Result<Files, NotT
     Ok(files)
 }
 
-/// A server with ten nodes, a snapshot in the middle of them.
+/// A server with ten znodes, which took a fuzzy snapshot halfway through creating them.
 fn server() -> Server {
     let mut server = Server::new();
     for n in 0..5 {
@@ -377,7 +377,7 @@ fn a_history_that_lost_the_end_of_an_epoch_is_refused_where_the_next_one_tells()
 fn an_increment_does_not_jump_over_what_came_as_a_snapshot() {
     let mut server = server();
     let parent = full("b1", &server.disk).manifest;
-    // The leader sent a snapshot that holds 1.12 to 1.19, and the log goes on behind it.
+    // Simulate a SNAP from the leader that covers zxids 1.12 to 1.19, after which the log continues at 1.20.
     server.log.roll();
     let held = crate::storage::snapshot::whole(&server.db);
     server.put("snapshot.100000013", &held);

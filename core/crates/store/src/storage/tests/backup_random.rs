@@ -87,7 +87,7 @@ struct Backup {
     files: Files,
     /// The server's last zxid when the backup started, lowered if the log was truncated since.
     had: Zxid,
-    /// The disk of the server when the backup ended, well or not, and the last transaction then.
+    /// The server's disk and last zxid at the moment when the backup ended, successfully or not.
     ended: (Disk, Zxid),
     /// Whether the server lost transactions while the backup was unfinished.
     cut: bool,
@@ -482,8 +482,8 @@ fn would_be_good(life: &Life, links: &Links<Files>, promised: Zxid) -> bool {
         .is_ok_and(|db| then.is_some_and(|then| same(&db, then)))
 }
 
-/// A broken backup must lack something that the server had, unless the server lost it too. An interrupted backup may
-/// also be incomplete. If it is not, it must be restorable to that state once it is resumed.
+/// Checks a backup that did not complete. A broken backup must lack something that the server had, unless the server lost that too.
+/// An interrupted backup must either lack something, or be restorable to the server's state once it is resumed.
 fn check_unfinished(life: &Life, backup: &Backup, links: &Links<Files>) {
     let (disk, had) = &backup.ended;
     let good = would_be_good(life, links, *had);
@@ -570,9 +570,9 @@ proptest! {
                     assert!(links.iter().any(|link| !link.manifest.is_whole()));
                     check_unfinished(&life, backup, &links);
                 }
-                // The files do not show which effects of the missing transactions are in the snapshot, perhaps none.
-                // The server had applied `seen`, but no log has it any more, so the state that the snapshot's digest
-                // describes cannot be reached.
+                // Check that the refusal is justified: the server had applied `seen`, but no log has it any more, so the state that
+                // the snapshot's digest describes cannot be reached. The files cannot show which effects of the missing
+                // transactions are in the snapshot.
                 Err(NotRestorable::SnapshotUnrepaired { seen, log_ends, .. }) => {
                     assert!(seen > log_ends && life.past.contains_key(&seen));
                     let known = recorded(&links);

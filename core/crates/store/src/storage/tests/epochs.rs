@@ -1,4 +1,4 @@
-//! The epoch files through crashes at every step.
+//! Tests of the epoch files, with a crash at every step of writing them.
 
 use super::super::epochs::{EpochFile, EpochRefusal, Epochs, read, write_plan};
 use super::{execute, put};

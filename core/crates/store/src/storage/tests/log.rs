@@ -1,4 +1,4 @@
-//! Reading back what was appended, whole, cut, and damaged.
+//! Tests of reading a transaction log back when it is intact, truncated or damaged.
 
 use super::super::log_writer::HEADER_LEN;
 use super::super::scan::{self, CutRefusal, CutRule, LastLog, records};
@@ -8,7 +8,7 @@ use crate::storage::{Corrupt, Disk, FileOp, ReadFiles, StopWhy, Why};
 
 const LOG: &str = "log.100000001";
 
-/// 1.1 opens the session, 1.2 to 1.4 are creates.
+/// A server whose log has a session creation at zxid 1.1 and three creates at 1.2 to 1.4.
 fn three_creates() -> Server {
     let mut server = Server::new();
     for path in ["/a", "/b", "/c"] {

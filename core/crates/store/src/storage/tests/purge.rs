@@ -1,4 +1,4 @@
-//! What a purge keeps.
+//! Tests of which snapshots and logs a purge keeps.
 
 use super::super::{purge, purge::Trust, snapshot};
 use super::{Server, apply, put, write, zxid};

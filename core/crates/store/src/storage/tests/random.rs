@@ -33,7 +33,7 @@ fn acl() -> impl Strategy<Value = Vec<Acl>> {
     )
 }
 
-/// Every type that may also stand in a multi.
+/// Generates a transaction body of any type that may also appear inside a multi.
 fn simple_body() -> impl Strategy<Value = TxnBody> {
     prop_oneof![
         (
@@ -102,7 +102,7 @@ fn body() -> impl Strategy<Value = TxnBody> {
     ]
 }
 
-/// What a multi may hold.
+/// Generates one operation of a multi.
 fn part() -> impl Strategy<Value = TxnBody> {
     simple_body().prop_map(|body| match body {
         TxnBody::SetAcl { .. } | TxnBody::Reconfig { .. } => TxnBody::Unread {
@@ -340,7 +340,8 @@ proptest! {
                 disk.finish_sync(&ticket);
                 synced = records.len();
             }
-            // A roll keeps the order of the files only if the old one was synced first.
+            // Roll only after a sync. Otherwise a power loss could keep records in the new log but lose earlier ones in the old
+            // log.
             if roll && sync {
                 log.roll();
             }

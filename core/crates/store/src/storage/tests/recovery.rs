@@ -1,4 +1,4 @@
-//! Which snapshot, which records, and when to refuse.
+//! Tests of recovery: which snapshot it loads, which records it replays, and when it refuses to start a server.
 
 use super::super::recovery::INITIALIZE;
 use super::super::{damage, snapshot};
@@ -14,7 +14,7 @@ const ZABLAB: RecoverOptions = RecoverOptions::ZABLAB;
 const V3_8_0: RecoverOptions = RecoverOptions::V3_8_0;
 const V3_9_4: RecoverOptions = RecoverOptions::V3_9_4;
 
-/// 1.1 session, 1.2 /a, 1.3 /b, a roll, 1.4 /c, 1.5 /d, a roll, 1.6 /e.
+/// A server with three log files. The first has the session (zxid 1.1), /a and /b, the second /c and /d, and the third /e (1.6).
 fn three_logs() -> Server {
     let mut server = Server::new();
     for path in ["/a", "/b", "/c", "/d", "/e"] {

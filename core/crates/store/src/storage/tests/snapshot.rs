@@ -88,8 +88,8 @@ fn any_flipped_bit_and_any_cut_is_noticed() {
     for at in 0..bytes.len() {
         let mut bad = bytes.clone();
         bad[at] ^= 1 << (at % 8);
-        // The string in a seal is not checked. Making it longer consumes the next seal and the
-        // section that only that seal covers, and the tree is unaffected.
+        // One damaged byte goes unnoticed: the length of the string after the digest's checksum, since that string is not checked.
+        // A larger length makes the reader skip the last section and its checksum, which does not affect the tree.
         let in_text = at == bytes.len() - 23;
         let whole = read(&bad, &name).is_ok_and(|s| !differs(&s.database, &server.db));
         assert_eq!(whole, in_text, "byte {at} of {}", bytes.len());
@@ -138,7 +138,7 @@ fn a_fuzzy_snapshot_of_no_state_that_ever_was_recovers_exactly() {
     let before = server.db.clone();
     let (mut writer, ops) = SnapshotWriter::begin(&server.db, SnapshotPolicy::IN_PLACE);
     ops.iter().for_each(|op| apply(&mut server.disk, op));
-    // The root and /a are visited, /z and what is below it are not.
+    // The snapshot writes the root and /a now, but does not reach /z and its children yet.
     let (ops, done) = writer.step(&server.db, 2);
     ops.iter().for_each(|op| apply(&mut server.disk, op));
     assert!(!done);
@@ -173,9 +173,9 @@ fn a_fuzzy_snapshot_of_no_state_that_ever_was_recovers_exactly() {
     assert_eq!(db.last_zxid, zxid(8));
 }
 
-/// The snapshot visits /p after it was deleted and recreated, and finds /p/k in it. Replay deletes
-/// and recreates /p, and finds that /p/k still exists. A release that checks the whole tree never
-/// adds it back to its parent's children, and no digest detects that.
+/// The snapshot visits /p after it was deleted and recreated, and finds /p/k in it. Replay deletes and recreates /p, and then finds
+/// that /p/k already exists. A release that looks for an existing znode in the whole tree never adds /p/k back to the children of
+/// /p, and no digest detects that.
 #[test]
 fn a_child_that_outlived_its_parent_is_attached_again() {
     let mut server = Server::new();

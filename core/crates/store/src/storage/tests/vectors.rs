@@ -1,4 +1,4 @@
-//! Bytes that ZooKeeper 3.8.0 wrote.
+//! Tests against bytes that a real ZooKeeper 3.8.0 server wrote.
 
 use super::super::{codec, log_writer, snapshot};
 use super::{Server, put};
@@ -7,7 +7,7 @@ use crate::model::{Acl, Record, TxnBody, Zxid, acl::perms};
 use crate::storage::{Disk, RecoverOptions, recover, scan};
 use crate::tree::Database;
 
-/// Records of one log, whole frames: the first six of a fresh server.
+/// The first six records in the log of a fresh server, in hexadecimal, each with its checksum, length and end byte.
 const FIRST: [&str; 6] = [
     "00000000b50f0a24000000300100001d11ab0000000000000000000000000001000001a1f85b115bfffffff6000075\
      30000000020000000051c6d66042",
@@ -25,7 +25,7 @@ const FIRST: [&str; 6] = [
      0001c55f49d142",
 ];
 
-/// Payloads of other types.
+/// Payloads of the transaction types that `FIRST` lacks, in hexadecimal.
 const OTHERS: [(&str, &str); 7] = [
     (
         "delete",

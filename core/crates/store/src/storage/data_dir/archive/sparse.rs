@@ -13,7 +13,7 @@ use std::collections::VecDeque;
 
 use super::number;
 
-/// The map is kept in memory, so it has a limit. A real log needs four numbers.
+/// The maximum count of offsets and lengths in a sparse map, which is held in memory. A real log needs only four.
 const NUMBERS_MAX: usize = 1 << 16;
 /// The size of an offset or length field in a GNU header.
 const FIELD: usize = 12;
@@ -24,7 +24,7 @@ pub(super) struct SparseMap {
     /// The file's real name. In pax format the header has a placeholder name, for programs that do not support sparse
     /// files.
     pub(super) name: Option<String>,
-    /// True for pax 1.0.
+    /// True if the map is stored at the start of the file's data, as in pax 1.0.
     pub(super) is_in_file: bool,
     /// The file's length, including holes.
     len: Option<u64>,
