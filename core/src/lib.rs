@@ -1,8 +1,8 @@
-//! ZabLab's engine: a ZooKeeper ensemble that is one plain value.
+//! ZabLab's engine: a deterministic simulation of a ZooKeeper ensemble, whose whole state is one value that can be cloned.
 //!
-//! Servers, network, clients and disks with real bytes, in simulated time. A run is a *recording*
-//! (configuration, seed, commands): the same recording gives the same bytes on every machine, so a
-//! run can be checked at every step, looked at anywhere, and branched in its past.
+//! It simulates servers, the network, clients, and disks that hold ZooKeeper's real file formats. A run is defined by its
+//! *recording*: the configuration, the seed and the commands. The same recording gives the same bytes on every machine, so a run
+//! can be checked at every step, viewed at any step, and branched from any earlier step.
 //!
 //! The engine uses no real clock, threads, sockets or files. The front ends add those: the command
 //! line (`src/bin/zablab`) and the page (package `zablab-web`). A program that needs only the engine
@@ -52,10 +52,10 @@
 //!
 //! # Where to start reading
 //!
-//! - the protocol in prose: [`protocol::zab`]; its four phases lie in four files of their names;
+//! - the protocol in prose: [`protocol::zab`], where each of the four phases has a file of its own;
 //! - the fault model: [`world`] and [`storage::disk`];
 //! - the invariants and their names: [`check::verdict`];
-//! - a run from text: [`scenario`], and the scripts under `tests/scripts`.
+//! - running a script: [`scenario`], and the examples under `tests/scripts`.
 //!
 //! ```
 //! use std::sync::Arc;

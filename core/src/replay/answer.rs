@@ -1,5 +1,5 @@
-//! Converts our replies to the format of the recording. They are encoded as a server sends them, and then decoded as
-//! the recorder reads them.
+//! Converts the simulated server's replies to the format of a recorded trace. They are encoded as a server sends them, and then
+//! decoded in the same way as by the program that recorded the trace (the recorder).
 //!
 //! Going through bytes is deliberate: where the recorder kept only a length, that length must match.
 
@@ -34,7 +34,7 @@ pub(super) fn encode(
     out.into_bytes()
 }
 
-/// SYNC answers with the path that it was asked for, null included.
+/// Encodes the reply to a SYNC request, which repeats the path from the request, even if that is null.
 fn echo(out: &mut Writer, asked: &[u8]) {
     let mut reader = Reader::new(asked);
     if let Ok(path) = reader.buffer() {

@@ -24,12 +24,12 @@ pub struct Mismatch {
     pub actual: Value,
 }
 
-/// The mapping between recorded values and ours, as learned so far.
+/// The mapping between the values in the trace and those of the simulated server, as learned so far.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Names {
-    /// Maps the recorded session ids to ours.
+    /// Maps the recorded session ids to those of the simulated server.
     pub(super) sessions: BTreeMap<i64, i64>,
-    /// Time of each transaction, as recorded and as ours.
+    /// The time of each zxid, first in the trace and then on the simulated server.
     times: [BTreeMap<i64, i64>; 2],
 }
 
@@ -97,7 +97,7 @@ impl Differences {
         for (time, zxid) in [("ctime", "czxid"), ("mtime", "mzxid")] {
             let pairs = [&e, &a].map(|side| (long(side, zxid), long(side, time)));
             if pairs[0].0 != pairs[1].0 {
-                // The differing zxids are reported below, and their times cannot be compared.
+                // The zxids differ, which is reported below. Times of different transactions cannot be compared, so drop them.
                 e.remove(time);
                 a.remove(time);
                 continue;

@@ -73,7 +73,7 @@ impl Lone {
         lone
     }
 
-    /// The last transaction that it has applied.
+    /// The last transaction that the server has applied.
     pub fn zxid(&self) -> Zxid {
         self.peer.db().last_zxid
     }
@@ -83,7 +83,7 @@ impl Lone {
         self.peer.config().tree_rules()
     }
 
-    /// Why it has halted, if it has.
+    /// Why the server has halted, if it has.
     pub fn halted(&self) -> Option<&HaltReason> {
         self.halted.as_ref()
     }
@@ -209,7 +209,7 @@ impl Lone {
     }
 }
 
-/// Every connection is a client of its own.
+/// The client id for a connection. Each connection is treated as a separate client.
 const fn client_of(conn: ConnId) -> ClientId {
     ClientId(conn.0 as u16)
 }

@@ -11,9 +11,9 @@
 //!                                             └─► events, connections that it closed
 //! ```
 //!
-//! Values that a replay cannot reproduce are mapped: the time of each transaction, session ids, and the password of
-//! each session. Time advances only while the recorded zxid is ahead of ours. The server's background work, which is
-//! session expiry and the reaper, then runs until the zxids agree.
+//! Values that a replay cannot reproduce are mapped: the time of each transaction, session ids, and the password of each session.
+//! Time advances only while the recorded zxid is ahead of the simulated server's. That server then does its background work,
+//! expiring sessions and removing container and TTL nodes, until the zxids agree.
 //!
 //! Elections and quorums are not tested here. The simulated world covers those.
 

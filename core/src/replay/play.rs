@@ -20,7 +20,7 @@ use crate::protocol::{ClientPacket, Profile, ServerPacket};
 use crate::storage::jute::Reader;
 use crate::world::client::{AUTH_XID, PING_XID};
 
-/// How often the server's own timers may fire before a recorded zxid is out of reach: about 20 minutes.
+/// The most timers that are fired while waiting for the server to reach a recorded zxid. They cover about 20 simulated minutes.
 const TIMERS_MAX: u32 = 2_500;
 
 /// The result of playing a trace.
@@ -49,7 +49,7 @@ pub fn play(trace: &Trace, profile: Profile) -> Result<Outcome, TraceError> {
     })
 }
 
-/// A connection of the recorder.
+/// A client connection in the trace.
 #[derive(Clone, Debug)]
 struct Line {
     conn: ConnId,
@@ -68,7 +68,7 @@ struct Player {
     next_cxid: i32,
     /// The last step in which each recorded session is used.
     used_until: BTreeMap<i64, usize>,
-    /// The recorder asked every client for its events after every step.
+    /// True if the program that recorded the trace collected the watch events of every client after every step.
     asks_everybody: bool,
 }
 
@@ -226,8 +226,8 @@ impl Player {
         Ok((object(reply), got.closed))
     }
 
-    /// Builds the connect request. Older traces have no passwords, so there a refused live session means that a wrong
-    /// password was sent.
+    /// Builds the connect request. Older traces do not record passwords, so if such a trace shows the connection as refused, a
+    /// wrong password is sent.
     fn introduction(
         &self,
         exchange: &Exchange,
@@ -316,7 +316,7 @@ impl Player {
 
     // --- the server's own work ---
 
-    /// Advances time while our reply would have a lower zxid than the recorded one.
+    /// Advances time while the simulated server's reply would have a lower zxid than the recorded one.
     fn catch_up(&mut self, exchange: &Exchange, conn: ConnId, cxid: i32, request: &Request) {
         let Some(recorded) = exchange.reply.get("zxid").and_then(Value::as_i64) else {
             return;
@@ -340,7 +340,7 @@ impl Player {
         }
     }
 
-    /// Our ids of the sessions that this step or a later one uses.
+    /// The simulated server's ids for the sessions that this step or a later one uses.
     fn used_later(&self) -> Vec<SessionId> {
         let now = self.differences.step;
         let later = self.used_until.iter().filter(|(_, until)| **until >= now);
@@ -392,7 +392,8 @@ impl Player {
         got
     }
 
-    /// The order of events matters, except among those that one transaction causes at one client.
+    /// Compares the watch events with the recorded ones. Their order matters, except among those that one transaction causes at one
+    /// client.
     fn compare_events(&mut self, exchange: &Exchange) {
         let mut expected: BTreeMap<&str, Vec<&Heard>> = BTreeMap::new();
         for heard in &exchange.events {

@@ -37,7 +37,7 @@ pub struct Exchange {
     pub reply: Map<String, Value>,
     /// The watch events that the clients received, in order for each client.
     pub events: Vec<Heard>,
-    /// Connections that the server closed; `None` when the recorder did not look.
+    /// The connections that the server closed, or `None` if the trace does not record them.
     pub closed: Option<Vec<String>>,
 }
 
@@ -46,10 +46,10 @@ pub struct Exchange {
 pub struct Heard {
     /// The client that received it.
     pub to: String,
-    /// `NodeCreated`, ...
+    /// The event type, such as `NodeCreated`.
     pub kind: String,
     pub path: String,
-    /// The zxid of the header.
+    /// The zxid in the header of the event's packet.
     pub zxid: i64,
 }
 

@@ -58,7 +58,7 @@ pub fn run(options: &ExportOptions) -> Result<bool, Failure> {
     Ok(runner.passed())
 }
 
-/// What the file system shows, or what would survive a power loss.
+/// The files of a disk as a process sees them or, with `durable`, as they would be if all unsynced changes were lost.
 pub fn files_of(disk: &Disk, durable: bool) -> BTreeMap<FileName, Content> {
     let view = if durable {
         disk.durable_view()

@@ -33,7 +33,8 @@ struct Written {
 pub fn run(options: &FigureOptions) -> Result<bool, Failure> {
     let (mut lab, title, held) = open(&options.source)?;
     let wrong = |option: &str, why: &str| Failure::Input(format!("zablab figure: {option}: {why}"));
-    // Moments are looked up in a lab without the lesson, because an open question would hide the later ones.
+    // Look up `--at` and `--from` in a lab that has only the script. In a lesson, an unanswered question hides the moments after
+    // it.
     let mut whole = lab.clone();
     if let Some(lesson) = lab.lesson() {
         whole = Lab::new(lesson.script()).map_err(|e| output::bad_script(&options.source, &e))?;

@@ -1,6 +1,6 @@
 //! `zablab inspect`: what is in logs and snapshots, one record or node a line.
 //!
-//! It reads past damage where it can, and says why where it cannot.
+//! It continues past damage where it can. Where it cannot, it reports why it stopped.
 
 use std::path::{Path, PathBuf};
 
@@ -83,7 +83,7 @@ pub fn run(options: &InspectOptions) -> Result<bool, Failure> {
     Ok(whole)
 }
 
-/// A file itself, or the logs and snapshots of a server, the oldest first.
+/// The files to inspect: the named file or, for a directory, the server's logs and snapshots, oldest first.
 fn files_of(named: &Path) -> Result<Vec<PathBuf>, Failure> {
     if named.exists() && !named.is_dir() {
         return Ok(vec![named.to_owned()]);

@@ -46,7 +46,7 @@ fn main() -> ExitCode {
     }
 }
 
-/// Returns true if everything that was checked held.
+/// Runs the command. Returns false if an expectation, check or comparison failed.
 fn carry_out(verb: Verb) -> Result<bool, Failure> {
     match verb {
         Verb::Run(options) => run::run(&options),

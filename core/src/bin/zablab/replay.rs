@@ -1,4 +1,4 @@
-//! `zablab replay`: a recorded client trace, request by request.
+//! `zablab replay`: replays a recorded client trace of a real server, and compares the engine's replies with the recorded ones.
 
 use std::fmt::Write;
 use std::fs::File;

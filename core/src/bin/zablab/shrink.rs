@@ -19,7 +19,7 @@ struct Shrunk {
     was: usize,
 }
 
-/// Returns false if the script fails, so that there was something to shrink.
+/// Shrinks a failing script and prints the result. Returns true only if the script does not fail at all.
 pub fn run(options: &ShrinkOptions) -> Result<bool, Failure> {
     let program = output::read_script(&options.path)?.program;
     let mut first = Runner::new(Arc::new(program.clone()), Options::default());

@@ -1,4 +1,4 @@
-//! `zablab swarm`: random scenarios by seed, judged on all cores.
+//! `zablab swarm`: generates a random scenario from each seed, and runs and checks the scenarios on all cores.
 //!
 //! Each core takes the next seed when it has finished one. A failure is printed and saved at once, so a long search
 //! loses nothing when it is stopped.
@@ -31,7 +31,8 @@ struct Failed {
     script: String,
 }
 
-/// To check determinism, every tenth class A script is run twice, and so is every class B script.
+/// To check determinism, some scripts are run twice: one in this many of class A (only faults that ZooKeeper must survive), and all
+/// of class B (any fault).
 const SECOND_RUN: u64 = 10;
 /// How often progress is printed to standard error.
 const TELL_EVERY: Duration = Duration::from_mins(1);
@@ -145,7 +146,7 @@ fn search(
 
 fn report(options: &SwarmOptions, bad: &Bad) -> Result<(), Failure> {
     match options.json {
-        // The JSON report comes at the end, which an interrupted search never reaches.
+        // Print the failure to standard error now, because an interrupted search never gets to write its JSON report.
         true => eprint!("{}", told(bad)),
         false => output::print(&told(bad))?,
     }

@@ -42,7 +42,8 @@ pub enum BackupVerb {
 
 impl BackupVerb {
     pub(super) fn check(&self, matches: &ArgMatches) -> Result<(), &'static str> {
-        // An option replaces the bare value before it, as it replaces itself. A bare value after it is one too many.
+        // A value can be given as a positional argument or as an option, such as `ID` or `--id ID`. A later option overrides an
+        // earlier value in either form, but a positional value after the option is an error.
         let follows = |bare: &str, option: &str| {
             let positions = matches.index_of(bare).zip(matches.index_of(option));
             positions.is_some_and(|(bare, option)| bare > option)

@@ -55,7 +55,7 @@ pub fn duration(word: &str) -> Parsed<Duration> {
     Ok(Duration::from_micros(time.as_us()))
 }
 
-/// `1..2001`, which excludes 2001, or `1..`, which has no end.
+/// Parses a range of seeds: `1..2001`, which excludes 2001, or `1..`, which has no end.
 pub fn seeds(word: &str) -> Parsed<Range<u64>> {
     let seeds = word.split_once("..").and_then(|(first, end)| match end {
         "" => Some(first.parse().ok()?..u64::MAX),
@@ -96,13 +96,13 @@ pub fn rate(word: &str) -> Parsed<u64> {
 }
 
 pub fn max_buffer(word: &str) -> Parsed<i32> {
-    // From 1G on, a sum in the server overflows to a negative limit, and the server can read nothing.
+    // The server doubles this limit. From 1G on, the result overflows to a negative number, and the server can read nothing.
     let bytes = size(word).filter(|bytes| *bytes < 1 << 30);
     let bytes = bytes.and_then(|bytes| i32::try_from(bytes).ok());
     bytes.ok_or("expected bytes below 1G, like 4194304 or 4M")
 }
 
-/// `640`, `64K`, `10M` or `1G`, but not 0.
+/// Parses a positive size in bytes, such as `640`, `64K`, `10M` or `1G`.
 fn size(word: &str) -> Option<u64> {
     let unit = word.as_bytes().last().map(u8::to_ascii_uppercase);
     let (digits, unit) = match unit {
@@ -115,12 +115,12 @@ fn size(word: &str) -> Option<u64> {
     (bytes > 0).then_some(bytes)
 }
 
-/// Returns milliseconds since 1970, from such a number or from a time with an offset or a zone.
+/// Parses a time into milliseconds since 1970. The input is either such a number, or a date and time with an offset or a time zone.
 ///
 /// It never guesses, because a wrong guess restores the wrong data. A time without a zone is refused, and so is one
 /// that occurs twice or never when the clocks change.
 pub fn instant(word: &str) -> Result<i64, String> {
-    // The dates of scripts reach to the end of the year 9999, a day further than those of jiff.
+    // Try the script language's date parser first. It accepts dates up to the end of the year 9999, one day more than `jiff` does.
     if let Some(ms) = word.parse().ok().or_else(|| parse_date(word)) {
         return Ok(ms);
     }
@@ -135,6 +135,6 @@ pub fn instant(word: &str) -> Result<i64, String> {
     } else {
         parser.parse_timestamp(word).map_err(|_| expected)?
     };
-    // Rounds up, because a transaction with the time 1 ms lies before 1.5 ms.
+    // Round up to whole milliseconds, so that a transaction at 1 ms still counts as before a limit of 1.5 ms.
     Ok(time.as_millisecond() + i64::from(time.subsec_nanosecond() % 1_000_000 > 0))
 }

@@ -12,7 +12,7 @@ const MEGABYTE: f64 = 1e6;
 pub struct Bar {
     bar: ProgressBar,
     is_shown: bool,
-    /// The bar is drawn, and its line has not been ended yet.
+    /// True while the bar is drawn and its line has not been ended with a newline.
     is_open: bool,
 }
 
@@ -52,7 +52,7 @@ impl Bar {
     /// Draws the final state and ends the line.
     pub fn end(&mut self, progress: (u64, u64), what: &str) {
         self.tell(progress, what);
-        // Unlike `finish`, this keeps the position.
+        // Unlike `finish`, `abandon` does not move the bar to 100%.
         self.bar.abandon();
         self.close();
     }
@@ -74,7 +74,7 @@ impl Drop for Bar {
 
 fn numbers(state: &ProgressState, before: u64) -> String {
     let (done, all) = (state.pos(), state.len().unwrap_or_default());
-    // The total grows as files are found, so all known bytes can be done before the end.
+    // Show at most 99% until the end. The total grows as files are found, so all known bytes can be done while work remains.
     let limit = if state.is_finished() { 100 } else { 99 };
     let percent = (100 * done).checked_div(all).unwrap_or(100).min(limit);
     let speed = done.saturating_sub(before) as f64 / state.elapsed().as_secs_f64().max(0.001);
@@ -95,8 +95,8 @@ fn draw_target() -> ProgressDrawTarget {
     }
 }
 
-/// Standard error as a pipe, a file or a dumb terminal, to which indicatif does not draw by itself. It gets no escape
-/// codes: the bar has one line, so a carriage return is the only cursor movement that it needs.
+/// A draw target for standard error when it is a pipe, a file or a dumb terminal, where `indicatif` would draw nothing. It writes
+/// no escape codes: the bar has one line, so a carriage return is the only cursor movement needed.
 #[derive(Debug)]
 struct PlainStderr;
 

@@ -7,7 +7,7 @@ use zablab_core::storage::backup::SourceFault;
 
 use crate::output::Failure;
 
-/// An engine fault with the path in its message.
+/// Wraps an error as a [`SourceFault`] whose message names the path.
 pub fn failed(path: &Path, why: &dyn Display) -> SourceFault {
     SourceFault::Failed(format!("{}: {why}", path.display()).into())
 }

@@ -111,7 +111,7 @@ fn judged(vault: &Vault, id: BackupId, options: &VerifyOptions) -> Judged {
 }
 
 impl Judged {
-    /// The result for a backup that is too large to try, or cannot be read.
+    /// The result for a backup that cannot be read, or is too large for a trial restore in memory.
     fn refused(id: BackupId, why: String) -> Self {
         Self {
             id,

@@ -1,4 +1,5 @@
-//! `zablab backup`: the backup engine on real directories.
+//! `zablab backup`: the backup engine on real directories. The diagram shows where each verb writes, first under a temporary name
+//! and then under the final one, with its submodule in parentheses.
 //!
 //! ```text
 //!   full, incremental   DIR ──► VAULT/ID.taking ──► VAULT/ID     (take)

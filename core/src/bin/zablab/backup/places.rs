@@ -92,7 +92,7 @@ pub fn apart(vault: &Path, sources: &[&Path]) -> Result<(), Failure> {
     let place = to_be(vault)?;
     for source in sources {
         let source = real(source)?;
-        // The parent of `version-2` belongs to the server, too.
+        // The parent directory of `version-2` also belongs to the server, so the vault must not be inside that either.
         let above = source.parent().filter(|above| above.parent().is_some());
         let above = above.filter(|_| source.ends_with("version-2"));
         if place.starts_with(&source) || above.is_some_and(|above| place.starts_with(above)) {

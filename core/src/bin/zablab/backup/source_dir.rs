@@ -53,7 +53,8 @@ impl Source for SourceDir {
         let mut names = listed(&self.snapshots, |name| {
             name.starts_with("snapshot.") || name.ends_with("Epoch")
         })?;
-        // A server skips a snapshot that is not a regular file, but fails on such a log.
+        // Leave out snapshots that are not regular files, as a server does. Keep such logs in the list, because a server fails on
+        // them.
         names.retain(|name| self.path(name).is_file());
         names.extend(listed(&self.logs, |name| name.starts_with("log."))?);
         names.sort();

@@ -1,4 +1,5 @@
-//! Writes a backup or a restored data directory into a real directory, with a pipeline of threads.
+//! Writes a backup or a restored data directory into a real directory, with a pipeline of threads. The caller sends orders to the
+//! digester, which hashes the bytes. The writer writes them and returns the buffers for reuse, and the forcer fsyncs the files.
 //!
 //! ```text
 //!   whoever copies ──orders──► digester ──orders──► writer ──files──► forcer ──► on the disk
@@ -64,7 +65,7 @@ enum Force {
 }
 
 impl StoreDir {
-    /// The directory must exist.
+    /// Starts the threads that write into `dir`, which must already exist.
     pub fn new(dir: PathBuf) -> Self {
         let (orders, taken) = sync_channel(WAITING);
         let (spend, spent) = sync_channel(2 * WAITING);
@@ -183,7 +184,7 @@ impl Digester for StoreDir {
         self.order(Order::Digest(tell))?;
         match told.recv() {
             Ok(digest) => Ok(digest),
-            // The digester has ended because a later thread failed.
+            // The hashing thread has ended because the writer or the fsync thread failed.
             Err(_) => self.good().and(Err(failed(&self.dir, &"nobody digests"))),
         }
     }
@@ -259,7 +260,7 @@ fn write_all(
                 // If enough buffers are waiting for reuse, this one is dropped.
                 let _ = spend.try_send(bytes);
             }
-            // The digester answers this order.
+            // The hashing thread answers this order, so the writer has nothing to do.
             Order::Digest(_) => {}
             Order::Finish => {
                 let finished = open.take();

@@ -132,7 +132,7 @@ fn begin(
         Some(known) if known.is_whole() => {
             return Err(refused(&format!("there is already a backup {}", known.id)));
         }
-        // A backup that was given up is removed below and replaced.
+        // A backup that failed permanently is not resumed. It is removed below and replaced by a new one.
         Some(_) | None => {}
     }
     let before = match kind {
@@ -162,8 +162,8 @@ fn begin(
     Ok((Work { taking, store }, false))
 }
 
-/// Gives an incremental backup the full backup at the start of its chain. A broken chain has none, which `backup
-/// verify` reports.
+/// Tells `taking` which full backup the chain of `parent` starts with. If a backup of that chain is missing, `taking` is returned
+/// unchanged, and `backup verify` reports the problem later.
 fn on_its_base(taking: Taking, vault: &Vault, parent: Option<&BackupId>) -> Taking {
     let chain = parent.and_then(|parent| chain_of(parent, |id| vault.get(id).cloned()).ok());
     match chain.as_deref() {

@@ -1,4 +1,4 @@
-//! A vault: a directory with one directory for each backup.
+//! A vault: a directory with one subdirectory for each backup. The suffix of a subdirectory's name shows the state of its backup.
 //!
 //! ```text
 //!   VAULT/  .lock  b1/  manifest.json  snapshot.0  log.1      whole
@@ -41,7 +41,7 @@ const LOCK_WAIT: Duration = Duration::from_millis(25);
 
 pub struct Vault {
     dir: PathBuf,
-    /// Sorted by start time.
+    /// The backups, sorted by start time.
     backups: Vec<Kept>,
     unreadable: Vec<Unreadable>,
     /// The backup that another process is taking right now.
@@ -119,7 +119,7 @@ impl Vault {
                 dirs.push(path);
             }
         }
-        // `b1` comes before `b1.taking`.
+        // Sort the directories, so that the finished backup `b1` is found before a leftover `b1.taking`.
         dirs.sort();
         for dir in dirs {
             vault.look_at(dir);
@@ -167,7 +167,7 @@ impl Vault {
         Ok(())
     }
 
-    /// Its backups, the oldest first.
+    /// The backups in the vault, oldest first.
     pub fn backups(&self) -> impl DoubleEndedIterator<Item = &Manifest> + Clone {
         self.backups.iter().map(|kept| &kept.manifest)
     }
@@ -277,7 +277,8 @@ impl Vault {
             return Err(ends_at(there, &"it is there already, and stays as it is"));
         }
         if is_there(&beginning) {
-            // A leftover of ours holds at most these files. If it holds more, `remove_dir` fails and keeps them.
+            // A directory left by an interrupted run holds at most these files. If it holds any others, `remove_dir` fails and they
+            // are kept.
             for name in [MANIFEST, UNFINISHED] {
                 let _ = fs::remove_file(beginning.join(name));
             }

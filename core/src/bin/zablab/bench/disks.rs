@@ -1,4 +1,4 @@
-//! How fast the log of a data directory is replayed.
+//! Measures how fast the log of a data directory is replayed.
 
 use std::collections::BTreeMap;
 use std::time::Instant;

@@ -12,9 +12,9 @@ pub struct Figure {
     pub what: &'static str,
     pub value: f64,
     pub unit: &'static str,
-    /// The limit that it must meet, or `None` if it is only reported.
+    /// The limit that the value must meet, or `None` if the value is only reported.
     pub budget: Option<f64>,
-    /// The limit that it should meet.
+    /// The target that the value should meet, if there is one. Missing it is not a failure.
     pub goal: Option<f64>,
     /// Whether it meets the budget, or `None` without one.
     pub ok: Option<bool>,

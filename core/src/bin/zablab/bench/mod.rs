@@ -1,4 +1,4 @@
-//! `zablab bench`: the engine's figures beside their budgets.
+//! `zablab bench`: measures the engine's speed and memory use, and prints each result beside its budget.
 //!
 //! The page is measured by `cargo xtask bench-page` instead: time per frame, sizes, and wasm against native. This is
 //! not a test. A slow machine misses budgets and the output says so, but the exit code is still 0.
@@ -26,17 +26,17 @@ struct Report {
     ok: bool,
 }
 
-/// Events of a long run.
+/// The number of events in a long run.
 const LONG: u64 = 100_000;
-/// Events of the longest run that is allowed.
+/// The number of events in the longest run that is allowed.
 const LONGEST: u64 = 1_000_000;
 /// The writes in the run that measures speed with a large tree.
 const WRITES: u64 = 5_000;
-/// The writes that are requested at one instant, which is the most commands that a script may have.
+/// The number of writes in a burst, all requested at one instant. It equals the most commands that a script may have.
 const FLOOD: u64 = 2_000;
 /// The number of seeks that are measured, enough for a 99th percentile.
 const LOOKS: usize = 1_000;
-/// Edits in the past.
+/// The number of edits that are measured. An edit inserts a command at a past step, which starts a new branch.
 const EDITS: usize = 100;
 /// How often each seek and each edit is repeated.
 const REPEATS: usize = 3;
@@ -46,7 +46,7 @@ const BYTES: [Option<f64>; 2] = [Some(200.0), Some(64.0)];
 /// The budget and the goal for a seek, in milliseconds.
 const SEEK: [Option<f64>; 2] = [Some(5.0), Some(5.0)];
 
-/// Always returns true, because a missed budget is a result, too.
+/// Runs the benchmarks and prints the results. Always returns true, because a missed budget does not fail the command.
 pub fn run(options: &BenchOptions) -> Result<bool, Failure> {
     let mut figures = Vec::new();
     let mut tell = |more: Vec<Figure>| -> Result<(), Failure> {
@@ -63,7 +63,7 @@ pub fn run(options: &BenchOptions) -> Result<bool, Failure> {
     if let Some(dir) = &options.backup {
         tell(backups::figures(dir, options.runs)?)?;
     } else {
-        // Memory is measured first, because it would otherwise reuse what the other measurements have freed.
+        // Measure memory first. Later, the allocator would reuse memory that the other benchmarks have freed, and hide the growth.
         tell(histories())?;
         tell(speeds(options.runs))?;
         tell(looks())?;
@@ -129,7 +129,8 @@ fn histories() -> Vec<Figure> {
     figures
 }
 
-/// Events per second, idle and with 5,000 znodes. The runs alternate, so that a busy machine slows both alike.
+/// Measures events per second in an idle run, with 5,000 znodes, and with a steady writer. The three alternate, so that a busy
+/// machine slows them alike.
 fn speeds(runs: usize) -> Vec<Figure> {
     let mut idle = runs::standing();
     let mut full = runs::holding(WRITES);

@@ -16,12 +16,12 @@ use zablab_core::world::{Command, CrashKind};
 
 /// The client that writes.
 const CLIENT: &str = "a";
-/// Events between two writes of a steady writer: each has time to commit.
+/// The number of events between two writes of a steady writer, enough for each write to commit.
 const PACE: u64 = 60;
 /// Bytes in a written node.
 const DATA: usize = 32;
 
-/// Five servers with an established leader and a client, checks and history on.
+/// A run of five servers with an established leader and one client. It checks the invariants and keeps its history.
 pub fn standing() -> Timeline {
     standing_with(Keep::Everything)
 }
@@ -135,7 +135,7 @@ pub fn seeks(run: &mut Timeline, looks: usize) -> Vec<f64> {
     (0..looks).map(|_| look()).collect()
 }
 
-/// Milliseconds for steps back from the middle, one by one.
+/// Steps back from the middle of the run, one step at a time, and returns the milliseconds that each step took.
 pub fn steps_back(run: &mut Timeline, steps: u64) -> Vec<f64> {
     let middle = run.len() / 2;
     run.seek(middle);
@@ -143,7 +143,7 @@ pub fn steps_back(run: &mut Timeline, steps: u64) -> Vec<f64> {
     (1..=steps).map(&mut look).collect()
 }
 
-/// A lab with a run of about `events` events, of the largest script that is allowed.
+/// A lab whose run has about `events` events, made from a script that is close to the largest allowed.
 pub fn lab(events: u64) -> Lab {
     let writes = 900;
     let mut script = format!(

@@ -1,8 +1,8 @@
-//! Data that a directory had before the start, and that the ensemble has lost.
+//! Finds data that a directory had before the simulated ensemble started, and that the ensemble has lost since.
 //!
-//! A missing znode is not always lost: the directory may lag behind, and the others may have deleted the znode since.
-//! It is lost only if the write that created it is not in the leader's history. The leader's log shows that. If the log
-//! is purged, the counters of the parent often do. Otherwise the result is reported as unknown.
+//! A missing znode is not always lost: the directory may lag behind, and the other servers may have deleted the znode since. It is
+//! lost only if the write that created it is not in the leader's history. The leader's log shows whether that is so. If the log was
+//! purged, the `cversion` and `pzxid` of the parent often show it. Otherwise the result is reported as unknown.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -21,7 +21,7 @@ pub struct Before {
     pub number: i64,
     /// `None` if a server cannot start from the directory.
     pub tree: Option<DataTree>,
-    /// It has never had a transaction.
+    /// True if the directory has never had a transaction.
     pub is_empty: bool,
 }
 
@@ -48,7 +48,7 @@ pub struct Loss {
     /// The first `NAMED` paths.
     paths: Vec<String>,
     had_by: Vec<i64>,
-    /// A majority of the directories with data had them, so they count as confirmed.
+    /// True if a majority of the directories with data had these znodes, so that their writes count as confirmed.
     pub majority: bool,
 }
 
@@ -74,8 +74,8 @@ impl Before {
     }
 }
 
-/// What the directories had and the tree `now` lacks, the worst first. `files` are those of the server that holds
-/// `now`.
+/// The data that the directories had and the tree `now` lacks, with the worst losses first. `files` are the files of the server
+/// that holds `now`.
 pub fn losses(before: &[Before], now: &DataTree, files: &impl ReadFiles) -> Vec<Loss> {
     let history = History {
         records: records(files).collect(),
@@ -107,10 +107,11 @@ pub fn losses(before: &[Before], now: &DataTree, files: &impl ReadFiles) -> Vec<
     losses
 }
 
-/// Ephemeral znodes are left out, because they end with their sessions anyway.
+/// Finds the znodes of `then` that `now` has lost or rolled back. Ephemeral znodes are left out, because they end with their
+/// sessions anyway.
 fn fates<'a>(then: &'a DataTree, now: &DataTree, history: &History) -> BTreeMap<&'a str, Kind> {
     let mut fates = BTreeMap::new();
-    // A parent comes before its children in this order.
+    // The iteration visits a parent before its children, so the parent's result is already known.
     for (path, old) in then.iter() {
         let path = path::normal(path);
         if path == path::CONFIG || matches!(old.stat.owner(), NodeOwner::Session(_)) {
@@ -134,7 +135,7 @@ fn fates<'a>(then: &'a DataTree, now: &DataTree, history: &History) -> BTreeMap<
     fates
 }
 
-/// A path may have been deleted and created again.
+/// Whether two stats belong to the same znode. The path alone does not show that, because a znode can be deleted and created again.
 fn is_same(old: &NodeStat, new: &NodeStat) -> bool {
     (old.czxid, old.ctime) == (new.czxid, new.ctime)
 }
@@ -143,7 +144,7 @@ fn changed(old: &Znode, new: &Znode, history: &History) -> Option<Kind> {
     let (was, is) = (&old.stat, &new.stat);
     let is_no_later = is.version <= was.version || is.mzxid <= was.mzxid;
     let is_foreign = was.version > 0 && history.has(was.mzxid, was.mtime) == Some(false);
-    // Each server counts the bytes under a quota for itself.
+    // Only a value that a transaction wrote can be lost. Quota usage, which each server computes for itself, may differ harmlessly.
     let is_written = was.mzxid > Zxid::ZERO && (was.mzxid, was.mtime) != (is.mzxid, is.mtime);
     if is_written && old.data != new.data && (is_no_later || is_foreign) {
         Some(Kind::Value)
@@ -152,11 +153,12 @@ fn changed(old: &Znode, new: &Znode, history: &History) -> Option<Kind> {
     }
 }
 
-/// A delete leaves traces in the nearest znode above that still exists.
+/// Whether the stat of the nearest existing ancestor proves that `path` was never deleted. A delete would have advanced that
+/// ancestor's `pzxid`, and left it with fewer children than were created.
 fn never_deleted(path: &str, old: &NodeStat, now: &DataTree) -> bool {
     let above = path::ancestors(path).find_map(|path| Some((path, now.node(path)?)));
     above.is_some_and(|(path, node)| {
-        // `cversion` counts creates, and `/zookeeper` was never created.
+        // The stored `cversion` counts the creates of children. `/zookeeper` exists without a create, so leave it out for the root.
         let children = node
             .children
             .size()
@@ -203,7 +205,7 @@ fn records(files: &impl ReadFiles) -> impl Iterator<Item = (Zxid, i64)> {
 }
 
 impl Loss {
-    /// One line for people.
+    /// Describes the loss in one line of text.
     pub fn in_words(&self) -> String {
         let mut paths = self.paths.join(", ");
         if self.count > self.paths.len() {
@@ -229,7 +231,8 @@ impl Loss {
     }
 }
 
-/// Empty servers that are a majority can elect one of their own, whose empty tree then replaces all others.
+/// Returns a warning if the empty servers form a majority. They can then elect one of themselves, whose empty tree replaces all
+/// others.
 pub fn empty_majority(before: &[Before]) -> Option<String> {
     let numbers = |is_empty: bool| -> Vec<i64> {
         let alike = before.iter().filter(|it| it.is_empty == is_empty);

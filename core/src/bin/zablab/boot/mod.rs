@@ -39,7 +39,7 @@ use crate::output::{self, Failure};
 use crate::recover;
 use crate::server_files::layout::{self, ServerDirs};
 
-/// Longest wait for servers to serve, in simulated time.
+/// The longest wait, in simulated time, for the servers to start serving clients.
 const PATIENCE: Duration = Duration::from_s(60);
 /// The most differing paths that are listed.
 const LISTED_MAX: usize = 20;
@@ -83,7 +83,7 @@ struct Room {
     before: Vec<Before>,
 }
 
-/// Returns true if every server would start and serves the same tree, with no digest mismatch and with all data that a
+/// Returns true if every server would start and serve the same tree, with no digest mismatch and without losing data that a
 /// majority of the directories had.
 pub fn run(options: &BootOptions) -> Result<bool, Failure> {
     let places = layout::places(&options.servers(), options.setup.profile)?;

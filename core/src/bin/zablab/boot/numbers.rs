@@ -20,7 +20,7 @@ impl Numbers {
         (numbers.len() == myids.len()).then(|| Self(numbers.into_iter().collect()))
     }
 
-    /// 1, 2, and so on.
+    /// Numbers the servers 1, 2, and so on, for directories that lack distinct `myid` files.
     pub fn counted(servers: usize) -> Self {
         Self((1..).take(servers).collect())
     }
@@ -33,7 +33,8 @@ impl Numbers {
         self.0[usize::from(id.0) - 1]
     }
 
-    /// Resolves the numbers of `--order`. If all real numbers are from 1 to 255, their ranks 1, 2, … are accepted, too.
+    /// Resolves the server numbers given in `--order`. If all real numbers are from 1 to 255, the servers may also be named by
+    /// their position in sorted order: 1, 2, and so on.
     pub fn order(&self, named: &[i64]) -> Result<Vec<ServerId>, Failure> {
         let is_small = self.0.iter().all(|number| (1..=255).contains(number));
         let ranks = is_small.then(|| Self::counted(self.0.len()));

@@ -1,4 +1,4 @@
-//! A Markdown lesson on the command line: its files are read, and its problems are printed with their places.
+//! Reads the files of a Markdown lesson for the command line, and formats its problems with file and line.
 
 use std::fs::File;
 use std::io::Read;
@@ -19,7 +19,7 @@ pub struct LessonPaths {
 }
 
 impl LessonPaths {
-    /// Either file may be named, because `*.md` names both.
+    /// Finds a lesson and its translation from the path of either one, because a shell pattern like `*.md` passes both.
     pub fn of(path: &Path) -> Self {
         let (stem, ending) = (
             path.with_extension(""),
@@ -88,7 +88,7 @@ impl LessonPaths {
 
 /// Reads and decodes a Markdown file, up to the size limit of a lesson.
 pub fn text_of(path: &Path) -> Result<String, String> {
-    // UTF-16 takes twice the room, and two bytes for its byte order mark.
+    // Allow for UTF-16, which takes up to twice as many bytes, plus two for its byte order mark.
     let (mut bytes, most) = (Vec::new(), 2 * LESSON_BYTES_MAX + 2);
     let read = File::open(path).and_then(|it| it.take(most as u64 + 1).read_to_end(&mut bytes));
     if read.map_err(|error| error.to_string())? > most {

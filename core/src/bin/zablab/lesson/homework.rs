@@ -16,7 +16,8 @@ use super::file::{LessonPaths, is_markdown};
 use crate::args::GradeOptions;
 use crate::output::{self, Failure};
 
-/// Learning platforms make a folder for each student. The limit also ends a cycle of symbolic links.
+/// How many folders deep hand-ins are searched for, since learning platforms make a folder for each student. The limit also ends a
+/// cycle of symbolic links.
 const DEPTH_MAX: usize = 4;
 
 #[derive(Serialize)]
@@ -102,14 +103,14 @@ impl<'a> Graded<'a> {
     }
 }
 
-/// A file that cannot be graded does not fail the command. It gets a row that says why.
+/// Grades the hand-ins. A file that cannot be graded does not fail the command, but gets a row that says why.
 pub fn grade(options: &GradeOptions, csv: Option<&Path>, json: bool) -> Result<(), Failure> {
     let mut book = Gradebook::new(homework(&options.lesson)?);
     let mut files = Vec::new();
     for path in &options.hand_ins {
         collect(path, 0, &mut files)?;
     }
-    // The lesson and an earlier result often lie in the same folder.
+    // Skip Markdown and CSV files, because the lesson and earlier grades are often in the same folder as the hand-ins.
     files.retain(|it| !is_markdown(it) && it.extension().is_none_or(|it| it != "csv"));
     if files.is_empty() {
         let place = options.hand_ins[0].display();
@@ -183,7 +184,7 @@ fn collect(path: &Path, depth: usize, files: &mut Vec<PathBuf>) -> Result<(), Fa
     Ok(())
 }
 
-/// One byte more than a hand-in may have is enough to refuse it.
+/// Reads a hand-in, but at most one byte more than the size limit, which is enough to reject an oversized file.
 fn bytes_of(path: &Path) -> std::io::Result<Vec<u8>> {
     let mut bytes = Vec::new();
     File::open(path)?

@@ -45,7 +45,7 @@ struct Checked {
     /// Problems that do not fail the check.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     warnings: Vec<String>,
-    /// Only for a lesson with `vary: servers`.
+    /// A report on the variants that students can get. Only a lesson with `vary: servers` has one.
     #[serde(skip_serializing_if = "Option::is_none")]
     variants: Option<VariantReport>,
 }
@@ -71,7 +71,8 @@ impl Checked {
         Self::of(own.id.to_owned(), &own.check()).with_homework(Some(own.lesson()))
     }
 
-    /// If the lesson cannot be shown, or claims something that does not happen, all its problems count as flaws.
+    /// The result for a Markdown lesson. If the lesson cannot be shown, or claims something that does not happen, all its problems
+    /// fail the check. Otherwise they are warnings.
     fn of_markdown(
         paths: &LessonPaths,
         Report {
@@ -213,7 +214,7 @@ fn read_folder(dir: &Path) -> Result<[String; 2], Failure> {
     Ok([read(SCRIPT)?, read(TEXTS)?])
 }
 
-/// The folder stays as it is, and no file is overwritten.
+/// Converts a lesson folder to Markdown. The folder is left unchanged, and no file is overwritten.
 fn convert(dir: &Path, file: Option<&Path>) -> Result<(), Failure> {
     let dir = folder_of(dir);
     let [script, texts] = read_folder(dir)?;
@@ -242,7 +243,7 @@ fn convert(dir: &Path, file: Option<&Path>) -> Result<(), Failure> {
     ))
 }
 
-/// `week7.md` for the folder `week7`, also if that is named as `.`.
+/// The default output path: `week7.md` for the folder `week7`, even if that folder was given as `.`.
 fn beside(dir: &Path) -> Result<PathBuf, Failure> {
     let whole = match dir.file_name() {
         Some(_) => Ok(dir.components().collect()),

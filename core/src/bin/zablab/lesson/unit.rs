@@ -1,4 +1,4 @@
-//! A unit on the command line: its lessons are read from the unit's folder, and each is checked.
+//! Checks a unit, which is a sequence of lessons. The lessons are read from the unit's folder, and each is checked.
 
 use std::path::Path;
 use std::sync::Arc;

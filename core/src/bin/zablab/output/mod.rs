@@ -47,7 +47,7 @@ pub struct Script {
     pub show: Show,
 }
 
-/// Reads a script. Of an oversized file it reads only enough for the parser to refuse it.
+/// Reads a script. If the file is too large, it reads only enough for the parser to reject it.
 pub fn script_bytes(path: &Path) -> Result<Vec<u8>, Failure> {
     let name = path.display();
     let file = File::open(path).map_err(|e| Failure::Input(format!("{name}: {e}")))?;

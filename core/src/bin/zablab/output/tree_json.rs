@@ -7,7 +7,7 @@ use serde::ser::{SerializeMap, Serializer};
 use zablab_core::model::{Acl, Stat};
 use zablab_core::tree::{DataTree, Znode};
 
-/// Each server rewrites this node for itself, so it differs between healthy members.
+/// This znode is left out of comparisons. Each server rewrites it for itself, so it differs even between healthy members.
 const CONFIG: &str = "/zookeeper/config";
 
 /// A tree that can be written as JSON, from a path downwards.
@@ -58,7 +58,7 @@ impl Serialize for Dump<'_> {
     }
 }
 
-/// Every path by which two members can be compared.
+/// The paths to compare between two servers: all that a client can reach, except `/zookeeper/config`.
 pub fn compared(tree: &DataTree) -> Vec<String> {
     let mut paths = visible(tree, "/");
     paths.retain(|path| path != CONFIG);

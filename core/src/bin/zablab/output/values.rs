@@ -15,7 +15,7 @@ pub struct Value {
 }
 
 impl Value {
-    /// None for a znode whose value is null.
+    /// Returns `None` for a znode whose value is null.
     pub fn of(path: &str, data: Option<&Data>) -> Option<Self> {
         Some(Self {
             path: if path.is_empty() { "/" } else { path }.to_owned(),

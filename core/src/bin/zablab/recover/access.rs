@@ -53,7 +53,7 @@ fn unwritable(dir: &Path, why: &str) -> Option<ConfigFault> {
     ))
 }
 
-/// Describes what the check of write access could not decide.
+/// Describes what the check of write access cannot decide: whether a server that runs as another user has access.
 #[cfg(unix)]
 pub fn not_judged(place: &ServerDirs) -> String {
     let user = rustix::process::getuid();

@@ -50,8 +50,8 @@ pub fn recovered(
     )))
 }
 
-/// Returns the loaded snapshot if it contains writes after `until`. Writes go on while a snapshot is taken, and without
-/// a digest at its end only its znodes show how far it reaches.
+/// Returns the name of the loaded snapshot if it contains writes after `until`. Writes continue while a snapshot is taken, and if
+/// the snapshot has no digest section, only the zxids of its znodes show the latest write in it.
 fn too_new(recovery: &Recovery, until: Zxid) -> Option<FileName> {
     let has_later = |db: &&Database| {
         let mut stats = db.tree.iter().map(|(_, node)| node.stat);

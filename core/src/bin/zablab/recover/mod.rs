@@ -1,4 +1,4 @@
-//! `zablab recover`: one real data directory, as a server of a release would start from it.
+//! `zablab recover`: shows whether a server of a given release would start from a real data directory, and with what data.
 
 mod access;
 mod earlier;
@@ -32,14 +32,14 @@ struct Verdict<'a> {
     txns_replayed: u64,
     tail_stops: Vec<String>,
     digest_mismatches: Option<usize>,
-    /// The size of the tree that the server serves.
+    /// The number of znodes in the tree that the server serves.
     #[serde(skip)]
     nodes: usize,
     error: Option<String>,
-    /// Why it does not start as a member of an ensemble, though it would alone.
+    /// Why the server does not start as a member of an ensemble, although it would start standalone.
     #[serde(skip_serializing_if = "Option::is_none")]
     member_error: Option<String>,
-    /// What to do about it.
+    /// Advice on how to fix the problem.
     #[serde(skip_serializing_if = "Option::is_none")]
     next: Option<String>,
     /// Everything that stops the server before it reads its data. `error` is the first of them.
@@ -59,7 +59,7 @@ struct Verdict<'a> {
     tree: Option<Dump<'a>>,
 }
 
-/// Returns true for any verdict, but with `--check` only if the server would start.
+/// Recovers a directory and prints the verdict. Returns false only if `--check` is given and the server would not start.
 pub fn run(options: &RecoverOptions) -> Result<bool, Failure> {
     let configs = layout::configs(&options.servers(), options.setup.profile)?;
     let faults = configs.first().map_or(&[][..], |config| &config.faults);
@@ -120,8 +120,8 @@ pub fn run(options: &RecoverOptions) -> Result<bool, Failure> {
 }
 
 impl Verdict<'_> {
-    /// Marks the verdict as refused. The findings about the files are kept, because they apply once the faults are
-    /// fixed.
+    /// Marks the server as not starting if there are configuration `faults`. The findings about its data files are kept, because
+    /// they apply once the faults are fixed.
     fn refused(self, faults: &[ConfigFault]) -> Self {
         let Some(first) = faults.first() else {
             return self;
@@ -309,7 +309,7 @@ fn znodes_in_words(db: &Database, top: &str) -> String {
     words
 }
 
-/// Prints the verdict. As text, the steps of the recovery come before it and the requested znodes after it.
+/// Prints the verdict. In text output, the steps of the recovery (`story`) come first, and the requested `znodes` last.
 fn tell(
     options: &RecoverOptions,
     verdict: &Verdict<'_>,

@@ -23,7 +23,7 @@ struct Reports {
     runs: Vec<Report>,
 }
 
-/// Runs what the options name. True when everything held.
+/// Runs the script or the folder of scripts in `options`. Returns true if all expectations and guarantees held.
 pub fn run(options: &RunOptions) -> Result<bool, Failure> {
     if !options.path.is_dir() {
         let (held, report) = run_file(&options.path, options)?;

@@ -9,7 +9,7 @@ use zablab_core::view::moves::Move;
 use zablab_core::view::{Text, breach};
 use zablab_core::world::Host;
 
-/// `{"steps":…,"digest":…,"lamps":{…},…}`.
+/// The JSON report of one run: `{"steps":…,"digest":…,"lamps":{…},…}`. The `lamps` are the invariants that the page shows.
 #[derive(Debug, Serialize)]
 pub struct Report {
     /// The script, when a directory was run.
@@ -19,7 +19,7 @@ pub struct Report {
     digest: String,
     lamps: Named,
     properties: Named,
-    /// Why S18 and S19 are null.
+    /// Why the properties S18 (order of watch events) and S19 (linearizable writes) were not checked, and are therefore null.
     #[serde(rename = "notJudged", skip_serializing_if = "Option::is_none")]
     not_judged: Option<String>,
     expectations: Vec<Expectation>,

@@ -31,7 +31,7 @@ pub const CONTENT_MAX: u64 = 4 << 30;
 /// Bytes read at once.
 const PIECE: usize = 1 << 20;
 
-/// The content that stands in for a folder with the name of a data file. Like a server, the engine cannot parse it.
+/// The placeholder content for a directory that has the name of a log or snapshot. Parsing it fails, as it would in a real server.
 const NO_FILE: &[u8] = b"(this is no file)";
 
 /// Files up to this size are always read whole.
@@ -50,7 +50,7 @@ pub enum Reading {
 /// The files of one server.
 #[derive(Default)]
 pub struct DataDir {
-    /// Snapshots, logs, epoch files, and the marker beside them.
+    /// The snapshots, logs and epoch files, and the `initialize` marker file.
     pub files: BTreeMap<FileName, Content>,
     /// Notes on what looks wrong, such as a folder with the name of a file, or two logs with the same zxid.
     pub left_out: Vec<String>,
@@ -69,7 +69,7 @@ pub struct Misplaced {
     pub name: String,
     /// Describes the directory that it must not be in.
     pub place: &'static str,
-    /// The two paths lead to the same directory.
+    /// True if the snapshot and log paths lead to the same directory, such as through a symbolic link.
     pub one_place: bool,
 }
 
@@ -120,8 +120,9 @@ pub fn read(dir: &Path, log_dir: Option<&Path>, reading: Reading) -> Result<Data
 }
 
 impl ReadFiles for DataDir {
-    /// Reversed to match a server: of several logs with the same zxid, it reads the one listed first last, and only
-    /// that one if they begin before the snapshot. In ZooKeeper: `FileTxnIterator.init`.
+    /// Lists the names in reverse order, to match how a server handles several logs with the same zxid. It reads them in the
+    /// reverse of their listing order, and if they begin before the snapshot, it reads only the one that is listed first. In
+    /// ZooKeeper: `FileTxnIterator.init`.
     fn names(&self) -> Vec<FileName> {
         self.listed.iter().rev().cloned().collect()
     }
@@ -159,7 +160,8 @@ impl DataDir {
         self.listed.retain(|listed| listed != name);
     }
 
-    /// Loads the newest snapshot, both with and without counting temporary names, and the logs after it.
+    /// Loads the newest snapshot and the logs after it. Releases differ in whether they use a snapshot with a temporary name, so
+    /// the newest snapshot under each rule is loaded.
     fn fill_needed(&mut self) -> Result<(), Failure> {
         let newest = [true, false].map(|tmp| whole_snapshots(&self.files, tmp).into_iter().next());
         let oldest = newest.iter().flatten().map(|(zxid, _)| *zxid).min();

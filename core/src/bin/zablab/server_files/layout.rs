@@ -1,4 +1,5 @@
-//! Where one server has its files: snapshots and logs, in one directory or in two.
+//! Locates a server's snapshots and logs, which are in one directory or in two. The diagram shows three ways to name them on the
+//! command line, with what each means below it.
 //!
 //! ```text
 //!   zk1                    zk1/data:zk1/datalog    zk1/data
@@ -72,7 +73,7 @@ pub struct Member {
     pub myid: Option<i64>,
     /// What stops the server before it reads its data.
     pub faults: Vec<ConfigFault>,
-    /// Why its `myid` keeps it from joining the ensemble of its configuration.
+    /// Why the server's `myid` prevents it from joining the ensemble that its configuration describes.
     pub stranger: Option<String>,
     /// Notes on directories that were found by searching, and on what looks wrong.
     pub notes: Vec<String>,
@@ -200,7 +201,7 @@ impl ServerDirs {
     /// Locates the log when the user gave both a directory and a configuration.
     fn expect_log_of(&mut self, config: &ZooCfg) {
         if self.is_dir_of(config) {
-            // This is the configured directory, so only the configured log counts, as for the server.
+            // The user named the configured data directory itself, so use the configured log directory, as the server does.
             self.log_dir.clone_from(&config.log_dir);
             return;
         }
@@ -222,7 +223,7 @@ impl ServerDirs {
         configured.is_some() && real(&self.dir) == configured
     }
 
-    /// Returns true if the configuration names this very directory, which is then not a copy on another machine.
+    /// Returns true if the configuration names this very directory, which means that it is the server's own and not a copy.
     pub fn is_at_home(&self) -> bool {
         self.config.as_ref().is_some_and(|it| self.is_dir_of(it))
     }

@@ -48,8 +48,8 @@ pub fn beside(dir: &Path) -> Option<Log> {
     })
 }
 
-/// The candidates: the directory, its subfolders, its siblings, and the subfolders of its parent's counterparts, such
-/// as `log/zk1` for `data/zk1`.
+/// The folders that may hold the log: the directory itself, its subfolders, its siblings, and the subfolders of any folder that is
+/// named like its parent, such as `log/zk1` for `data/zk1`.
 fn around(home: &Path) -> BTreeSet<PathBuf> {
     let mut found: BTreeSet<PathBuf> = folders_in(home).collect();
     found.insert(home.to_owned());

@@ -30,7 +30,7 @@ pub struct Server {
     entry: ConfigEntry,
 }
 
-/// A host and a port.
+/// A host and a port on which a server listens for clients.
 #[derive(Clone, Debug)]
 pub struct Address(String, u16);
 
@@ -44,7 +44,8 @@ fn is_of_groups(key: &str) -> bool {
 }
 
 impl Members {
-    /// A server with an invalid line still counts as a voter, so that one fault does not cause further ones.
+    /// Parses the member lines, and adds any problems to `faults`. A server with an invalid line still counts as a voter, so that
+    /// one fault does not cause further ones.
     pub fn read(lines: &Properties, multi_address: bool, faults: &mut Vec<ConfigFault>) -> Self {
         let mut members = Self::default();
         for entry in lines.all() {
@@ -66,7 +67,7 @@ impl Members {
                 Err(fault) => faults.push(fault),
             }
         }
-        // An oracle takes the place of groups.
+        // ZooKeeper ignores groups if a quorum oracle is configured (`oraclePath`).
         members.has_groups &= lines.get("oraclePath").is_none();
         if members.has_groups {
             faults.extend(members.check_groups(lines).err());
@@ -80,7 +81,7 @@ impl Members {
         voters.map(|(number, _)| *number)
     }
 
-    /// Observers need an ensemble to observe.
+    /// The fault for a configuration that has an observer but runs standalone. Returns `None` if there is no observer.
     pub fn observer_alone(&self) -> Option<ConfigFault> {
         let observer = self.servers.values().find(|server| !server.votes)?;
         Some(observer.entry.fault(
@@ -89,7 +90,8 @@ impl Members {
         ))
     }
 
-    /// A server's own line must agree with `clientPort` and `clientPortAddress`.
+    /// Returns a fault if the client address in the line `server.<myid>` differs from `set`, which comes from `clientPort` and
+    /// `clientPortAddress`.
     pub fn other_client_address(&self, myid: i64, set: &Address) -> Option<ConfigFault> {
         let server = self.servers.get(&myid)?;
         let (Address(host, port), Address(set_host, set_port)) = (server.client.as_ref()?, set);

@@ -1,9 +1,4 @@
 //! `zoo.cfg`, the configuration of a server: where its files are, who its members are, and whether a server accepts it.
-//!
-//! ```text
-//!   zoo.cfg ──► properties ──► settings ──► ZooCfg ──► a place, rules of recovery, faults
-//!                    └───────► members ◄── dynamicConfigFile
-//! ```
 //! A server exits at the first fault. Here all faults are collected and the rest is still read, because a backup or an
 //! inspection needs the directories even if the configuration is broken.
 
@@ -24,7 +19,7 @@ use self::members::{Address, is_of_members};
 use self::properties::{ConfigEntry, MARK, Properties, as_typed, escaped};
 use crate::output::Failure;
 
-/// A longer file is something else, such as a log.
+/// The maximum size of a configuration file. A longer file must be something else, such as a log that was named by mistake.
 const BYTES_MAX: u64 = 1 << 20;
 /// The highest server number that can lead when extended types are enabled.
 const EXTENDED_ID_MAX: i64 = 254;
@@ -35,7 +30,7 @@ pub struct ConfigFault {
     /// A file, with the line if there is one.
     pub at: String,
     pub why: String,
-    /// What to do about it.
+    /// Advice on how to fix the problem.
     pub next: String,
 }
 
@@ -43,27 +38,28 @@ pub struct ConfigFault {
 #[derive(Clone, Debug)]
 pub struct ZooCfg {
     pub path: PathBuf,
-    /// Snapshots: `dataDir`.
+    /// The directory for snapshots: `dataDir`.
     pub data_dir: Option<PathBuf>,
     /// A separate directory for the log: `dataLogDir`.
     pub log_dir: Option<PathBuf>,
-    /// None when the dynamic file was not found.
+    /// The members of the ensemble, or `None` if the dynamic configuration file was not found.
     pub members: Option<Members>,
     /// The server starts as a member of an ensemble, even if it is the only one.
     pub is_member: bool,
-    /// `snapshot.trust.empty`.
+    /// Whether the server accepts logs without a snapshot: `snapshot.trust.empty`.
     pub trust_empty: bool,
-    /// `db.autocreate`.
+    /// Whether the server treats an empty disk as a valid empty database: `db.autocreate`.
     pub autocreate: bool,
-    /// `datadir.autocreate`.
+    /// Whether the server creates missing data directories: `datadir.autocreate`.
     pub makes_dirs: bool,
-    /// `extendedTypesEnabled`.
+    /// Whether extended znode types, such as TTL nodes, are enabled: `extendedTypesEnabled`.
     pub extended_types: bool,
     /// The server writes a copy of this file beside it when it starts.
     pub is_copied: bool,
     /// The faults that stop every server, whatever its `myid` is.
     pub faults: Vec<ConfigFault>,
-    /// Set if the dynamic file is not at the configured path. For a copy on another machine that is not a fault.
+    /// Set if the dynamic configuration file is not at the configured path. This is kept apart from `faults`, because it is normal
+    /// for files that were copied to another machine.
     pub dynamic_missing: Option<ConfigFault>,
     /// Directories that a server does not find because it reads this file as Latin-1.
     pub misread: Vec<ConfigFault>,
@@ -162,7 +158,8 @@ impl ZooCfg {
         self.log_dir = settings.get("dataLogDir").map(|it| self.find(it));
     }
 
-    /// A relative path starts at the server's working directory, which is unknown, so the usual ones are tried.
+    /// Resolves a configured path. A relative path starts at the server's working directory, which is unknown, so the current
+    /// directory, the folder of `zoo.cfg` and that folder's parent are tried.
     fn find(&mut self, entry: &ConfigEntry) -> PathBuf {
         let whole = path::absolute(&self.path).unwrap_or_default();
         let bases = || std::iter::once(Path::new("")).chain(whole.ancestors().skip(1).take(2));
@@ -205,7 +202,8 @@ impl ZooCfg {
             let why = format!("{} is not here", as_typed(named.value()));
             self.dynamic_missing =
                 Some(named.fault(why, "correct the path, or bring the file back"));
-            // A server records the absolute path, but in a copy the file lies beside `zoo.cfg`.
+            // A server records the absolute path of its dynamic file. In a copy that path is wrong, so look beside `zoo.cfg`
+            // instead.
             path = self
                 .path
                 .with_file_name(path.file_name().unwrap_or_default());
@@ -268,7 +266,7 @@ impl ZooCfg {
     }
 }
 
-/// A file in UTF-16 is reported as a fault, and is then decoded so that its settings can still be used.
+/// Reads a properties file. A file in UTF-16 is reported as a fault, and is then decoded so that its settings can still be used.
 fn load(path: &Path, faults: &mut Vec<ConfigFault>) -> Result<Properties, Failure> {
     let name = path.display().to_string();
     let mut bytes = Vec::new();
@@ -288,7 +286,7 @@ fn load(path: &Path, faults: &mut Vec<ConfigFault>) -> Result<Properties, Failur
     Ok(Properties::read(&name, &bytes, faults))
 }
 
-/// Lines that a server accepts, and that do not do what they seem to.
+/// Notes on lines that a server accepts, but that do not have the effect that their author probably intended.
 fn notes(settings: &Properties) -> Vec<String> {
     let note = |entry: &ConfigEntry| {
         let (key, value) = (entry.key.as_str(), entry.value());

@@ -40,7 +40,7 @@ impl ConfigEntry {
         ConfigFault::new(&self.at, why, next)
     }
 
-    /// The fault for a value that is not `wanted`, with advice for common mistakes.
+    /// The fault for a value that is not of the kind that `wanted` describes, with advice for common mistakes.
     pub fn is_not(&self, wanted: &str) -> ConfigFault {
         let (key, value) = (as_typed(&self.key), as_typed(&self.raw));
         let next = if value.contains('#') {
@@ -101,13 +101,13 @@ impl Properties {
         all
     }
 
-    /// The value of a switch, or `usual` without one. Any word but `true` is false.
+    /// The value of a boolean setting, or `usual` if it is absent. Any word other than `true` counts as false.
     pub fn is(&self, key: &str, usual: bool) -> bool {
         let entry = self.get(key);
         entry.map_or(usual, |entry| entry.value().eq_ignore_ascii_case("true"))
     }
 
-    /// The value of a number, if there is one and it can be read.
+    /// The value of a numeric setting, or `None` if it is absent or not a number.
     pub fn number(&self, key: &str) -> Option<i32> {
         self.get(key)?.value().parse().ok()
     }
@@ -129,7 +129,7 @@ pub fn escaped(text: &str) -> String {
     text.encode_utf16().map(unit).collect()
 }
 
-/// An odd number of backslashes at the end joins the next line to this one.
+/// Whether the line continues on the next one, which an odd number of backslashes at its end indicates.
 fn goes_on(line: &str) -> bool {
     let slashes = line.len() - line.trim_end_matches('\\').len();
     slashes % 2 == 1

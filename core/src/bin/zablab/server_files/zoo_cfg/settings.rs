@@ -34,7 +34,7 @@ const LONG_NUMBERS: [&str; 3] = [
     "jvm.pause.sleep.time.ms",
     "jvm.pause.warn-threshold.ms",
 ];
-/// Settings that must be `true` or `false`. Other switches take any other word for false.
+/// Settings that must be `true` or `false`. All other boolean settings treat an unknown word as false.
 const SWITCHES: [&str; 15] = [
     "jvm.pause.monitor",
     "localSessionsEnabled",
@@ -52,7 +52,7 @@ const SWITCHES: [&str; 15] = [
     "standaloneEnabled",
     "syncEnabled",
 ];
-/// The first switch of each pair needs the second.
+/// Pairs of boolean settings in which the first may be true only if the second is.
 const NEEDS: [(&str, &str); 3] = [
     ("quorum.auth.learnerRequireSasl", "quorum.auth.enableSasl"),
     ("quorum.auth.serverRequireSasl", "quorum.auth.enableSasl"),
@@ -67,10 +67,10 @@ const PROVIDERS: [&str; 3] = [
     "impl.NullMetricsProvider",
     "prometheus.PrometheusMetricsProvider",
 ];
-/// The tick in milliseconds where none is set.
+/// The default `tickTime` in milliseconds.
 const TICK: i32 = 3_000;
 
-/// What a server of this release refuses.
+/// The faults for which a server of this release rejects the settings.
 pub fn faults(settings: &Properties, release: Profile) -> Vec<ConfigFault> {
     let entries = settings.all().into_iter();
     let mut faults: Vec<ConfigFault> = entries.filter_map(value_fault).collect();
@@ -96,7 +96,7 @@ pub fn faults(settings: &Properties, release: Profile) -> Vec<ConfigFault> {
     faults
 }
 
-/// Release 3.8.0 treats port 0 as unset, while later releases let the system choose a port.
+/// Whether the port `key` is set. Release 3.8.0 treats port 0 as unset, while later releases let the system choose a port.
 pub fn has_port(settings: &Properties, key: &str, release: Profile) -> bool {
     let is_none = release == Profile::V3_8_0 && settings.number(key) == Some(0);
     settings.get(key).is_some() && !is_none
@@ -130,7 +130,7 @@ fn value_fault(entry: &ConfigEntry) -> Option<ConfigFault> {
         "clientPortAddress" | "secureClientPortAddress" if !may_be_host(value) => {
             "a host name or an address, without a port"
         }
-        // The parser looks at the first two characters of a relative path, and fails when there are fewer.
+        // ZooKeeper's parser looks at the first two characters of a relative path, and fails when there are fewer.
         "dataDir" | "dataLogDir"
             if !value.starts_with('/') && value.trim_end_matches('/').chars().count() < 2 =>
         {
@@ -166,7 +166,7 @@ fn may_be_host(host: &str) -> bool {
     literal(host).is_some() || (host.chars().all(is_of_name) && !is_bad_address)
 }
 
-/// The class path is unknown, so any well-formed third-party class is accepted.
+/// Whether `class` could name a metrics provider. The class path is unknown, so any well-formed third-party class is accepted.
 fn may_be_provider(class: &str) -> bool {
     let is_of_name = |sign: char| sign.is_ascii_alphanumeric() || "._$".contains(sign);
     match class.strip_prefix("org.apache.zookeeper.metrics.") {
