@@ -1,4 +1,4 @@
-//! What earlier releases offered still works: scripts, lessons, links, saved runs, backups, command lines and programs.
+//! Checks that the scripts, lessons, links, saved runs, backups, command lines and programs of earlier releases still work.
 //!
 //! The files come from the archives in `tests/released/`, whose README says what to do when a test here fails. No
 //! digest or step number is compared, because a corrected engine may change those.
@@ -72,7 +72,8 @@ fn scripts_meet_their_expectations_and_reach_their_named_moments() {
     }
 }
 
-/// An address such as `?s=ID#at=beat:NAME` opens today's scenario of that id, so that one must keep the name.
+/// A published address such as `?s=ID#at=beat:NAME` opens the current bundled lesson with that id, so that lesson must keep its id
+/// and the names of its moments.
 #[test]
 fn built_in_scenarios_keep_their_ids_and_chapters() {
     for release in Release::all() {
@@ -202,7 +203,7 @@ fn passes(script: &str) -> Result<(), String> {
     }
 }
 
-/// Does with an address what the page does with it.
+/// Opens a shared link in the same way as the page does.
 fn follow(address: &str) -> Result<(), String> {
     let (query, fragment) = address.split_once('#').unwrap_or((address, ""));
     let scenario = query.split(['?', '&']).find_map(|it| it.strip_prefix("s="));
@@ -273,7 +274,7 @@ fn lesson_folders_become_markdown_with_the_same_script_and_right_answers() {
     }
 }
 
-/// The page wrote the link and the hand-in. The name must keep choosing the same variant and practice questions.
+/// The link and the hand-in were saved from the page. The student's name must still select the same variant and practice questions.
 #[test]
 fn a_hand_in_of_format_1_gets_the_same_grade_from_its_lesson_and_from_its_link() {
     let folder = released::folder().join("homework");

@@ -1,4 +1,4 @@
-//! `zablab figure`, and the moments that it shares with the page.
+//! Tests of `zablab figure`, including the names for moments that it has in common with the page.
 
 use std::fs;
 use std::process::Command;
@@ -28,7 +28,7 @@ fn drawn(arguments: &str) -> String {
     svg
 }
 
-/// What is drawn as text, with a blank between two texts.
+/// All text in an SVG, with a space between two text elements.
 fn words(svg: &str) -> String {
     let without_tags = |text: &str| -> String {
         let pieces = text.split('<').filter_map(|it| it.split_once('>'));

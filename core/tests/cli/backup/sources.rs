@@ -230,7 +230,7 @@ fn dense_logs_and_sparse_ones_are_copied_up_to_their_last_record() {
     let records = bytes.len() as u64;
     bytes.resize(usize::try_from(PRE_ALLOCATED).expect("it fits"), 0);
     fs::write(dir.join("log.1"), &bytes).expect("written");
-    // The others hold little, and their zeros are holes.
+    // The other logs hold few records, and their preallocated zeros are holes in a sparse file.
     let mut used = records;
     for _ in 0..3 {
         let mut bytes = log_writer::header().to_vec();

@@ -235,7 +235,7 @@ fn arguments_that_make_no_sense_are_bad_input() {
         assert_eq!(done.code, 2, "{words:?}: {} {}", done.out, done.err);
         assert!(done.err.contains(hint), "{words:?}: {}", done.err);
         assert_eq!(done.out, "", "{words:?}");
-        // An error of the parser points to the help. Any other error is one line.
+        // An argument parsing error mentions `--help`. Any other error is one line.
         let is_of_parser = done.err.contains("--help");
         assert!(is_of_parser || done.err.lines().count() == 1, "{words:?}");
     }
@@ -246,7 +246,7 @@ fn arguments_that_make_no_sense_are_bad_input() {
     assert_eq!(told(&["full", "--help"]).code, 0);
 }
 
-/// A chain is in memory while it is tried, so one that is too long is refused before anything is read.
+/// Verification holds a chain of backups in memory, so a chain that is too large is refused before anything is read.
 #[test]
 fn a_chain_beyond_the_limit_is_refused_before_it_is_read() {
     let room = scratch("limit");

@@ -112,7 +112,8 @@ fn long_values_need_the_servers_own_limit_and_a_backup_needs_none() {
     }
 }
 
-/// Below the server's own limit a record that is cut short is the end of the log, as a crash leaves it.
+/// A truncated record whose length is within the server's limit counts as the end of the log, because a crash can leave one. With a
+/// larger length it counts as damage.
 #[test]
 fn a_long_record_that_is_cut_short_is_damage_or_the_end() {
     let empty = snapshot::whole(&Database::new());
@@ -164,7 +165,7 @@ fn packed_snapshots_are_read_as_java_reads_them() {
     }
 }
 
-/// A real release silently starts with a gap in its data.
+/// A real release starts without complaint when its log has a gap, so `recover` must point the gap out and give advice.
 #[test]
 fn a_hole_in_the_log_is_told_with_what_to_do() {
     let make = |zxids: [i64; 2]| log_of(&zxids.map(|n| create(n, &format!("/n{n}"), 1)));

@@ -1,5 +1,5 @@
-//! Data directories as container images, copies and people leave them. `recover`, `boot` and `diff` find the data or
-//! say where it is. Unusual file contents are tested in `files`.
+//! Tests with data directories laid out as container images, copy tools and people leave them. `recover`, `boot` and `diff` must
+//! find the data or say where it is. Unusual file contents are tested in `files`.
 #![cfg(unix)]
 
 mod files;
@@ -18,7 +18,7 @@ use crate::datadirs::scratch;
 use crate::datadirs::test_data;
 use crate::program::{program, zablab};
 
-/// Three servers whose logs end at three places; S3 has the longest.
+/// The data directories of three servers whose logs end at three different zxids. S3 has the longest log.
 fn member_dirs(place: &str) -> Vec<PathBuf> {
     let script = test_data().join("scripts/export/three-disks-end-at-three-places.zab");
     let home = scratch(place);

@@ -1,4 +1,4 @@
-//! Copies of recorded directories, damaged as a case says.
+//! Makes copies of recorded data directories, and applies the damage that a test case describes.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -83,7 +83,7 @@ impl Homes {
 
 impl Drop for Homes {
     fn drop(&mut self) {
-        // What is left behind is removed with the build folder.
+        // Ignore errors: any leftovers are inside the build folder and are removed with it.
         let _ = fs::remove_dir_all(&self.folder);
     }
 }

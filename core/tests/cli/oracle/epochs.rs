@@ -1,4 +1,5 @@
-//! Every recorded state of the epoch files: does a member of an ensemble start, and with which epochs?
+//! For every recorded state of the epoch files, compares with a real server whether an ensemble member starts, and with which
+//! epochs.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -60,7 +61,7 @@ fn wrong(case: &Value, release: &str) -> Option<String> {
     })
 }
 
-/// A server reads the first line.
+/// Parses an epoch file as a server does, from its first line only.
 fn number(text: &Value) -> Option<i64> {
     text.as_str()?.lines().next()?.parse().ok()
 }

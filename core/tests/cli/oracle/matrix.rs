@@ -1,4 +1,5 @@
-//! Every recorded case: does a server start, at which zxid, with how many wrong digests, which tree?
+//! For every recorded case, compares `recover` with a real server: whether it starts, its last zxid, its number of digest
+//! mismatches, and its tree.
 
 use std::fs;
 use std::thread;
@@ -12,7 +13,7 @@ use super::damage::Homes;
 use crate::datadirs::{recordings, unpacked};
 use crate::program::{differences, zablab};
 
-/// Directories with the whole tree that was served from them.
+/// The recorded directories for which the whole tree that the real server served was recorded too.
 const WITH_TREE: [&str; 5] = ["trace", "mix", "s1", "killed", "tail"];
 
 /// Settings of a real server, each with a value and the option of `recover` that stands for it.
@@ -48,7 +49,7 @@ fn every_case_has_the_verdict_of_a_real_3_9_4() {
     none(&wrong("3.9.4", "3.9.4"));
 }
 
-/// The comparison itself must be able to fail.
+/// Checks that the comparison can fail at all, by comparing one release with the recorded verdicts of the other.
 #[test]
 fn another_release_judges_otherwise() {
     let found = wrong("3.8.0", "3.9.4");

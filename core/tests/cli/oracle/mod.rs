@@ -1,8 +1,8 @@
 //! Compares the verdicts of the command line with those of real servers on the same directories.
 //!
-//! `tests/datadirs` holds directories that real servers wrote, the trees that they served from them,
-//! and damage with the verdicts of release 3.8.0 and 3.9.4; its README says how they were recorded. No
-//! Java is needed here: see `real_servers` for the other direction.
+//! `tests/datadirs` holds directories that real servers wrote, the trees that they served from them, and cases of damage with the
+//! verdicts of releases 3.8.0 and 3.9.4. Its README says how they were recorded. No Java is needed here. The module `real_servers`
+//! tests the other direction, by starting real servers on simulated disks.
 
 mod bytes;
 mod damage;

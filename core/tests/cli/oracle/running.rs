@@ -10,7 +10,7 @@ use zablab_core::storage::{Content, FileName, Image};
 
 use crate::datadirs::unpacked;
 
-/// What is done with the disks once they are loaded.
+/// The script that runs once the disks are loaded.
 const STORY: &str = r#"
 until leader within=30s
 client a server=1 timeout=20s
@@ -85,7 +85,8 @@ fn recorded_disks_run_on() {
             let mut runner = runner.with_images(images.clone());
             assert_eq!(runner.finish_with(&mut ()), Progress::Finished, "{load:?}");
             let failed: Vec<_> = runner.checks().iter().filter(|c| !c.ok).collect();
-            // For the same reason they acknowledge a received snapshot before it is durable.
+            // Real releases also acknowledge a received snapshot before it is durable, so they may break the properties S10 and
+            // S11.
             let early = ["S10", "S11"];
             let mut broken = runner.unforeseen();
             broken.retain(|property| profile == "zablab" || !early.contains(&property.name()));

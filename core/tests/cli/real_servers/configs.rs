@@ -1,4 +1,4 @@
-//! Configurations judged by `recover --check` and by ZooKeeper's own parser, all of them in one Java process.
+//! Compares the verdicts of `recover --check` on configurations with those of ZooKeeper's own parser, run in one Java process.
 #![cfg(unix)]
 
 use std::fs;
@@ -19,7 +19,7 @@ const KEYS: &str = "clientPort secureClientPort observerMasterPort clientPortLis
     multiAddress.reachabilityCheckTimeoutMs oraclePath server.4 group.1 weight.1 version snapCount forceSync";
 const VALUES: [&str; 8] = ["", "0", "3 ", "-1", "70000", "3000000000", "True", "no"];
 
-/// Lines of members, each of which is also tried with one character left out or replaced.
+/// Lines that define ensemble members. Each is also tried with one character left out or replaced.
 const LINES: [&str; 3] = [
     "server.4=zk4:1:2:observer;zk4:3",
     "server.4=[::1]:1:2;[::1]:3",
@@ -56,7 +56,7 @@ fn a_configuration_is_refused_exactly_when_zookeepers_parser_refuses_it() {
         .arg("classpath")
         .output();
     let jars = String::from_utf8(jars.expect("python3 is here").stdout).expect("paths");
-    // With this file Java asks no name server.
+    // Give Java a hosts file, so that it sends no DNS queries.
     let hosts = scratch("hosts").join("hosts");
     fs::write(&hosts, "127.0.0.1 localhost zk1\n").expect("a file of the test");
     let done = Command::new("java")

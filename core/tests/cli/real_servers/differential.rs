@@ -1,7 +1,8 @@
-//! Do real servers start from random simulated disks as the engine predicts for their release, defects included?
+//! Checks that real servers start from random simulated disks as the engine predicts for their release, defects included.
 //!
-//! A real ensemble takes seconds, a simulated one a millisecond. So many seeds are simulated, and only those go to real servers
-//! whose start shows something that the others do not. `ZABLAB_SEED` chooses the first seed, for a search beyond the usual ones.
+//! Starting a real ensemble takes seconds, and a simulated one a millisecond. So many seeds are simulated, and a seed is given to
+//! real servers only if its start shows a behaviour that the others do not. `ZABLAB_SEED` sets the first seed, to search beyond the
+//! usual ones.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -57,7 +58,7 @@ fn real_servers_start_from_random_disks_as_the_profile_of_their_release() {
 struct Candidate {
     seed: u64,
     script: Outages,
-    /// The ways in which its learners are brought up to date.
+    /// The ways in which the learners are synchronized when this ensemble starts.
     traits: BTreeSet<String>,
 }
 

@@ -1,4 +1,4 @@
-//! A real server, backed up while it is written to, and a real server on what is restored.
+//! Backs up a real server while a client writes to it, and starts another real server from the restored backup.
 
 use std::fs;
 use std::io::{BufRead, BufReader, Write};
@@ -12,7 +12,7 @@ use crate::datadirs::scratch;
 use crate::datadirs::test_data;
 use crate::program::{differences, zablab};
 
-/// The server and its writer.
+/// A running real server, with the client that writes to it.
 struct Live {
     process: Child,
     says: BufReader<ChildStdout>,

@@ -1,12 +1,11 @@
-//! Directories of the engine under real servers, and real ensembles beside simulated ones.
+//! Starts real servers on directories that the engine wrote, and compares real ensembles with simulated ones.
 //!
-//! What a scenario leaves on a disk must be a directory that a real server starts from: without one
-//! wrong digest, and with the tree that the engine itself finds there. Three such directories, started
-//! as a real ensemble in a given order, must elect the leader and choose the ways of synchronization
-//! that the engine predicts.
+//! A real server must start from the disk that a scenario leaves, report no digest mismatch, and serve the tree that the engine
+//! itself recovers from it. Three such directories, started as a real ensemble in a given order, must elect the leader and choose
+//! the synchronization modes that the engine predicts.
 //!
-//! Needs Java, ZooKeeper's jars and Python: `cargo xtask test oracle` brings them. The servers are
-//! started by `tests/oracle/verify.py`, on loopback, on copies.
+//! These tests need Java, ZooKeeper's jars and Python, which `cargo xtask test oracle` provides. `tests/oracle/verify.py` starts
+//! the servers on the loopback interface, using copies of the directories.
 
 mod configs;
 mod differential;
@@ -45,10 +44,10 @@ const ENDS: [&str; 18] = [
     "synchronization/a-tail-nobody-confirmed-is-cut-off",
 ];
 
-/// This release does not fsync its snapshots, so after a power loss no server starts from the disk.
+/// A script that simulates release 3.8.0, which does not fsync its snapshots, so after a power loss no server starts from the disk.
 const UNFORCED: &str = "export/the-disk-of-a-3-8-0-server-in-the-middle-of-a-snapshot";
 
-/// Three disks and the orders in which their servers start.
+/// Scripts that leave three disks, each with the orders in which the servers are then started.
 const ENSEMBLES: [(&str, &[&str]); 3] = [
     (
         "export/three-disks-end-at-three-places",
@@ -147,7 +146,7 @@ fn a_real_server_refuses_what_3_8_0_never_forced() {
     );
 }
 
-/// The comparison itself must be able to fail: a disk with a flipped bit in its newest log.
+/// Checks that the comparison can fail at all, using a disk with a flipped bit in its newest log.
 #[test]
 #[ignore = "starts real servers: cargo xtask test oracle"]
 fn a_real_server_refuses_a_spoiled_disk() {
@@ -196,8 +195,8 @@ fn starts_alike(disks: &[PathBuf], order: &str, options: &[&str]) -> Result<(), 
     same_start(&ours, &theirs)
 }
 
-/// On a busy machine a real leader may miss its followers and be elected once more. That says nothing about the
-/// disks, so the servers start again from the same ones; if they always elect once more, they differ.
+/// How many times the real ensemble may be started again. On a busy machine a real leader may miss its followers, which causes an
+/// extra election that says nothing about the disks. Only an extra election in every attempt counts as a difference.
 const STARTS_MORE: usize = 2;
 
 fn elected_again(ours: &Value, theirs: &Value) -> bool {

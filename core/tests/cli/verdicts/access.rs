@@ -1,4 +1,4 @@
-//! The right to write, judged for a user who is not root.
+//! Tests of the check for write access, run as a user who is not root.
 
 use std::fs::{self, Permissions};
 use std::os::unix::fs::{MetadataExt, PermissionsExt};
@@ -21,7 +21,8 @@ fn a_directory_that_the_user_cannot_write_to_stops_the_server() {
     // Another user may be unable to reach the folder of the build.
     let room = tempfile::tempdir().expect("a folder of the test");
     let home = room.path();
-    // A copy by this process could still be open in a child of another test, and then could not be started.
+    // Copy the program with `cp`. If this process wrote the file, a child of a parallel test could inherit it while it is open, and
+    // running the copy would fail with "Text file busy".
     let copied = Command::new("cp").arg(program()).arg(home).status();
     assert!(copied.expect("cp runs").success());
     member(&home.join("data"), "1");

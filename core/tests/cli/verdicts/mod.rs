@@ -1,4 +1,4 @@
-//! What `recover`, `boot` and `inspect` conclude from real directories, where a wrong answer would be acted on.
+//! Tests of the conclusions that `recover`, `boot` and `inspect` draw from real directories, which an operator would act on.
 #![cfg(unix)]
 
 mod access;
@@ -61,7 +61,7 @@ pub fn run(home: &Path, line: &str) -> Done {
     Done::of(command.args(line.split(' ')).current_dir(home))
 }
 
-/// Transactions with the counters that a leader gives them.
+/// A history of transactions, with the version counters that a leader would give them.
 #[derive(Clone, Default)]
 struct Past(Vec<Txn>);
 

@@ -1,4 +1,4 @@
-//! Servers keep the numbers of their `myid`.
+//! Checks that servers keep the numbers from their `myid` files.
 
 use super::{member, put, run};
 use crate::datadirs::scratch;

@@ -22,7 +22,7 @@ fn past() -> Past {
         .create(5, "/later", "")
 }
 
-/// `data` has the whole log, and snapshots of 0 and of 4.
+/// A folder whose directory `data` has the whole log, an empty snapshot, and a snapshot after the first four transactions.
 fn home() -> PathBuf {
     let home = scratch("past");
     let files = past().write(&home.join("data"), 0);
