@@ -1,5 +1,6 @@
 //! Commands that go through a subtree: `ls -R`, `setAcl -R`, `deleteall`. The first two visit all children of a znode before they
 //! descend into any of them. `deleteall` lists the subtree level by level and deletes in reverse order, so leaves go first.
+//!
 //! A subtree may change meanwhile. A walk skips a znode that was deleted. A delete fails if its znode is gone or has
 //! gained a child.
 //!

@@ -1,5 +1,6 @@
 //! Traces one message: the step that sent it, and the step in which it was delivered, dropped or
 //! lost.
+//!
 //! Messages are numbered in sending order, and every checkpoint records how many had been sent, so
 //! the sending step can be found without an index of messages. A lookup replays some hundred steps,
 //! so frequent callers should cache the result.

@@ -1,4 +1,5 @@
 //! A queue that clones cheaply, however long it is.
+//!
 //! Items are stored in chunks that a queue shares with its clones. Popping from the front only
 //! advances an offset, so a shared chunk is copied only when the back of the queue changes. This
 //! keeps checkpoints cheap: each one clones the world, which may have thousands of requests in

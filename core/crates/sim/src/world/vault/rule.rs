@@ -1,8 +1,9 @@
 //! Backup rules. A policy takes backups periodically and deletes them when there are too many or they are too old. A full backup
 //! and the incremental backups that build on it form a chain. With `keep=2`, only the two newest chains are kept. With `age=1h`, a
-//! backup is deleted when it is older than an hour and a newer chain exists. A child is always deleted before its parent. A policy
-//! never deletes a backup that another depends on. If the source's log is truncated or purged, the chain breaks and the next backup
-//! is a full one.
+//! backup is deleted when it is older than an hour and a newer chain exists. A child is always deleted before its parent.
+//!
+//! A policy never deletes a backup that another depends on. If the source's log is truncated or purged, the chain breaks and the
+//! next backup is a full one.
 //!
 //! Log shipping is a rule too. It takes only incremental backups, and stops with a report when its chain breaks.
 

@@ -1,5 +1,6 @@
 //! Restores the files of a stopped server to any point that a backup covers. It verifies the chain, finds the target transaction,
 //! replays the log up to that transaction, and writes the result.
+//!
 //! The output is one snapshot, named after the target zxid, and the two epoch files. No log is
 //! written, so no later transaction can reappear. By default the epoch is higher than any in the
 //! backup. When several servers are restored, all must get the same epoch, higher than that of every

@@ -1,5 +1,6 @@
 //! Verifies a backup by a trial recovery, which shows whether it can be restored and to which zxids. Verification checks that the
 //! chain is complete and its hashes match, recovers under the strictest rules, and checks that the manifest's last zxid is reached.
+//!
 //! A fuzzy snapshot may hold a tree that never existed on any server. The first restorable point is where replaying the log makes
 //! the tree consistent. That is the zxid of the snapshot's digest, or the next zxid if the digest was recorded while the next
 //! transaction was being applied. The leader's digest in the log tells the two cases apart.

@@ -1,4 +1,5 @@
 //! `zoo.cfg`, the configuration of a server: where its files are, who its members are, and whether a server accepts it.
+//!
 //! A server exits at the first fault. Here all faults are collected and the rest is still read, because a backup or an
 //! inspection needs the directories even if the configuration is broken.
 
