@@ -198,6 +198,7 @@ impl Player {
             session,
             password: shown,
             timeout_ms,
+            ..
         }) = got.connected
         else {
             return Ok((connection("closed"), got.closed));
@@ -249,6 +250,7 @@ impl Player {
                 false => [b'x'; 16],
             },
             timeout_ms: body::number(args, "timeout", 30_000)? as i32,
+            read_only: false,
         })
     }
 

@@ -317,6 +317,7 @@ pub fn assumption(assumption: &BrokenAssumption) -> Text {
                 name = card.name, issue
             )
         }
+        BrokenAssumption::ListsDiffer(lists) => crate::caption::lists_differ(lists),
         BrokenAssumption::Several(causes) => several(causes),
         BrokenAssumption::Release(profile) => text!(
             "The cause is how release {release} reads or applies a write; it has no switch.",
@@ -400,6 +401,10 @@ pub fn unjudged(why: Unjudged) -> Text {
             "the run has more than {max} requests and notifications", "本次运行的请求和通知超过 {max} 个"; max = REQUESTS_MAX
         ),
         Unjudged::Loaded => text!("the run began with loaded data", "本次运行从导入的数据开始"),
+        Unjudged::ReadOnly => text!(
+            "a client has read from a server in read-only mode",
+            "有客户端读取过只读模式的服务器"
+        ),
         Unjudged::Restored => text!(
             "a restore has undone writes on purpose",
             "恢复备份时有意撤销了写入"

@@ -151,7 +151,7 @@ pub(super) fn glyph(payload: &Payload) -> Glyph {
             Packet::Proposal(_) => Glyph::Proposal,
             Packet::Ack { .. } => Glyph::Ack,
             Packet::Commit { .. } => Glyph::Commit,
-            Packet::Inform(_) => Glyph::Inform,
+            Packet::Inform(..) => Glyph::Inform,
             Packet::Request { .. } | Packet::Gossip(_) | Packet::Stamped(_) => Glyph::Request,
             Packet::Ping { .. }
             | Packet::PingReply { .. }
@@ -188,12 +188,12 @@ fn label(payload: &Payload) -> Text {
         Packet::Notification { vote, .. } => {
             text!("{leader} is leader", "{leader} 已当选"; leader = vote.leader)
         }
-        Packet::FollowerInfo { accepted } | Packet::ObserverInfo { accepted } => {
+        Packet::FollowerInfo { accepted, .. } | Packet::ObserverInfo { accepted, .. } => {
             text!("knows e{accepted}", "已知 e{accepted}"; accepted)
         }
         Packet::LeaderInfo { epoch } => text!("e{epoch}?", "e{epoch}？"; epoch),
         Packet::AckEpoch { .. } => text!("has", "已有"),
-        Packet::NewLeader { epoch } => Text::same(format!("e{epoch}")),
+        Packet::NewLeader { epoch, .. } => Text::same(format!("e{epoch}")),
         Packet::Request { request, .. } => Text::same(request.word()),
         Packet::Stamped(write) => Text::same(write.request.word()),
         Packet::Gossip(news) => text!("{n} new", "{n} 条"; n = news.len()),

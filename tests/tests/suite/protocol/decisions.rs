@@ -30,6 +30,8 @@ names! {
     ProposedEpoch AcceptedEpoch AcceptedEpochAgain RefusedEpoch FollowerAhead EpochAgreed
     PlannedSync Truncated NeedsSnap LoadedSnap AckedNewLeader Established Serving
     QuorumOfAcks LateAck FailedRequest ForwardedWrite GroupCommit CounterUsedUp
+    NotedMembers DroppedMembers ActivatedMembers NamedSuccessor SkippedElection LearnerHasNewerMembers
+    ServesReadOnly RefusedReadOnly
     WentLooking DroppedLearner
     RefusedStaleServer ExpiredSession SessionRevalidated
     Recovered FreshDisk SnapshotBegun SnapshotDone TooBusyToSnap Purged DiskRefused Restored
@@ -38,7 +40,7 @@ names! {
 names! {
     LEAVE_REASONS, leave_reason, LeaveReason:
     ConnectionLost Silence LeaderUnreachable NoQuorum InitLimit HigherPromise OldEpoch UnknownCommit
-    CounterUsedUp DiskError NeedsTree GapInDiff SlowAck Restored
+    CounterUsedUp DiskError NeedsTree GapInDiff SlowAck Restored Reconfigured
 }
 
 names! {

@@ -3,7 +3,7 @@
 use super::command::ConsoleCommand;
 use zablab_store::model::request::CreateMode;
 use zablab_store::model::watch::WatchMode;
-use zablab_store::model::{Acl, Request};
+use zablab_store::model::{Acl, MemberChange, Request, Zxid};
 use zablab_store::tree::path;
 
 /// The request of a command that sends exactly one. Returns `None` for the other commands.
@@ -40,7 +40,14 @@ pub fn request(command: &ConsoleCommand) -> Option<Request> {
             watch,
             ..
         } => get_children(path, *watch),
-        ConsoleCommand::Reconfig(_) => Request::Reconfig,
+        ConsoleCommand::Reconfig(asked) => {
+            Request::ChangeMembers(std::sync::Arc::new(MemberChange {
+                joining: asked.joining.clone(),
+                leaving: asked.leaving.clone(),
+                members: asked.members.clone(),
+                version: Some(Zxid(asked.version)).filter(|_| asked.version >= 0),
+            }))
+        }
         ConsoleCommand::RemoveWatches { path, kind, .. } => Request::RemoveWatches {
             path: path.clone(),
             kind: *kind,

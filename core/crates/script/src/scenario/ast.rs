@@ -13,7 +13,7 @@ use zablab_sim::world::command::{Command, PacketMatch};
 use zablab_sim::world::config::Config;
 use zablab_sim::world::recipe::RecipeState;
 use zablab_store::base::{Duration, Instant, ServerId};
-use zablab_store::model::{Epoch, ErrorCode, EventKind, Request, Zxid};
+use zablab_store::model::{Ensemble, Epoch, ErrorCode, EventKind, Request, Zxid};
 
 /// The placeholder for `version=last` in [`Action::WriteWithLastVersion`]. No znode has a negative version.
 pub const LAST_VERSION: i32 = i32::MIN;
@@ -232,7 +232,18 @@ pub enum Fact {
         /// The expected `currentEpoch`.
         current: Option<Epoch>,
     },
-    /// Whether recovery let a server start.
+    /// The active member list in the files of these servers.
+    Members {
+        list: Ensemble,
+        /// Its version. `None` accepts any.
+        version: Option<Zxid>,
+        on: On,
+    },
+    /// The pending member list in the files of these servers, or `None` to claim that there is none.
+    Pending { list: Option<Ensemble>, on: On },
+    /// A server has no leader and serves reads.
+    ReadOnly(ServerId),
+    /// Whether a server could start, or refused its disk or its member list.
     Started(ServerId, bool),
     /// A server is down.
     Crash(ServerId),

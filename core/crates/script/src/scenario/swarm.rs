@@ -1,6 +1,7 @@
 //! Checks the run of a random scenario.
 //!
-//! - Class A: every safety property holds, every claim of the ending is reached, liveness holds.
+//! - Class A: every safety property holds, every claim of the ending is reached, liveness holds. An even seed has a
+//!   second scenario, in which the member list changes.
 //! - Class B: the run ends without a panic, a second run of its script is the same, and every breach
 //!   names the steps to look at and the assumption that was broken.
 
@@ -8,6 +9,7 @@ use std::panic::{self, UnwindSafe};
 use std::sync::Arc;
 
 use super::ast::Program;
+use super::error::ScriptError;
 use super::generate::{self, Class};
 use super::parser;
 use super::print;
@@ -37,7 +39,14 @@ pub struct Tally {
 /// Runs and checks the scenario of a seed. With `twice`, it also reruns the script and compares. A panic is reported as
 /// a failure, so that its seed is not lost. That failure has no script, because the script is generated during the run.
 pub fn judge(seed: u64, class: Class, twice: bool) -> Result<Tally, Box<Failure>> {
-    catching_panics(seed, class, || play(seed, class, twice))
+    catching_panics(seed, class, || {
+        let mut tally = check(seed, class, generate::play(seed, class), twice)?;
+        if class == Class::A && seed.is_multiple_of(2) {
+            let played = generate::play_with_reconfigurations(seed);
+            tally.steps += check(seed, class, played, twice)?.steps;
+        }
+        Ok(tally)
+    })
 }
 
 fn catching_panics(
@@ -57,8 +66,12 @@ fn catching_panics(
     })
 }
 
-fn play(seed: u64, class: Class, twice: bool) -> Result<Tally, Box<Failure>> {
-    let (mut runner, error) = generate::play(seed, class);
+fn check(
+    seed: u64,
+    class: Class,
+    (mut runner, error): (Runner, Option<ScriptError>),
+    twice: bool,
+) -> Result<Tally, Box<Failure>> {
     runner.find_causes();
     let mut reasons: Vec<String> = error.iter().map(ToString::to_string).collect();
     reasons.extend(complaints(&runner, class));

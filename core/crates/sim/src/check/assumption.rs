@@ -5,8 +5,8 @@
 //! fsync lies, or a correction is turned off. After that anything may be lost, so each violation names the assumption
 //! that explains it.
 //!
-//! The monitor sees only one run, so it can only name a suspect. It picks the first that applies: damage to the
-//! affected server's disk that can break the property; an old history that an operator brought back, for a property
+//! The monitor sees only one run, so it can only name a suspect. It picks the first that applies: member lists
+//! that allow separate quorums; damage to the affected server's disk that can break the property; an old history that an operator brought back, for a property
 //! about histories; fsync turned off, for a durability property; any damage; or the corrections that are off, without
 //! choosing among them. A lying disk counts as damaged from the first fsync that it ignores. [`super::blame`] tests the
 //! suspect by replay.
@@ -19,6 +19,7 @@ use crate::protocol::{Config, Profile, Switch, Switches};
 use crate::world::command::{Command, DiskFault};
 use crate::world::step::{Cause, Step};
 use zablab_store::base::{ServerId, StepId};
+use zablab_store::model::Ensemble;
 
 pub use crate::world::command::DamageKind;
 
@@ -33,10 +34,21 @@ pub enum BrokenAssumption {
     ForceSyncOff,
     /// A disk was damaged.
     Damaged(Damage),
+    /// Member lists were edited by hand, so that two leaders could have quorums with no server in common.
+    ListsDiffer(Arc<ListsDiffer>),
     /// The release reads or applies writes differently from `zablab`, in a way that no switch covers.
     Release(Profile),
     /// The property holds only if all of these causes are removed.
     Several(Vec<Self>),
+}
+
+/// Two leaders that counted by different member lists, each with its list.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ListsDiffer {
+    /// The step in which the later leader was established.
+    pub at: StepId,
+    pub earlier: (ServerId, Ensemble),
+    pub later: (ServerId, Ensemble),
 }
 
 /// Damage that no protocol promises to survive.
@@ -75,6 +87,9 @@ pub(super) struct Assumptions {
     power_lost: Option<StepId>,
     /// Disks that lie now.
     lying: ServerSet,
+    lists_were_edited: bool,
+    /// The first two leaders whose lists allowed separate quorums.
+    lists: Option<Arc<ListsDiffer>>,
 }
 
 impl Assumptions {
@@ -86,6 +101,8 @@ impl Assumptions {
             commanded: Arc::default(),
             power_lost: None,
             lying: ServerSet::default(),
+            lists_were_edited: false,
+            lists: None,
         }
     }
 
@@ -101,6 +118,10 @@ impl Assumptions {
         {
             self.lying.remove(*server);
         }
+        self.lists_were_edited |= matches!(
+            **command,
+            Command::AddMachine { .. } | Command::EditMembers { .. }
+        );
         let (server, kind) = damage(command)?;
         let at = step.id;
         Arc::make_mut(&mut self.commanded).push(Damage { server, at, kind });
@@ -121,6 +142,19 @@ impl Assumptions {
         }
     }
 
+    /// True once an operator has written a member list. Before that, a quorum that misses another one is a bug.
+    pub(super) fn lists_were_edited(&self) -> bool {
+        self.lists_were_edited
+    }
+
+    pub(super) fn lists_differ(&self) -> bool {
+        self.lists.is_some()
+    }
+
+    pub(super) fn note_lists(&mut self, lists: ListsDiffer) {
+        self.lists.get_or_insert_with(|| Arc::new(lists));
+    }
+
     pub(super) fn note_power_loss(&mut self, at: StepId) {
         self.power_lost.get_or_insert(at);
     }
@@ -136,7 +170,14 @@ impl Assumptions {
         concerned: Option<ServerId>,
     ) -> Option<BrokenAssumption> {
         let unforced = || (!self.force_sync).then_some(BrokenAssumption::ForceSyncOff);
-        self.damage_of(property, concerned)
+        // Separate quorums make separate histories, but they cannot make a server acknowledge too early.
+        let lists = self
+            .lists
+            .clone()
+            .filter(|_| !matches!(property, Property::S2 | Property::S10));
+        lists
+            .map(BrokenAssumption::ListsDiffer)
+            .or_else(|| self.damage_of(property, concerned))
             .or_else(|| self.spread_damage(property))
             .or_else(|| unforced().filter(|_| property.is_of_durability()))
             .or_else(|| self.newest_damage())
@@ -156,7 +197,10 @@ impl Assumptions {
 
     /// True if only class A faults have occurred.
     pub(super) fn all_hold(&self) -> bool {
-        self.force_sync && self.damages.is_empty() && self.off().next().is_none()
+        self.force_sync
+            && self.damages.is_empty()
+            && self.lists.is_none()
+            && self.off().next().is_none()
     }
 
     /// True while the server's disk ignores fsyncs.

@@ -149,7 +149,9 @@ impl Search<'_> {
         let suspect = self.violation.assumption.clone();
         let all = self.factors();
         let is_clear = matches!(all[..], [] | [Factor::Damage(..) | Factor::ForceSyncOff]);
-        if is_clear || self.violation.at.0 * all.len() as u64 > STEPS_MAX {
+        // A replay without the edited lists would be another story, so that suspect cannot be tested.
+        let is_of_lists = matches!(suspect, Some(BrokenAssumption::ListsDiffer(_)));
+        if is_clear || is_of_lists || self.violation.at.0 * all.len() as u64 > STEPS_MAX {
             return suspect;
         }
         let unchanged = self.play(&[]);

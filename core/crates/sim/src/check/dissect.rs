@@ -38,7 +38,7 @@ impl Monitor {
     pub(super) fn watch<S: Observable>(&mut self, step: &Step, world: &S) {
         self.findings.step = step.id;
         let mut deferred = DeferredChecks::default();
-        self.cause(step, &mut deferred);
+        self.cause(step, world, &mut deferred);
         for outcome in &step.outcomes {
             self.outcome(step, outcome, world, &mut deferred);
         }
@@ -54,13 +54,17 @@ impl Monitor {
         self.deferred_checks(step, world, &deferred);
     }
 
-    fn cause(&mut self, step: &Step, deferred: &mut DeferredChecks) {
+    fn cause<S: Observable>(&mut self, step: &Step, world: &S, deferred: &mut DeferredChecks) {
         match (&step.cause, step.actor) {
             (Cause::Command(command), _) => self.commanded(command, step, deferred),
             (Cause::Boot, Actor::Server(server)) => {
                 deferred.disks.insert(server);
                 deferred.booted = true;
                 self.leadership.starts(server);
+                if let Some(files) = world.member_files(server) {
+                    self.ghost.set_list(server, &files.active);
+                    self.ghost.model_mut(server).has_pending_list = files.pending.is_some();
+                }
                 deferred.loaded.insert(server);
                 self.ghost.model_mut(server).serving = false;
             }
@@ -186,6 +190,10 @@ impl Monitor {
             Effect::Commit(zxid) => self.commits(step, server, *zxid),
             Effect::Apply(record) => self.applied(server, record, deferred),
             Effect::Write(op) => self.written(server, op, world, deferred),
+            Effect::SaveMembers(files) => {
+                self.activates(server, &files.active);
+                self.ghost.model_mut(server).has_pending_list = files.pending.is_some();
+            }
             Effect::Decide(decision) => self.decided(step, server, decision, world, deferred),
             _ => {}
         }
@@ -201,7 +209,12 @@ impl Monitor {
     /// Checks a leader's commit. A learner's commit only reflects the leader's decision, so it is ignored.
     fn commits(&mut self, step: &Step, server: ServerId, zxid: Zxid) {
         let leading = |s: &Option<Status>| s.filter(|s| s.role == Role::Leading);
-        let Some(status) = leading(&step.after).or(leading(&step.before)) else {
+        // A follower that is named as the next leader commits and takes over in one step, but it does not serve yet.
+        let is_established = |s: &Status| s.phase == Phase::Broadcast;
+        let Some(status) = leading(&step.after)
+            .filter(is_established)
+            .or(leading(&step.before))
+        else {
             return;
         };
         if self.ghost.model(server).serving {
@@ -289,7 +302,7 @@ impl Monitor {
         else {
             return;
         };
-        if !self.ghost.ensemble.is_voter(from) {
+        if self.ghost.list_of(from).ensemble.observers.contains(&from) {
             return;
         }
         match message.to {
@@ -321,6 +334,7 @@ impl Monitor {
         if self.ghost.established.is_empty() {
             self.inherit(server, world);
         }
+        self.leads_with_own_list(server);
         if epoch == STANDALONE {
             self.serves_alone(server, deferred);
             return;

@@ -23,7 +23,7 @@ use rpds::{RedBlackTreeMapSync, VectorSync};
 use super::servers::ServerSet;
 use super::survey::Survey;
 use zablab_store::base::{Instant, Ordered, ServerId, StepId};
-use zablab_store::model::{Ensemble, Epoch, Record, Zxid};
+use zablab_store::model::{Ensemble, Epoch, Members, Record, Zxid};
 
 /// The ledger entry for one zxid.
 #[derive(Clone, Debug)]
@@ -72,6 +72,8 @@ pub(super) struct Rival {
 pub(super) struct ServerModel {
     /// It has started at least once.
     pub started: bool,
+    /// Its files hold a proposed member list.
+    pub has_pending_list: bool,
     /// Recovery accepts its disk.
     pub startable: bool,
     /// Last zxid of its log, or of its snapshot when the log has nothing newer.
@@ -147,7 +149,10 @@ pub(super) struct Conflict {
 
 #[derive(Clone, Debug)]
 pub(super) struct Ghost {
-    pub ensemble: Arc<Ensemble>,
+    /// The member list that is in force.
+    pub members: Arc<Members>,
+    /// The active list of each machine.
+    lists: Arc<[Arc<Members>]>,
     pub ledger: RedBlackTreeMapSync<Zxid, LedgerEntry>,
     pub committed: VectorSync<Arc<Record>>,
     pub open: Ordered<Zxid, ()>,
@@ -162,10 +167,15 @@ pub(super) struct Ghost {
 }
 
 impl Ghost {
-    pub(super) fn new(ensemble: &Ensemble) -> Self {
-        let servers = ensemble.servers().count();
+    /// The record of a run with this many machines, which all begin with the list `ensemble`.
+    pub(super) fn new(ensemble: &Ensemble, servers: usize) -> Self {
+        let members = Arc::new(Members {
+            ensemble: ensemble.clone(),
+            version: Zxid::ZERO,
+        });
         Self {
-            ensemble: Arc::new(ensemble.clone()),
+            lists: vec![Arc::clone(&members); servers].into(),
+            members,
             ledger: RedBlackTreeMapSync::new_sync(),
             committed: VectorSync::new_sync(),
             open: Ordered::new(),
@@ -174,6 +184,18 @@ impl Ghost {
             sessions_ended: 0,
             models: vec![ServerModel::default(); servers],
         }
+    }
+
+    pub(super) fn machines(&self) -> impl Iterator<Item = ServerId> + use<> {
+        (1..=self.models.len() as u8).map(ServerId)
+    }
+
+    pub(super) fn list_of(&self, server: ServerId) -> &Arc<Members> {
+        &self.lists[usize::from(server.0) - 1]
+    }
+
+    pub(super) fn set_list(&mut self, server: ServerId, members: &Arc<Members>) {
+        Arc::make_mut(&mut self.lists)[usize::from(server.0) - 1] = Arc::clone(members);
     }
 
     pub(super) fn model(&self, server: ServerId) -> &ServerModel {
@@ -364,15 +386,14 @@ impl Ghost {
 
     /// The voters that can start from their disk but do not hold `zxid`.
     pub(super) fn voters_without(&self, zxid: Zxid) -> Vec<ServerId> {
-        let voters = self.ensemble.voters.iter().copied();
+        let voters = self.members.ensemble.voters.iter().copied();
         voters
             .filter(|v| self.model(*v).startable && !self.holds(*v, zxid))
             .collect()
     }
 
     pub(super) fn holders(&self, zxid: Zxid) -> Vec<ServerId> {
-        let servers = self.ensemble.servers();
-        servers.filter(|s| self.holds(*s, zxid)).collect()
+        self.machines().filter(|s| self.holds(*s, zxid)).collect()
     }
 
     /// Records that a SNAP replaced a server's history with its leader's, up to `zxid`. The disk changes only with the

@@ -82,6 +82,7 @@ mod disaster_cost;
 mod dissect;
 mod findings;
 mod ghost;
+mod members;
 mod observable;
 mod replay;
 mod servers;
@@ -89,7 +90,7 @@ mod survey;
 #[cfg(test)]
 mod tests;
 
-pub use assumption::{BrokenAssumption, Damage, DamageKind};
+pub use assumption::{BrokenAssumption, Damage, DamageKind, ListsDiffer};
 pub use breach_detail::{BreachDetail, Difference};
 pub use disaster_cost::DisasterCost;
 pub use monitor::Monitor;

@@ -58,9 +58,9 @@ pub struct Known<'a> {
 impl Monitor {
     /// A monitor for a run that has not begun.
     pub fn new(config: &Config) -> Self {
-        let servers = config.ensemble.servers().count();
+        let servers = config.machines().count();
         Self {
-            ghost: Ghost::new(&config.ensemble),
+            ghost: Ghost::new(&config.ensemble, servers),
             replay: Replay::new(),
             leadership: Leadership::new(servers),
             clients: ClientOrder::new(),
@@ -240,8 +240,7 @@ impl Monitor {
     }
 
     pub(super) fn close<S: Observable>(&mut self, world: &S) {
-        let servers: Vec<ServerId> = self.ghost.ensemble.servers().collect();
-        for server in servers {
+        for server in self.ghost.machines() {
             if !self.ghost.model(server).started {
                 continue;
             }

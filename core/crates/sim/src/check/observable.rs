@@ -3,6 +3,7 @@
 //! It is implemented by the world, and by a stub for unit tests that build their steps by hand.
 
 use super::survey::Survey;
+use crate::protocol::Membership;
 use crate::protocol::zab::Peer;
 use crate::world::{RequestOutcome, World};
 use zablab_store::base::{ClientId, ServerId, SessionId};
@@ -19,6 +20,10 @@ pub(super) trait Observable {
     fn survey(&self, server: ServerId) -> Survey;
     /// The numbers in `acceptedEpoch` and `currentEpoch`.
     fn epochs(&self, server: ServerId) -> [Option<Epoch>; 2];
+    /// The member lists beside the server's `zoo.cfg`, or `None` if they are still those of the run's configuration.
+    fn member_files(&self, _server: ServerId) -> Option<&Membership> {
+        None
+    }
     /// The reply to a client's request, if it has arrived.
     fn told(&self, client: ClientId, entry: u32) -> Option<Told<'_>>;
 }
@@ -48,6 +53,10 @@ impl Observable for World {
             let text = String::from_utf8(bytes).ok()?;
             text.parse().ok().map(Epoch)
         })
+    }
+
+    fn member_files(&self, server: ServerId) -> Option<&Membership> {
+        Some(&self.host(server).member_files.membership)
     }
 
     fn told(&self, client: ClientId, entry: u32) -> Option<Told<'_>> {

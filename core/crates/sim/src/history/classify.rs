@@ -128,7 +128,15 @@ pub const fn decision(decision: &Decision) -> Class {
         | Decision::LoadedSnap { .. }
         | Decision::WentLooking { .. }
         | Decision::DroppedLearner { .. }
+        | Decision::NamedSuccessor { .. }
+        | Decision::LearnerHasNewerMembers { .. }
         | Decision::CounterUsedUp => class(Election, Weight::Milestone),
+        Decision::NotedMembers { .. }
+        | Decision::DroppedMembers { .. }
+        | Decision::ActivatedMembers { .. }
+        | Decision::SkippedElection { .. } => class(Election, Phase),
+        Decision::ServesReadOnly => class(Client, Weight::Milestone),
+        Decision::RefusedReadOnly { .. } => class(Client, Event),
         Decision::EpochAgreed { .. } => named(Election, Milestone::Epoch),
         Decision::Established { .. } => named(Election, Milestone::Leader),
         Decision::Truncated { .. } => named(Election, Milestone::Truncated),
@@ -207,7 +215,7 @@ const fn of_effect(effect: &Effect) -> Class {
         Effect::Propose(_) | Effect::Commit(_) | Effect::Apply(_) => class(Write, Phase),
         Effect::Append { .. } => class(Disk, Event),
         Effect::Halt(_) => class(Fault, Weight::Milestone),
-        Effect::Write(_) | Effect::Sync { .. } => class(Disk, Background),
+        Effect::Write(_) | Effect::Sync { .. } | Effect::SaveMembers(_) => class(Disk, Background),
         Effect::ToClient { .. } | Effect::CloseClient { .. } => class(Client, Background),
         // These effects count as background. A message that is sent is classified separately, as `Outcome::Sent`.
         Effect::Connect(_)
@@ -231,7 +239,7 @@ fn of_message(message: &Message) -> Class {
             | Packet::Proposal(_)
             | Packet::Ack { .. }
             | Packet::Commit { .. }
-            | Packet::Inform(_)
+            | Packet::Inform(..)
             | Packet::Gossip(_)
             | Packet::Stamped(_) => Topic::Write,
             Packet::Revalidate { .. } | Packet::Revalidated { .. } | Packet::Sync { .. } => {

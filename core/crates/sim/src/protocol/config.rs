@@ -15,6 +15,16 @@ pub const VOTERS_MAX: u8 = 9;
 /// Largest number of observers.
 pub const OBSERVERS_MAX: u8 = 4;
 
+/// Largest number of machines in a run, members and spare ones together.
+pub const MACHINES_MAX: u8 = VOTERS_MAX + OBSERVERS_MAX;
+
+/// A data centre: machines that lose power, or their link to the outside, together.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Site {
+    pub name: String,
+    pub servers: Vec<ServerId>,
+}
+
 /// A closed range of durations the world draws from.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Range {
@@ -35,8 +45,18 @@ impl Range {
 /// A run's configuration; the defaults are those of the script verb `ensemble`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Config {
-    /// The voters and the observers.
+    /// The member list with which the run begins. Each server has its own copy, which may change later.
     pub ensemble: Ensemble,
+    /// The number of further machines. They are numbered after the members, and take no part until they are added.
+    pub spare: u8,
+    /// The data centres. A machine is in at most one.
+    pub sites: Vec<Site>,
+    /// ZooKeeper's `reconfigEnabled`: clients may change the member list, and servers pass it on.
+    pub reconfig: bool,
+    /// ZooKeeper's `readonlymode.enabled`: a server that finds no leader serves reads.
+    pub read_only: bool,
+    /// ZooKeeper's `localSessionsEnabled`. Here it only lets a read-only server open sessions of its own.
+    pub local_sessions: bool,
     /// The servers that do not start when the run begins, in ascending order.
     pub stopped: Vec<ServerId>,
     /// The replication protocol.
@@ -82,7 +102,8 @@ pub struct Config {
     pub super_password: Option<String>,
     /// Hard limits of quotas are enforced. ZooKeeper: `zookeeper.enforceQuota`.
     pub enforce_quota: bool,
-    /// One server without an ensemble: no election, no epochs. ZooKeeper: `ZooKeeperServerMain`.
+    /// A server whose list names only itself runs without an ensemble: no election, no epochs. ZooKeeper:
+    /// `standaloneEnabled`, `ZooKeeperServerMain`.
     pub standalone: bool,
     /// Support TTL nodes. Real releases have this off by default, and then mistake a TTL node for the ephemeral of an
     /// unknown session. ZooKeeper: `zookeeper.extendedTypesEnabled`.
@@ -97,6 +118,11 @@ impl Default for Config {
     fn default() -> Self {
         Self {
             ensemble: Ensemble::majority(3, 0),
+            spare: 0,
+            sites: Vec::new(),
+            reconfig: false,
+            read_only: false,
+            local_sessions: false,
             stopped: Vec::new(),
             protocol: Protocol::default(),
             seed: 7,
@@ -127,6 +153,28 @@ impl Default for Config {
 }
 
 impl Config {
+    /// Every machine of the run in id order: the first members, and then the spare ones.
+    pub fn machines(&self) -> impl Iterator<Item = ServerId> + use<> {
+        (1..=self.last_machine().0).map(ServerId)
+    }
+
+    pub fn last_machine(&self) -> ServerId {
+        ServerId(self.ensemble.servers().count() as u8 + self.spare)
+    }
+
+    /// True if the run has a machine for every member of `list`, and the list is within the limits of the simulation.
+    pub fn has_room_for(&self, list: &Ensemble) -> bool {
+        let machines = ServerId(1)..=self.last_machine();
+        list.servers().all(|id| machines.contains(&id))
+            && list.voters.len() <= usize::from(VOTERS_MAX)
+            && list.observers.len() <= usize::from(OBSERVERS_MAX)
+    }
+
+    /// The site that a machine stands in, if any.
+    pub fn site_of(&self, id: ServerId) -> Option<&Site> {
+        self.sites.iter().find(|site| site.servers.contains(&id))
+    }
+
     /// The release's recovery options, adjusted by this configuration and its switches.
     pub fn recover_options(&self) -> RecoverOptions {
         let release = self.release();

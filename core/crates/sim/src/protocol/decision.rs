@@ -4,10 +4,12 @@
 //! a line of golden output and a coverage mark: a test requires that some script reaches every variant.
 //! *What* happened is not recorded here, because it is derived from the effects.
 
+use std::sync::Arc;
+
 use crate::protocol::zab::election::Vote;
 use crate::protocol::zab::sync_plan::SyncPlan;
-use zablab_store::base::{ServerId, SessionId};
-use zablab_store::model::{Epoch, ErrorCode, Zxid};
+use zablab_store::base::{ClientId, ServerId, SessionId};
+use zablab_store::model::{Epoch, ErrorCode, Members, Zxid};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Decision {
@@ -139,6 +141,35 @@ pub enum Decision {
     GroupCommit { records: u32 },
     /// As leader: the zxid counter is exhausted, so a new epoch is needed.
     CounterUsedUp,
+    // --- membership ---
+    /// It learns of a proposed member list. From now on it needs a quorum of that list too.
+    NotedMembers { members: Arc<Members> },
+    /// Its new leader does not know the list that was pending here, so that change is forgotten.
+    DroppedMembers { members: Arc<Members> },
+    /// A member list becomes its active one.
+    ActivatedMembers {
+        members: Arc<Members>,
+        /// The server whose vote carried the list, or `None` if it comes from the leader.
+        from_vote: Option<ServerId>,
+    },
+    /// As leader: it has no vote in the new list, so it names the next leader and commits nothing more.
+    NamedSuccessor { successor: ServerId },
+    /// After a reconfiguration it takes its new role under this leader, without an election.
+    SkippedElection { leader: ServerId },
+    /// As leader: a learner has activated a newer list than its own, and is turned away.
+    LearnerHasNewerMembers {
+        learner: ServerId,
+        /// The version of the learner's list.
+        version: Zxid,
+    },
+    // --- read-only mode ---
+    /// It has found no leader for a while, and begins to serve reads from its own tree.
+    ServesReadOnly,
+    /// In read-only mode: a client gets no session.
+    RefusedReadOnly {
+        client: ClientId,
+        why: ReadOnlyRefusal,
+    },
     // --- leaving ---
     /// It gives up its role and looks for a leader.
     WentLooking { why: LeaveReason },
@@ -239,4 +270,17 @@ pub enum LeaveReason {
     SlowAck,
     /// An operator restored another tree, which it must persist first.
     Restored,
+    /// A new member list gives it another leader or another role.
+    Reconfigured,
+}
+
+/// Why a server in read-only mode gives a client no session.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum ReadOnlyRefusal {
+    /// The client has not said that it accepts a read-only server.
+    NotAsked,
+    /// The client brings a session of the ensemble, which only a leader can confirm.
+    EnsembleSession,
+    /// Local sessions are off, so a new session would need a transaction.
+    NoLocalSessions,
 }

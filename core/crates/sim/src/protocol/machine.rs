@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use super::decision::Decision;
+use super::membership::Membership;
 use super::zab::packet::Packet;
 use zablab_store::base::{ClientId, ConnId, Duration, ServerId, SessionId, WriteId};
 use zablab_store::model::session::Password;
@@ -75,6 +76,8 @@ pub enum ClientPacket {
         password: Password,
         /// Timeout asked for, in milliseconds.
         timeout_ms: i32,
+        /// Whether the client accepts a server in read-only mode.
+        read_only: bool,
     },
     Request {
         /// The client's request number.
@@ -93,6 +96,8 @@ pub enum ServerPacket {
         password: Password,
         /// Negotiated timeout in milliseconds.
         timeout_ms: i32,
+        /// Whether the server is in read-only mode. The session is then known to this server only.
+        read_only: bool,
     },
     /// A watch fired.
     Event(Arc<WatchEvent>),
@@ -133,6 +138,8 @@ pub enum Effect {
     },
     /// Any other change of a file.
     Write(FileOp),
+    /// Writes the member lists to the files beside `zoo.cfg`. The server waits for that, so they are durable at once.
+    SaveMembers(Membership),
     /// Asks for an fsync; [`Input::Synced`] answers.
     Sync {
         /// Identifies this fsync in [`Input::Synced`].
@@ -189,10 +196,12 @@ pub enum Timer {
     Turn,
     /// Observer: the pause between leaving a leader and looking for one is over.
     ObserverDelay,
+    /// Election: no leader was found in time, so read-only mode begins.
+    ReadOnly,
 }
 
 impl Timer {
-    pub const ALL: [Self; 11] = [
+    pub const ALL: [Self; 12] = [
         Self::Notify,
         Self::Finalize,
         Self::Reconnect,
@@ -204,6 +213,7 @@ impl Timer {
         Self::SessionBucket,
         Self::Turn,
         Self::ObserverDelay,
+        Self::ReadOnly,
     ];
 }
 
@@ -227,6 +237,8 @@ pub enum HaltReason {
     Poison(Zxid),
     /// The disk rejects a write that is needed to start. ZooKeeper: exit code 10.
     DiskRefuses,
+    /// Its own id is not in its member list. ZooKeeper: "My id is not in the peer list".
+    NotAMember,
 }
 
 /// Collects the effects that a server emits.

@@ -13,13 +13,15 @@
 pub mod config;
 pub mod decision;
 pub mod machine;
+pub mod membership;
 pub mod rules;
 pub mod switch;
 pub mod wire;
 pub mod zab;
 
-pub use config::{Config, Range};
+pub use config::{Config, Range, Site};
 pub use decision::Decision;
 pub use machine::{ClientPacket, Effect, HaltReason, Input, Outbox, ServerPacket, Timer};
+pub use membership::Membership;
 pub use rules::Protocol;
 pub use switch::{Profile, Switch, Switches};

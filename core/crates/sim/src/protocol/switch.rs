@@ -213,6 +213,12 @@ impl Profile {
         self != Self::Zablab
     }
 
+    /// Whether a server joins an existing leader although too few voters of its own pending list follow that leader. A release
+    /// does not, so a change that only this server has seen can keep it out until the next election.
+    pub fn joins_despite_pending_list(self) -> bool {
+        self == Self::Zablab
+    }
+
     /// The corrections that this release has.
     pub fn switches(self) -> Switches {
         let (shipped, lacking): (&[Switch], &[Switch]) = match self {

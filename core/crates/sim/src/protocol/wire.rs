@@ -21,7 +21,7 @@ use std::sync::Arc;
 
 use zablab_store::model::request::{CreateMode, CreateOp, Taken};
 use zablab_store::model::watch::{WatchKind, WatchList, WatchMode};
-use zablab_store::model::{Acl, Request, Zxid};
+use zablab_store::model::{Acl, MemberChange, Request, Zxid};
 use zablab_store::storage::Corrupt;
 use zablab_store::storage::jute::Reader;
 use zablab_store::tree::watches::NOWHERE;
@@ -277,11 +277,12 @@ impl Body<'_> {
     }
 
     fn reconfig(&mut self) -> Result<Request, Fault> {
-        for _ in 0..3 {
-            self.text()?;
-        }
-        self.reader.long()?;
-        Ok(Request::Reconfig)
+        Ok(Request::ChangeMembers(Arc::new(MemberChange {
+            joining: self.text()?,
+            leaving: self.text()?,
+            members: self.text()?,
+            version: Some(Zxid(self.reader.long()?)).filter(|version| version.0 != -1),
+        })))
     }
 
     /// Decodes an unused int, the scheme and the credentials. Null credentials fail authentication.

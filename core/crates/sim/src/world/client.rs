@@ -169,6 +169,12 @@ pub struct Client {
     /// All watch events that it received.
     pub events: VectorSync<Arc<Notice>>,
     pub watches: ClientWatches,
+    /// Whether it accepts a server in read-only mode.
+    pub accepts_read_only: bool,
+    /// True while it is connected to such a server. Its session is then a local one, which ends with the connection.
+    pub is_read_only: bool,
+    /// Whether it has ever had such a session.
+    pub was_read_only: bool,
     /// Its process is frozen.
     pub paused: bool,
     /// The events that arrived while it was frozen.
@@ -229,6 +235,9 @@ impl Client {
             history: VectorSync::new_sync(),
             events: VectorSync::new_sync(),
             watches: ClientWatches::default(),
+            accepts_read_only: false,
+            is_read_only: false,
+            was_read_only: false,
             paused: false,
             held: Queue::new(),
             running: None,

@@ -13,7 +13,7 @@ use super::recipe::Recipe;
 use super::vault::{BackupKind, VaultFault, VaultOrder};
 use crate::match_command;
 use zablab_store::base::{Duration, ServerId};
-use zablab_store::model::{Epoch, Request, Zxid};
+use zablab_store::model::{Ensemble, Epoch, Members, Request, Zxid};
 use zablab_store::storage::Image;
 use zablab_store::storage::Unsynced;
 
@@ -85,6 +85,21 @@ pub enum Command {
     Restart(ServerId),
     /// A server that is down starts. It differs from [`Self::Restart`] only in its wording.
     Start(ServerId),
+    /// A spare machine gets a member list, and can then be started.
+    AddMachine {
+        server: ServerId,
+        /// The list in its `zoo.cfg`. `None` stands for the members in force and the machine itself.
+        list: Option<Ensemble>,
+    },
+    /// An operator gives a stopped server another member list: in `zoo.cfg`, or with a version as a copied dynamic file.
+    EditMembers {
+        server: ServerId,
+        members: Arc<Members>,
+    },
+    /// Something happens to all machines of a data centre at once.
+    Site { name: String, change: SiteChange },
+    /// From its next connection on, a client also accepts a server in read-only mode. ZooKeeper: `canBeReadOnly`.
+    AcceptReadOnly { client: String },
     /// A process freezes (SIGSTOP).
     Pause(ServerId),
     /// A frozen process continues (SIGCONT).
@@ -189,6 +204,8 @@ impl Command {
             | Self::Load { server, .. } => Other(Fault, Server(*server)),
             Self::Snapshot(server)
             | Self::Purge { server, .. }
+            | Self::AddMachine { server, .. }
+            | Self::EditMembers { server, .. }
             | Self::Backup { from: server, .. } => Other(Operation, Server(*server)),
             Self::Copy { to, .. } => Other(Restore(DamageKind::Copied), Server(*to)),
             Self::AdminRestore { to, .. } => Other(Restore(DamageKind::Restored), Server(*to)),
@@ -196,6 +213,7 @@ impl Command {
             Self::Client { name: client, .. }
             | Self::Invoke { client, .. }
             | Self::Close { client }
+            | Self::AcceptReadOnly { client }
             | Self::Recipe { client, .. }
             | Self::Stop { client } => Other(Operation, Client(client.as_str())),
             Self::Drop { client } | Self::PauseClient { client } =>
@@ -209,6 +227,13 @@ impl Command {
             Self::Partition(_) => Other(Fault, AllLinks),
             Self::Heal(None) => Other(Repair, AllLinks),
             Self::Lose(packet) | Self::Late { packet, .. } => Other(Fault, Packet(packet)),
+
+            Self::Site { change, .. } => match change {
+                SiteChange::PowerOff => Other(Fault, Affected::Other),
+                SiteChange::PowerOn => Other(Repair, Affected::Other),
+                SiteChange::Cut => Other(Fault, AllLinks),
+                SiteChange::Heal => Other(Repair, AllLinks),
+            },
 
             Self::Fencing(_) => Other(Operation, Affected::Other),
             Self::Vault(order) => {
@@ -234,6 +259,33 @@ pub enum Endpoint {
     Server(ServerId),
     /// A client, by name.
     Client(String),
+}
+
+/// What happens to a data centre.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
+pub enum SiteChange {
+    /// All its machines lose power.
+    PowerOff,
+    /// Its machines that have no power start again.
+    PowerOn,
+    /// All links between it and the outside are cut.
+    Cut,
+    /// Those links are repaired.
+    Heal,
+}
+
+impl SiteChange {
+    pub const ALL: [Self; 4] = [Self::PowerOff, Self::PowerOn, Self::Cut, Self::Heal];
+
+    /// The word in scripts.
+    pub const fn word(self) -> &'static str {
+        match self {
+            Self::PowerOff => "power-off",
+            Self::PowerOn => "power-on",
+            Self::Cut => "cut",
+            Self::Heal => "heal",
+        }
+    }
 }
 
 /// The way in which a server crashes.

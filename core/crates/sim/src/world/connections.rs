@@ -124,7 +124,9 @@ impl World {
         let silent = now >= deadline;
         let lost = client.gives_up_at().is_some_and(|at| now >= at);
         let lost = lost && self.config.profile != Profile::V3_8_0;
+        let writable = self.writable_server_for(id);
         let client = self.client_mut(id);
+        client.next_server = writable.unwrap_or(client.next_server);
         match (client.state, client.line) {
             (ClientState::Closed | ClientState::Expired, _) => {}
             (ClientState::Connecting, line) if lost => {
@@ -135,7 +137,7 @@ impl World {
                 self.lose_line(id, &mut outcomes);
             }
             (ClientState::Connecting, None) => self.dial(id, &mut outcomes),
-            (ClientState::Connected, Some(_)) if !silent => {
+            (ClientState::Connected, Some(_)) if !silent && writable.is_none() => {
                 self.send_ping(id, &mut outcomes);
                 self.wake_client(id, third.min(deadline.since(now)));
             }
@@ -147,6 +149,21 @@ impl World {
             }
         }
         self.finish_step(Actor::Client(id), Cause::ClientTimer, outcomes, None)
+    }
+
+    /// For a client of a read-only server, the position in its connect string of a server that accepts writes. The Java client
+    /// finds one by sending `isro` to the others at growing intervals. Here it looks whenever it would ping.
+    fn writable_server_for(&self, id: ClientId) -> Option<usize> {
+        let client = Some(self.client(id)).filter(|client| client.is_read_only)?;
+        let is_writable = |server: &ServerId| self.reachable(id, *server).is_some_and(Peer::serves);
+        client.servers.iter().position(is_writable)
+    }
+
+    /// The process of a server, if it runs and the client can reach it.
+    fn reachable(&self, id: ClientId, server: ServerId) -> Option<&Peer> {
+        let host = self.host(server);
+        let is_cut = self.is_cut(End::Client(id), End::Server(server));
+        host.process.as_ref().filter(|_| !host.paused && !is_cut)
     }
 
     /// Whether `conn` is the client's current connection.
@@ -183,7 +200,12 @@ impl World {
                 session,
                 password,
                 timeout_ms,
-            } => self.session_confirmed(id, (session, password), timeout_ms, outcomes),
+                read_only,
+            } => {
+                client.is_read_only = read_only;
+                client.was_read_only |= read_only;
+                self.session_confirmed(id, (session, password), timeout_ms, outcomes);
+            }
             ServerPacket::Event(event) => self.event_received(id, event, outcomes),
             ServerPacket::Reply { cxid, reply, txn } => {
                 self.reply_received(id, cxid, reply, txn, outcomes);
@@ -326,6 +348,7 @@ impl World {
             session: client.session,
             password: client.password,
             timeout_ms: client.timeout_ms,
+            read_only: client.accepts_read_only,
         };
         let patience = client.connect_timeout();
         self.wake_client(id, patience);
@@ -556,12 +579,14 @@ impl World {
     /// Whether some server in the client's list would accept it now.
     fn would_be_served(&self, id: ClientId) -> bool {
         let client = self.client(id);
-        client.servers.iter().any(|server| {
-            let host = self.host(*server);
-            let takes = |peer: &Peer| peer.serves() && peer.db().last_zxid >= client.last_zxid;
-            let is_cut = self.is_cut(End::Client(id), End::Server(*server));
-            host.process.as_ref().is_some_and(takes) && !host.paused && !is_cut
-        })
+        let has_session = client.session != SessionId(0);
+        let takes = |peer: &Peer| {
+            let refusal = || peer.read_only_refusal(client.accepts_read_only, has_session);
+            let serves = peer.serves() || peer.is_read_only() && refusal().is_none();
+            serves && peer.db().last_zxid >= client.last_zxid
+        };
+        let mut servers = client.servers.iter();
+        servers.any(|server| self.reachable(id, *server).is_some_and(takes))
     }
 
     /// Fails the requests that were never sent, because the session has expired.
@@ -583,6 +608,9 @@ impl World {
     fn forget_line(&mut self, id: ClientId) {
         let client = self.client_mut(id);
         client.line = None;
+        if std::mem::take(&mut client.is_read_only) {
+            client.session = SessionId(0);
+        }
         client.server = None;
         if let Some(slot) = client.wake.take() {
             self.agenda.cancel(slot);

@@ -21,7 +21,7 @@ use super::world::World;
 use crate::protocol::config::Range;
 use crate::protocol::zab::Packet;
 use crate::protocol::zab::peer::Cx;
-use crate::protocol::{Effect, Input, Outbox, Timer};
+use crate::protocol::{Decision, Effect, Input, Outbox, Timer};
 use zablab_store::base::{ConnId, Duration, Instant, Queue, ServerId, StepId, WriteId};
 use zablab_store::model::Record;
 use zablab_store::storage::{FileName, FileOp, SyncTarget};
@@ -122,6 +122,8 @@ impl World {
             }
             // Record the commit now, because the process may crash before the step ends.
             Effect::Commit(zxid) => self.host_mut(id).learn_commit(*zxid),
+            Effect::SaveMembers(membership) => self.save_members(id, membership),
+            Effect::Decide(Decision::Established { .. }) => self.note_leader(id),
             Effect::Propose(_) | Effect::Apply(_) | Effect::Decide(_) => {}
         }
         outcomes.push(Outcome::Effect(effect));

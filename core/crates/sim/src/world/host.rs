@@ -4,10 +4,11 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::agenda::{Event, Slot};
+use super::members::MemberFiles;
 use crate::protocol::zab::Peer;
-use crate::protocol::{HaltReason, Timer};
+use crate::protocol::{HaltReason, Membership, Timer};
 use zablab_store::base::{Instant, Queue, ServerId};
-use zablab_store::model::{Record, Zxid};
+use zablab_store::model::{Ensemble, Record, Zxid};
 use zablab_store::storage::{Content, Disk, FileName, Report};
 
 /// Why a server is down.
@@ -27,6 +28,9 @@ pub enum DownReason {
 pub struct Host {
     pub id: ServerId,
     pub disk: Disk,
+    pub member_files: MemberFiles,
+    /// True until the machine is added. A spare machine cannot start, and the views leave it out.
+    pub is_spare: bool,
     /// The process. It is `None` while the server is down, so that no volatile state can survive.
     pub process: Option<Peer>,
     /// Whether the process is frozen (SIGSTOP).
@@ -68,9 +72,17 @@ impl Host {
         self.knew_committed = None;
     }
 
-    pub(super) fn new(id: ServerId) -> Self {
+    /// The active member list in its files. A running server counts by the same list.
+    pub fn ensemble(&self) -> &Ensemble {
+        &self.member_files.membership.active.ensemble
+    }
+
+    /// A machine at the start of a run. It is a spare one unless it is among the first members.
+    pub(super) fn new(id: ServerId, first: &Membership) -> Self {
         Self {
             id,
+            member_files: MemberFiles::new(first.clone()),
+            is_spare: !first.active.ensemble.contains(id),
             disk: Disk::default(),
             process: None,
             paused: false,

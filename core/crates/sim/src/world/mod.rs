@@ -27,12 +27,14 @@ mod dice;
 mod effects;
 pub mod host;
 mod links;
+mod members;
 pub mod message;
 mod pausing;
 mod perform;
 pub mod programs;
 pub mod recipe;
 pub mod refusal;
+mod sites;
 pub mod step;
 pub mod store;
 mod traps;
@@ -47,9 +49,10 @@ pub mod config {
 }
 
 pub use client::{Client, ClientState, Invocation, Obstacle, RequestOutcome};
-pub use command::{Command, CrashKind, CrashPoint, DiskFault, Endpoint, PacketMatch};
+pub use command::{Command, CrashKind, CrashPoint, DiskFault, Endpoint, PacketMatch, SiteChange};
 pub use config::{Config, Range};
 pub use host::{DownReason, Host};
+pub use members::MemberFiles;
 pub use message::{End, Message, Payload};
 pub use programs::Running;
 pub use recipe::{Recipe, RecipeState, Standing};

@@ -50,6 +50,7 @@ impl World {
             Command::Invoke { client, request } => {
                 let id = self.client_id(client)?;
                 self.awake_client(id)?;
+                self.needs_machines_for(request)?;
                 self.invoke(id, Arc::clone(request), &mut outcomes)?;
             }
             Command::Close { client } => {
@@ -127,7 +128,15 @@ impl World {
             }
             Command::Restart(id) | Command::Start(id) => {
                 self.needs_down(*id)?;
+                self.needs_added(*id)?;
                 self.start_process(*id);
+            }
+            Command::AddMachine { server, list } => self.add_machine(*server, list.as_ref())?,
+            Command::EditMembers { server, members } => self.edit_members(*server, members)?,
+            Command::Site { name, change } => self.change_site(name, *change, &mut outcomes)?,
+            Command::AcceptReadOnly { client } => {
+                let id = self.client_id(client)?;
+                self.client_mut(id).accepts_read_only = true;
             }
             Command::Pause(id) => self.pause(*id)?,
             Command::Resume(id) => self.resume(*id)?,
@@ -216,7 +225,13 @@ impl World {
             self.server_exists(*known)?;
         }
         let mut servers = match servers.is_empty() {
-            true => self.hosts.iter().map(|host| host.id).collect(),
+            true => {
+                let added = self
+                    .hosts
+                    .iter()
+                    .filter(|host| !host.is_spare || host.id == server);
+                added.map(|host| host.id).collect()
+            }
             false => servers.to_vec(),
         };
         let Some(first) = servers.iter().position(|known| *known == server) else {
@@ -285,9 +300,10 @@ impl World {
         let now = self.now;
         self.traps.clear_crashes(id);
         let had_power = self.host(id).has_power();
+        let membership = self.read_members(id);
         let host = self.host_mut(id);
         host.incarnation += 1;
-        host.process = Some(Peer::new(id, config));
+        host.process = Some(Peer::new(id, config, membership));
         host.down = None;
         host.paused = false;
         host.held.clear();
@@ -300,13 +316,7 @@ impl World {
 
     /// Opens the election channels of a server that has just started.
     fn raise_links(&mut self, id: ServerId) {
-        let peers: Vec<ServerId> = self
-            .config
-            .ensemble
-            .servers()
-            .filter(|p| *p != id)
-            .collect();
-        for peer in peers {
+        for peer in self.config.machines().filter(|peer| *peer != id) {
             self.network.begin_anew(id, peer, Channel::Election);
             self.raise_link(id, peer);
         }

@@ -2,6 +2,7 @@
 
 use std::fmt;
 
+use crate::protocol::config::{OBSERVERS_MAX, VOTERS_MAX};
 use zablab_store::base::{ServerId, Text};
 use zablab_store::model::zxid::in_script;
 use zablab_store::storage::backup::{CannotResume, NotThere};
@@ -11,6 +12,18 @@ use zablab_store::storage::backup::{CannotResume, NotThere};
 pub enum Refusal {
     /// There is no such server in this ensemble.
     NoServer(ServerId),
+    /// A `reconfig` names a member for which the run has no machine.
+    NoMachine(ServerId),
+    /// The machine has not been added yet.
+    Spare(ServerId),
+    /// The machine is in service already.
+    NotSpare(ServerId),
+    /// The member list has no voter, or more members than the simulation allows.
+    BadMemberList,
+    /// There is no such data centre.
+    NoSite(String),
+    /// The data centre is already in the state that the command asks for.
+    SiteState(String),
     /// There is no such client.
     NoClient(String),
     /// A client of that name exists.
@@ -90,6 +103,30 @@ impl Refusal {
     pub fn text(&self) -> Text {
         match self {
             Self::NoServer(s) => text!("there is no server {n}", "没有服务器 {n}"; n = s.0),
+            Self::NoMachine(s) => text!(
+                "this run has no machine {n}; write `add {n}` in its script, or raise spare= in the ensemble line",
+                "本次运行没有机器 {n}。请在脚本中写 add {n}，或调大 ensemble 行的 spare=";
+                n = s.0
+            ),
+            Self::Spare(s) => text!(
+                "server {n} is a spare machine; write `add {n}` first",
+                "服务器 {n} 还是备用机器，请先写 add {n}";
+                n = s.0
+            ),
+            Self::NotSpare(s) => text!(
+                "server {n} is there already; to give it another list, stop it and write `members {n} …`",
+                "服务器 {n} 已经存在。要更换它的成员列表，请先停止它，再写 members {n} …";
+                n = s.0
+            ),
+            Self::BadMemberList => text!(
+                "a member list has 1 to {voters} voters and at most {observers} observers",
+                "成员列表应有 1 到 {voters} 台投票服务器，最多 {observers} 台 Observer";
+                voters = VOTERS_MAX, observers = OBSERVERS_MAX
+            ),
+            Self::NoSite(name) => text!("there is no site \"{name}\"", "没有机房 {name}"; name),
+            Self::SiteState(name) => {
+                text!("site \"{name}\" is already in that state", "机房 {name} 已是该状态"; name)
+            }
             Self::NoClient(c) => text!("there is no client \"{c}\"", "没有客户端 {c}"; c),
             Self::ClientExists(c) => {
                 text!("there is already a client \"{c}\"", "客户端 {c} 已存在"; c)

@@ -14,12 +14,12 @@ use super::step::{Actor, Cause, Outcome, Step};
 use super::store::Store;
 use super::traps::Traps;
 use super::vault::{Restoring, Vault};
-use crate::protocol::Input;
 use crate::protocol::config::Config;
 use crate::protocol::zab::peer::Peer;
 use crate::protocol::zab::state::{Phase, Status};
+use crate::protocol::{Input, Membership};
 use zablab_store::base::{ClientId, Dice, Instant, Mix, ServerId, StepId};
-use zablab_store::model::Zxid;
+use zablab_store::model::{Members, Zxid};
 use zablab_store::storage::Disk;
 
 /// A whole simulated ensemble at one moment.
@@ -30,6 +30,7 @@ pub struct World {
     steps: u64,
     pub(super) agenda: Agenda,
     pub(super) hosts: Vec<Host>,
+    pub(super) members: Arc<Members>,
     pub(super) network: Network,
     pub(super) clients: Vec<Client>,
     pub(super) store: Store,
@@ -44,11 +45,13 @@ pub struct World {
 impl World {
     /// The start of a run: every server is about to boot on an empty disk.
     pub fn new(config: Arc<Config>) -> Self {
+        let first = Membership::from_zoo_cfg(config.ensemble.clone());
         let mut world = Self {
             now: Instant::ZERO,
             steps: 0,
             agenda: Agenda::default(),
-            hosts: config.ensemble.servers().map(Host::new).collect(),
+            hosts: config.machines().map(|id| Host::new(id, &first)).collect(),
+            members: first.active,
             network: Network::default(),
             clients: Vec::new(),
             store: Store::default(),
@@ -60,9 +63,8 @@ impl World {
             digest: Mix::new().add(config.seed),
             config,
         };
-        let servers: Vec<ServerId> = world.config.ensemble.servers().collect();
-        for id in servers {
-            match world.config.stopped.contains(&id) {
+        for id in world.config.machines() {
+            match world.config.stopped.contains(&id) || world.host(id).is_spare {
                 true => world.host_mut(id).down = Some(super::DownReason::NotStarted),
                 false => world.start_process(id),
             }
@@ -95,7 +97,7 @@ impl World {
         self.agenda.next_at()
     }
 
-    /// The host of a server. The id must belong to the ensemble.
+    /// The host of a server. The id must be that of a machine of the run.
     pub fn host(&self, id: ServerId) -> &Host {
         &self.hosts[usize::from(id.0) - 1]
     }
@@ -110,7 +112,7 @@ impl World {
         (&mut host.disk, self.dice.of(Drawer::Disk(id)))
     }
 
-    /// All servers in id order.
+    /// All machines in id order, including the spare ones.
     pub fn hosts(&self) -> &[Host] {
         &self.hosts
     }

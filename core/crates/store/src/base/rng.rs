@@ -31,6 +31,8 @@ pub enum Subject {
     Generator = 4,
     /// The operator's backup and restore actions in a random scenario.
     Operator = 5,
+    /// The changes of the member list in a random scenario.
+    Membership = 6,
 }
 
 /// One stream of random numbers.

@@ -2,6 +2,7 @@
 
 pub mod acl;
 pub mod error;
+pub mod members;
 pub mod quorum;
 pub mod reply;
 pub mod request;
@@ -12,6 +13,7 @@ pub mod zxid;
 
 pub use acl::Acl;
 pub use error::ErrorCode;
+pub use members::{Member, MemberChange, Members};
 pub use quorum::{Ensemble, Quorum};
 pub use reply::{Reply, ReplyBody, Stat};
 pub use request::Request;

@@ -21,7 +21,7 @@ pub enum Quorum {
     },
 }
 
-/// The fixed membership of a run.
+/// A member list: who votes, who observes, and which voters form a quorum.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Ensemble {
     /// Voters in id order.
@@ -41,7 +41,7 @@ impl Ensemble {
         }
     }
 
-    /// Every server in id order.
+    /// The voters, and then the observers.
     pub fn servers(&self) -> impl Iterator<Item = ServerId> + '_ {
         self.voters.iter().chain(&self.observers).copied()
     }
@@ -49,6 +49,11 @@ impl Ensemble {
     /// True when `id` votes.
     pub fn is_voter(&self, id: ServerId) -> bool {
         self.voters.contains(&id)
+    }
+
+    /// True when `id` is a voter or an observer.
+    pub fn contains(&self, id: ServerId) -> bool {
+        self.is_voter(id) || self.observers.contains(&id)
     }
 
     /// Weight of a vote for `id` as a leader: a voter of weight 0 cannot lead.

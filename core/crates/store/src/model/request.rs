@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use super::acl::Acl;
+use super::members::MemberChange;
 use super::txn::Data;
 use super::watch::{WatchKind, WatchList, WatchMode};
 use super::zxid::Zxid;
@@ -140,9 +141,10 @@ pub enum Request {
     CloseSession,
     /// The reaper's request to delete an unused container or an expired TTL node.
     DeleteContainer { path: String },
-    /// Changes the ensemble's membership. It is always rejected, as with ZooKeeper's default
-    /// `reconfigEnabled=false`.
+    /// A `reconfig` that names no change. If it is accepted, the same members get a new version.
     Reconfig,
+    /// A `reconfig` that changes the member list.
+    ChangeMembers(Arc<MemberChange>),
     /// Reads data and stat.
     GetData {
         path: String,
@@ -232,10 +234,16 @@ impl Request {
                 | Self::CloseSession
                 | Self::DeleteContainer { .. }
                 | Self::Reconfig
+                | Self::ChangeMembers(_)
                 | Self::Malformed {
                     zxid: Taken::Logged,
                 }
         )
+    }
+
+    /// True for both forms of `reconfig`.
+    pub const fn is_reconfig(&self) -> bool {
+        matches!(self, Self::Reconfig | Self::ChangeMembers(_))
     }
 
     /// Builds a create request with the op code that clients use for `mode`.
@@ -279,7 +287,7 @@ impl Request {
             Self::SetWatches { .. } => "setWatches",
             Self::Auth { .. } => "auth",
             Self::WhoAmI => "whoAmI",
-            Self::Reconfig => "reconfig",
+            Self::Reconfig | Self::ChangeMembers(_) => "reconfig",
             Self::Malformed { .. } => "malformed",
             Self::Unknown { .. } => "unknown",
             Self::Sync { .. } => "sync",
@@ -309,6 +317,7 @@ impl Request {
             | Self::CreateSession { .. }
             | Self::CloseSession
             | Self::Reconfig
+            | Self::ChangeMembers(_)
             | Self::GetEphemerals { .. }
             | Self::MultiRead(_)
             | Self::SetWatches { .. }

@@ -7,9 +7,10 @@ use std::sync::Arc;
 use rpds::RedBlackTreeMapSync;
 
 use super::data_tree::DataTree;
+use super::path;
 use super::znode::NodeOwner;
 use crate::base::SessionId;
-use crate::model::Zxid;
+use crate::model::{Members, Zxid};
 
 /// The state that transactions modify. Cloning it copies only a few pointers.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -68,6 +69,16 @@ impl Database {
         let lost: Vec<Arc<str>> = self.tree.reapable().filter(is_ttl).cloned().collect();
         self.remove(&lost);
         self.drop_orphan_ephemerals();
+    }
+
+    /// Writes a server's own member list into `/zookeeper/config`, without a transaction. ZooKeeper:
+    /// `ZKDatabase.initConfigInZKDatabase`.
+    pub fn show_members(&mut self, members: &Members) {
+        self.tree.change(path::CONFIG, |node| {
+            node.data = Some(members.text().as_bytes().into());
+            node.stat.mzxid = members.version;
+            node.stat.version = -1;
+        });
     }
 
     fn with_tree(tree: DataTree) -> Self {

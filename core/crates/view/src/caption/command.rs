@@ -1,7 +1,7 @@
 //! The sentences for a user's commands.
 
 use super::event::moment;
-use super::{alone, from_step, recipe, vault, z};
+use super::{alone, from_step, members, recipe, vault, z};
 use zablab_sim::match_command;
 use zablab_sim::world::command::FaultCommand;
 use zablab_sim::world::{BackupKind, Command, CrashKind, Endpoint};
@@ -59,6 +59,12 @@ pub(super) fn sentence(command: &Command) -> Text {
         ),
         Command::ResumeClient { client } => text!(
             "The process of client {client} continues where it stopped.", "客户端 {client} 的进程从停下的地方继续。"; client
+        ),
+        Command::AddMachine { server, list } => members::added(*server, list.as_ref()),
+        Command::EditMembers { server, members } => members::edited(*server, members),
+        Command::Site { name, change } => members::site(name, *change),
+        Command::AcceptReadOnly { client } => text!(
+            "Client {client} also accepts a read-only server.", "客户端 {client} 声明也接受只读的服务器。"; client
         ),
         Command::Fencing(true) => text!(
             "The store outside now refuses writes with an old token.",

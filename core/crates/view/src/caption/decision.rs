@@ -1,7 +1,7 @@
 //! The sentences for a server's decisions.
 
 use super::event::ballot;
-use super::z;
+use super::{members, z};
 use zablab_sim::protocol::Decision;
 use zablab_sim::protocol::decision::LeaveReason;
 use zablab_sim::protocol::zab::sync_plan::{NoDiskLog, SyncMode, SyncPlan, SyncReason};
@@ -131,6 +131,31 @@ pub(super) fn sentence(s: ServerId, decision: &Decision, quorum: &Text) -> Text 
         Decision::CounterUsedUp => text!(
             "{s} has used up the zxids of its epoch, so a new epoch is needed.", "{s} 用完了本 epoch 的 zxid，需要新 epoch。"; s
         ),
+        Decision::NotedMembers { members } => members::noted(s, members),
+        Decision::DroppedMembers { members } => text!(
+            "The leader does not know the proposed member list {list}, so {s} forgets it.", "Leader 不知道待定的成员列表 {list}，{s} 把它丢弃。";
+            list = members::member_list(&members.ensemble), s
+        ),
+        Decision::ActivatedMembers { members, from_vote } => {
+            members::activated(s, members, *from_vote)
+        }
+        Decision::NamedSuccessor { successor } => text!(
+            "{s} names {successor} as the next leader, and commits nothing more.", "{s} 指定 {successor} 接任 Leader，自己不再提交。"; s, successor
+        ),
+        Decision::SkippedElection { leader } if *leader == s => text!(
+            "{s} was named as the next leader, and takes over without an election.", "{s} 被指定接任 Leader，不经选举直接上任。"; s
+        ),
+        Decision::SkippedElection { leader } => text!(
+            "{s} joins {leader} without an election.", "{s} 不经选举，直接连接 {leader}。"; s, leader
+        ),
+        Decision::LearnerHasNewerMembers { learner, version } => text!(
+            "{s} turns {learner} away: it has a newer member list, version {version}.", "{s} 拒绝 {learner}：它的成员列表更新，版本为 {version}。";
+            s, learner, version = z(*version)
+        ),
+        Decision::ServesReadOnly => text!(
+            "{s} has found no leader, and now serves reads from its own tree.", "{s} 找不到 Leader，进入只读模式，用自己的数据树回答读请求。"; s
+        ),
+        Decision::RefusedReadOnly { why, .. } => members::refused_read_only(s, *why),
         Decision::WentLooking { why } => went_looking(s, *why),
         Decision::DroppedLearner { learner, why } => {
             text!("{s} drops {learner}: {why}.", "{s} 断开 {learner}：{why}。"; s, learner, why = because(*why))
@@ -289,6 +314,9 @@ fn went_looking(s: ServerId, why: LeaveReason) -> Text {
         LeaveReason::NoQuorum => text!(
             "{s} is no longer followed by a majority and steps down.", "不再有过半的服务器跟随 {s}，它退位。"; s
         ),
+        LeaveReason::Reconfigured => text!(
+            "{s} gives up its role, as the new member list requires.", "按照新的成员列表，{s} 放弃原来的角色。"; s
+        ),
         _ => {
             text!("{s} leaves and looks for a leader: {why}.", "{s} 离开并重新选举：{why}。"; s, why = because(why))
         }
@@ -325,6 +353,7 @@ fn because(why: LeaveReason) -> Text {
         LeaveReason::NeedsTree => {
             text!("it needs a full copy of the data tree", "它需要整棵数据树")
         }
+        LeaveReason::Reconfigured => text!("the member list has changed", "成员列表已变更"),
         LeaveReason::SlowAck => text!("it did not send its ACK in time", "未及时回复 ACK"),
         LeaveReason::Restored => text!(
             "it writes a restored data tree to disk",

@@ -446,6 +446,9 @@ fn halted(server: ServerId, reason: &HaltReason) -> Text {
             "{server} stops itself: no server can apply {zxid}.", "{server} 自行停止：任何服务器都无法应用 {zxid}。";
             server, zxid = z(*zxid)
         ),
+        HaltReason::NotAMember => text!(
+            "{server} refuses to start: its id is not in its member list.", "{server} 拒绝启动：它的 id 不在自己的成员列表中。"; server
+        ),
         HaltReason::DiskRefuses => text!(
             "{server} stops itself: its disk takes no write at all.", "{server} 自行停止：磁盘拒绝一切写入。"; server
         ),
@@ -465,6 +468,7 @@ pub(crate) fn halt_reason(reason: &HaltReason) -> Text {
             "a transaction that no server can apply",
             "遇到无法应用的事务"
         ),
+        HaltReason::NotAMember => text!("it is not in its member list", "不在自己的成员列表中"),
         HaltReason::DiskRefuses => text!("its disk takes no write", "磁盘拒绝写入"),
     }
 }
@@ -472,6 +476,9 @@ pub(crate) fn halt_reason(reason: &HaltReason) -> Text {
 fn timer_fired(s: ServerId, timer: Timer) -> Text {
     match timer {
         Timer::Notify => text!("{s} sends its vote again.", "{s} 重发自己的选票。"; s),
+        Timer::ReadOnly => {
+            text!("{s} has still not found a leader.", "{s} 仍然没有找到 Leader。"; s)
+        }
         Timer::Finalize => {
             text!("{s} has waited long enough for a better vote.", "{s} 等待更优选票的时间已到。"; s)
         }

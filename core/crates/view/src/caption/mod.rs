@@ -13,6 +13,7 @@ mod command;
 mod decision;
 mod event;
 mod from_step;
+mod members;
 mod recipe;
 mod vault;
 
@@ -23,6 +24,8 @@ pub use change::{change, role};
 pub(crate) use event::{halt_reason as halted, moment};
 pub(crate) use from_step::{answered, subject};
 pub use from_step::{captions, request};
+pub(crate) use members::lists_differ;
+pub use members::member_list;
 pub(crate) use vault::{policy, stopped, time};
 
 use zablab_sim::history::classify::{self, Weight};

@@ -172,7 +172,7 @@ fn is_about(message: &Message, zxid: Zxid) -> bool {
     let of_log = matches!(
         &message.payload,
         Payload::Peer(
-            Packet::Proposal(_) | Packet::Ack { .. } | Packet::Commit { .. } | Packet::Inform(_)
+            Packet::Proposal(_) | Packet::Ack { .. } | Packet::Commit { .. } | Packet::Inform(..)
         )
     );
     of_log && message.payload.zxid() == Some(zxid)

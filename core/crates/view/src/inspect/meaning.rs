@@ -133,7 +133,7 @@ fn peer(packet: &Packet) -> (Text, Source) {
             ),
             Source::of_phase("Leader.commit", Paper::Broadcast),
         ),
-        Packet::Inform(_) => (
+        Packet::Inform(..) => (
             text!(
                 "A committed write for an observer. It has no vote, so it gets no proposal before.",
                 "发给 Observer 的已提交写入。Observer 不投票，所以事先不会收到提案。"

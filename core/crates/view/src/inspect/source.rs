@@ -133,6 +133,15 @@ const fn beside_the_paper(decision: &Decision) -> &'static str {
             "ZooKeeperServer.takeSnapshot"
         }
         Decision::TooBusyToSnap | Decision::DiskRefused => "SyncRequestProcessor.run",
+        Decision::NotedMembers { .. } | Decision::DroppedMembers { .. } => {
+            "QuorumPeer.setLastSeenQuorumVerifier"
+        }
+        Decision::ActivatedMembers { .. } => "QuorumPeer.processReconfig",
+        Decision::NamedSuccessor { .. } => "Leader.getDesignatedLeader",
+        Decision::SkippedElection { .. } => "QuorumPeer.updateServerState",
+        Decision::LearnerHasNewerMembers { .. } => "LearnerHandler.run",
+        Decision::ServesReadOnly => "QuorumPeer.run",
+        Decision::RefusedReadOnly { .. } => "ReadOnlyZooKeeperServer.validateSession",
         Decision::Purged { .. } => "PurgeTxnLog.purge",
         _ => "ZooKeeperServer.restoreFromSnapshot",
     }
@@ -152,6 +161,7 @@ const fn left(why: LeaveReason) -> Source {
         | LeaveReason::OldEpoch
         | LeaveReason::UnknownCommit => "Follower.followLeader",
         LeaveReason::GapInDiff => "Learner.enforceContinuousProposal",
+        LeaveReason::Reconfigured => "QuorumPeer.processReconfig",
         LeaveReason::SlowAck => "LearnerHandler.ping",
         LeaveReason::DiskError => "SyncRequestProcessor.run",
     })

@@ -165,6 +165,13 @@ fn timer_why(timer: Timer) -> (Text, &'static str) {
             ),
             "FastLeaderElection.lookForLeader",
         ),
+        Timer::ReadOnly => (
+            text!(
+                "The election has lasted for two seconds or one tick, whichever is longer.",
+                "选举已持续两秒或一个 tick（取较长者）。"
+            ),
+            "QuorumPeer.run",
+        ),
         Timer::Finalize => (
             text!(
                 "No better vote came while it waited.",

@@ -26,6 +26,7 @@ pub(super) fn timer(timer: Timer) -> Text {
         Timer::Reaper => text!("looks for empty containers in", "检查空容器还剩"),
         Timer::SessionBucket => text!("next sessions expire in", "下一批会话过期还剩"),
         Timer::ObserverDelay => text!("looks for a leader in", "距开始寻找 Leader 还剩"),
+        Timer::ReadOnly => text!("becomes read-only in", "距进入只读模式还剩"),
         Timer::Turn => text!("next turn in", "下一轮还剩"),
     }
 }

@@ -358,7 +358,7 @@ impl Subjects {
         let has = |wanted: fn(&Decision) -> bool| decisions(step).any(wanted);
         Some(match packet {
             Packet::Request { .. } => Subject::Forward(to),
-            Packet::Proposal(_) | Packet::Commit { .. } | Packet::Inform(_) if !is_serving => {
+            Packet::Proposal(_) | Packet::Commit { .. } | Packet::Inform(..) if !is_serving => {
                 match self.plans.get(&to).filter(|plan| !is_empty_diff(plan)) {
                     Some(plan) => Subject::CatchUp(to, plan.clone()),
                     None => Subject::History(from),
@@ -366,7 +366,7 @@ impl Subjects {
             }
             Packet::Proposal(_) => Subject::Proposal(from),
             Packet::Commit { .. } => Subject::Commit(from),
-            Packet::Inform(_) => Subject::Inform(from),
+            Packet::Inform(..) => Subject::Inform(from),
             // A learner repeats this ACK after UPTODATE, and the leader ignores it.
             Packet::Ack { zxid }
                 if zxid.is_epoch_start() && is_serving && step.outcomes.is_empty() =>

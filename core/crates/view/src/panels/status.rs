@@ -63,7 +63,7 @@ struct Status<'a> {
 impl Status<'_> {
     fn mode(&self) -> &'static str {
         match self.peer.role() {
-            Role::Leading if self.peer.config().standalone => "standalone",
+            Role::Leading if self.peer.is_standalone() => "standalone",
             Role::Leading => "leader",
             Role::Observing => "observer",
             Role::Following | Role::Looking => "follower",

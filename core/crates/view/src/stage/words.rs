@@ -68,8 +68,10 @@ pub(crate) fn message(payload: &Payload) -> (Text, Text) {
             };
             return (text!("vote", "选票"), about);
         }
-        Packet::FollowerInfo { accepted } | Packet::ObserverInfo { accepted } => epoch(*accepted),
-        Packet::LeaderInfo { epoch: new } | Packet::NewLeader { epoch: new } => epoch(*new),
+        Packet::FollowerInfo { accepted, .. } | Packet::ObserverInfo { accepted, .. } => {
+            epoch(*accepted)
+        }
+        Packet::LeaderInfo { epoch: new } | Packet::NewLeader { epoch: new, .. } => epoch(*new),
         Packet::Ack { zxid } if zxid.is_epoch_start() => epoch(zxid.epoch()),
         Packet::AckEpoch { last_zxid, .. } if last_zxid.counter() > 0 => {
             text!("has {it}", "已有 {it}"; it = last_zxid.on_page())

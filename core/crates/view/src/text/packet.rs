@@ -41,7 +41,9 @@ pub fn event(event: &WatchEvent) -> String {
 
 fn peer(packet: &Packet) -> String {
     match packet {
-        Packet::Notification { vote, round, state } => {
+        Packet::Notification {
+            vote, round, state, ..
+        } => {
             let state = match state {
                 Role::Looking => String::new(),
                 _ => format!(", {}", state.word()),
@@ -54,24 +56,24 @@ fn peer(packet: &Packet) -> String {
                 vote.leader, vote.peer_epoch, vote.zxid
             )
         }
-        Packet::FollowerInfo { accepted } | Packet::ObserverInfo { accepted } => {
+        Packet::FollowerInfo { accepted, .. } | Packet::ObserverInfo { accepted, .. } => {
             format!("acceptedEpoch={accepted}")
         }
-        Packet::LeaderInfo { epoch } | Packet::NewLeader { epoch } => format!("epoch {epoch}"),
+        Packet::LeaderInfo { epoch } | Packet::NewLeader { epoch, .. } => format!("epoch {epoch}"),
         Packet::AckEpoch { current, last_zxid } => match current {
             Some(epoch) => format!("currentEpoch={epoch} last={last_zxid}"),
             None => format!("does not count, last={last_zxid}"),
         },
         Packet::Diff { zxid }
         | Packet::Trunc { zxid }
-        | Packet::Commit { zxid }
+        | Packet::Commit { zxid, .. }
         | Packet::Ping { zxid } => zxid.to_string(),
         Packet::Ack { zxid } if zxid.is_epoch_start() => {
             format!("of NEWLEADER, epoch {}", zxid.epoch())
         }
         Packet::Ack { zxid } => zxid.to_string(),
         Packet::Snap { zxid, image } => format!("{zxid}, {} B", image.len()),
-        Packet::Proposal(record) | Packet::Inform(record) => txn(record),
+        Packet::Proposal(record) | Packet::Inform(record, _) => txn(record),
         Packet::UpToDate | Packet::PingReply { .. } => String::new(),
         Packet::Request { request: r, .. } => request(r),
         Packet::Stamped(write) => format!("{} {}", write.wall_ms, request(&write.request)),

@@ -98,7 +98,7 @@ impl Writes<'_> {
     /// Whether a proposal of this record is still in flight. That includes the socket of a follower
     /// that is waiting for its disk.
     pub(super) fn is_being_proposed(&self, record: &Record) -> bool {
-        let carries = |packet: &Packet| matches!(packet, Packet::Proposal(it) | Packet::Inform(it) if it.hash == record.hash);
+        let carries = |packet: &Packet| matches!(packet, Packet::Proposal(it) | Packet::Inform(it, _) if it.hash == record.hash);
         let is_in_socket = |peer: &Peer| matches!(peer.part(), Part::Learning(it) if it.stalled.iter().any(carries));
         let mut messages = self.messages();
         messages.any(|it| matches!(&it.payload, Payload::Peer(packet) if carries(packet)))

@@ -133,7 +133,7 @@ impl Server {
                 }
                 None => empty(ErrorCode::AuthFailed),
             },
-            Request::Reconfig => empty(self.reconfig),
+            Request::ChangeMembers(_) => empty(self.reconfig),
             Request::Sync { .. } => empty(ErrorCode::Ok),
             Request::AddWatch { path, mode } => {
                 self.watches.add(path, conn, *mode, RULES);

@@ -4,6 +4,7 @@
 //! claim after every step, so cheap checks come first.
 
 mod clients;
+mod members;
 mod protocol;
 mod snapshot;
 mod vault;
@@ -162,12 +163,23 @@ impl Scene<'_> {
                 file(EpochFile::Accepted, accepted.map(|e| e.0))
                     && file(EpochFile::Current, current.map(|e| e.0))
             }
+            Fact::Members { list, version, on } => self.all_lists(on, |it| {
+                it.active.ensemble.members() == list.members()
+                    && version.is_none_or(|version| it.active.version == version)
+            }),
+            Fact::Pending { list, on } => self.all_lists(on, |it| {
+                it.pending.as_ref().map(|pending| &pending.ensemble) == list.as_ref()
+            }),
+            Fact::ReadOnly(server) => {
+                let process = self.host(*server).process.as_ref();
+                process.is_some_and(Peer::is_read_only)
+            }
             Fact::Started(server, yes) => match yes {
                 true => self.host(*server).is_up(),
                 false => matches!(
                     self.host(*server).down,
                     Some(DownReason::Halted(
-                        HaltReason::Refused(_) | HaltReason::Epochs(_)
+                        HaltReason::Refused(_) | HaltReason::Epochs(_) | HaltReason::NotAMember
                     ))
                 ),
             },
@@ -187,7 +199,9 @@ impl Scene<'_> {
             Fact::Role(server, _)
             | Fact::Crash(server)
             | Fact::Synced(server)
+            | Fact::ReadOnly(server)
             | Fact::Started(server, _) => self.state_of(*server),
+            Fact::Members { on, .. } | Fact::Pending { on, .. } => self.lists_text(on),
             Fact::Data { path, on, .. } | Fact::Absent { path, on } => {
                 self.each(on, |peer| node_text(peer, path))
             }
@@ -315,7 +329,7 @@ impl Scene<'_> {
     /// The hosts meant by `on`, whether they run or not.
     fn disks(&self, on: &On) -> Vec<&Host> {
         match on {
-            On::All => self.world.hosts().iter().collect(),
+            On::All => self.world.hosts().iter().filter(|h| !h.is_spare).collect(),
             On::Servers(_) => self.hosts(on),
         }
     }

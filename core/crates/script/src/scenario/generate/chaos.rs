@@ -70,7 +70,7 @@ impl Player {
     /// Picks a server to crash. It usually leaves a quorum, so that the ensemble keeps working.
     fn victim(&mut self) -> Option<ServerId> {
         let up = self.servers(|h| h.is_up());
-        let ensemble = &self.world().config().ensemble;
+        let ensemble = self.world().ensemble();
         let working = self
             .servers(|h| h.is_up() && !h.paused && ensemble.is_voter(h.id))
             .len();
@@ -161,10 +161,11 @@ impl Player {
 
     fn set_packet_trap(&mut self) -> Result<(), ScriptError> {
         let (from, to) = self.two_ends();
+        let words = self.packet_words();
         let word = match (&from, &to) {
             (Endpoint::Client(_), _) => "request",
             (_, Endpoint::Client(_)) => "reply",
-            _ => *self.dice.pick(&Packet::WORDS),
+            _ => *self.dice.pick(words),
         };
         let packet = PacketMatch {
             from,
@@ -179,6 +180,12 @@ impl Player {
         }
         let by = Duration::from_ms(self.dice.between(5, 800));
         self.perform(Command::Late { packet, by })
+    }
+
+    /// The packets that a trap may wait for. Those of a reconfiguration are left out where there is none.
+    fn packet_words(&self) -> &'static [&'static str] {
+        let unused = if self.reconfigurer.is_some() { 0 } else { 2 };
+        &Packet::WORDS[..Packet::WORDS.len() - unused]
     }
 
     /// Two servers, or a server and a client, in any order.

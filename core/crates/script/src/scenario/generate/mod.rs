@@ -20,6 +20,7 @@
 //! all servers must become equal, and liveness is checked over a fault-free period.
 
 mod chaos;
+mod membership;
 mod operator;
 mod peace;
 pub mod programs;
@@ -29,6 +30,7 @@ mod vault;
 
 use std::sync::Arc;
 
+use self::membership::Reconfigurer;
 use super::ast::{Action, Claim, Fact, Program};
 use super::error::ScriptError;
 use super::runner::{Options, Runner};
@@ -63,10 +65,20 @@ const STEPS_MAX: u64 = 200_000;
 
 /// Generates and runs the scenario of a seed. An error means a bug in the generator, or a run that does not end.
 pub fn play(seed: u64, class: Class) -> (Runner, Option<ScriptError>) {
-    let mut player = Player::new(seed, class);
-    let error = player.whole_scenario().err();
-    player.runner.close();
-    (player.runner, error)
+    Player::new(seed, class).run()
+}
+
+/// Like [`play`] for class A, with an operator who adds machines and changes the member list. The operator draws from a
+/// stream of its own, so [`play`] gives the same scenarios as it always did.
+pub fn play_with_reconfigurations(seed: u64) -> (Runner, Option<ScriptError>) {
+    let mut dice = Dice::new(seed, Subject::Generator);
+    let mut config = setup::config(seed, Class::A, &mut dice);
+    let operator = Reconfigurer::new(Dice::new(seed, Subject::Membership), &mut config);
+    let player = Player {
+        reconfigurer: Some(operator),
+        ..Player::with(Class::A, dice, config)
+    };
+    player.run()
 }
 
 /// The state of the generator: its random numbers, the run so far, and the faults to repair at the end.
@@ -88,6 +100,7 @@ struct Player {
     backups: u32,
     /// The RNG of the backup operator, if this seed has one.
     operator: Option<Dice>,
+    reconfigurer: Option<Reconfigurer>,
     /// Records the order of the writes, if the caller needs it.
     order: Option<Order>,
 }
@@ -121,8 +134,15 @@ impl Player {
             clients: 0,
             backups: 0,
             operator: None,
+            reconfigurer: None,
             order: None,
         }
+    }
+
+    fn run(mut self) -> (Runner, Option<ScriptError>) {
+        let error = self.whole_scenario().err();
+        self.runner.close();
+        (self.runner, error)
     }
 
     fn whole_scenario(&mut self) -> Result<(), ScriptError> {
@@ -138,6 +158,7 @@ impl Player {
                 self.fault()?;
             }
             self.operate()?;
+            self.reconfigure()?;
             self.let_time_pass()?;
         }
         self.make_peace()
@@ -151,9 +172,15 @@ impl Player {
         self.perform(Command::Client {
             name,
             server,
-            servers: Vec::new(),
+            servers: self.connect_string(),
             timeout,
         })
+    }
+
+    /// Where members change, a client also knows the spare machines, because all that it began with may leave.
+    fn connect_string(&self) -> Vec<ServerId> {
+        let machines = self.world().config().machines();
+        machines.filter(|_| self.reconfigurer.is_some()).collect()
     }
 
     /// Runs for a random time, from a few events to long enough for an election.
@@ -202,7 +229,10 @@ impl Player {
 
     fn servers(&self, wanted: impl Fn(&Host) -> bool) -> Vec<ServerId> {
         let hosts = self.world().hosts().iter();
-        hosts.filter(|h| wanted(h)).map(|h| h.id).collect()
+        hosts
+            .filter(|h| !h.is_spare && wanted(h))
+            .map(|h| h.id)
+            .collect()
     }
 
     fn any_server(&mut self) -> ServerId {

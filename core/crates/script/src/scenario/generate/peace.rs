@@ -32,7 +32,7 @@ impl Player {
         self.until_quiet()?;
         self.last_words()?;
         self.until_quiet()?;
-        let servers = self.servers(|_| true);
+        let servers = self.servers(|h| h.is_up() || self.reconfigurer.is_none());
         self.expect(Fact::Equal(servers))?;
         self.expect(Fact::Lost(None))?;
         let calm = calm(self.world().config());
@@ -71,7 +71,10 @@ impl Player {
                 self.perform(Command::Crash { server, kind })?;
             }
         }
-        self.start_everybody()
+        match self.reconfigurer {
+            Some(_) => self.start_all_members(),
+            None => self.start_everybody(),
+        }
     }
 
     /// Starts all stopped servers, and again if they exit by themselves.

@@ -8,7 +8,7 @@ use super::super::print;
 use super::args::Args;
 use super::expected;
 use super::suggest;
-use super::{Scope, fresh_name, recipe, value};
+use super::{Scope, fresh_name, members, recipe, value};
 use zablab_sim::world::command::Command;
 use zablab_store::base::{Duration, ServerId};
 use zablab_store::model::request::{CreateMode, CreateOp};
@@ -17,7 +17,7 @@ use zablab_store::model::{Acl, Request};
 use zablab_store::tree::path as tree_path;
 
 /// Every word that may follow a client's name.
-pub const VERBS: [&str; 24] = [
+pub const VERBS: [&str; 25] = [
     "create",
     "set",
     "delete",
@@ -38,6 +38,7 @@ pub const VERBS: [&str; 24] = [
     "auth",
     "whoami",
     "reconfig",
+    "read-only",
     "close",
     "drop",
     "recipe",
@@ -99,7 +100,8 @@ pub fn action(client: String, args: &mut Args) -> Result<Action, ScriptError> {
         "stop" => return Ok(perform(Command::Stop { client })),
         "auth" => auth(args)?,
         "whoami" => Request::WhoAmI,
-        "reconfig" => Request::Reconfig,
+        "read-only" => return Ok(perform(Command::AcceptReadOnly { client })),
+        "reconfig" => members::reconfig(args)?,
         "ephemerals" => ephemerals(args)?,
         word => match read(word, args)? {
             Some(request) => request,

@@ -4,7 +4,7 @@ use super::super::ast::{Action, BackupState, Claim, Fact, FileKind, On, ReplyOut
 use super::super::error::{Phrase, ScriptError};
 use super::args::{Args, Piece};
 use super::expected;
-use super::{Scope, WITHIN, fault, recipe, value};
+use super::{Scope, WITHIN, fault, members, recipe, value};
 use zablab_sim::check::Property;
 use zablab_sim::protocol::zab::state::Role;
 use zablab_sim::protocol::zab::sync_plan::SyncMode;
@@ -12,7 +12,7 @@ use zablab_sim::world::client::ClientState;
 use zablab_store::model::{ErrorCode, EventKind};
 
 /// Every word a claim can begin with.
-pub const FACTS: [&str; 33] = [
+pub const FACTS: [&str; 36] = [
     "leader",
     "role",
     "data",
@@ -46,6 +46,9 @@ pub const FACTS: [&str; 33] = [
     "votes",
     "refused",
     "snapshot",
+    "members",
+    "pending",
+    "read-only",
 ];
 
 /// The names of the invariants.
@@ -159,6 +162,9 @@ fn fact(word: &Piece, args: &mut Args, scope: &Scope) -> Result<Fact, ScriptErro
         "crash" => Fact::Crash(scope.server(&args.word(expected::SERVER)?)?),
         "synced" => Fact::Synced(scope.server(&args.word(expected::SERVER)?)?),
         "quiet" => Fact::Quiet,
+        "members" => members::active(args, scope)?,
+        "pending" => members::pending(args, scope)?,
+        "read-only" => Fact::ReadOnly(scope.server(&args.word(expected::SERVER)?)?),
         _ => return Err(word.expected_word(sentence!("a fact", "一个事实"), FACTS)),
     })
 }
@@ -399,7 +405,7 @@ fn epoch(args: &mut Args, scope: &Scope) -> Result<Fact, ScriptError> {
     })
 }
 
-fn on(args: &mut Args, scope: &Scope) -> Result<On, ScriptError> {
+pub fn on(args: &mut Args, scope: &Scope) -> Result<On, ScriptError> {
     match args.option("on") {
         None => Ok(On::All),
         Some(piece) if piece.text == "all" => Ok(On::All),

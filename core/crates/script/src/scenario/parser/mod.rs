@@ -14,6 +14,7 @@ mod expected;
 mod fact;
 mod fault;
 mod lines;
+mod members;
 mod recipe;
 mod setup;
 mod suggest;
@@ -32,7 +33,6 @@ use super::typed;
 use zablab_sim::world::command::{Endpoint, FAULTS, Fault};
 use zablab_sim::world::config::Config;
 use zablab_store::base::{Duration, Gather, Instant, ServerId, Text};
-use zablab_store::model::Ensemble;
 
 pub use self::client::VERBS as CLIENT_VERBS;
 pub use self::fact::FACTS;
@@ -85,7 +85,10 @@ pub const VERBS: [&str; 32] = [
 
 /// Verbs that were added after the first release. Stored scripts may use them as names, so they are not reserved. They
 /// are recognised by the number that follows, which never follows a client's name.
-pub const UNRESERVED_VERBS: [&str; 2] = ["start", "repeat"];
+pub const UNRESERVED_VERBS: [&str; 5] = ["start", "repeat", "add", "members", "site"];
+
+/// The unreserved verbs that `members.rs` parses.
+const MEMBER_VERBS: [&str; 3] = ["add", "members", "site"];
 
 /// The verbs that only [`FAULTS`] declares. They are not reserved either, so a new fault breaks no stored script.
 fn unreserved_fault_verbs<'a>() -> impl Iterator<Item = &'a str> + Clone {
@@ -113,9 +116,7 @@ pub fn parse(text: &str) -> Result<Program, ScriptError> {
         let problem = Problem::Misplaced(text!("the script is empty", "脚本是空的"));
         return Err(ScriptError::new(start, problem));
     }
-    Ok(Program {
-        lines: parser.found,
-    })
+    Ok(parser.into_program())
 }
 
 /// Decodes and parses the bytes of a script. Invalid encoding is an error with a position.
@@ -138,7 +139,9 @@ pub fn parse_bytes(bytes: &[u8]) -> Result<Program, ScriptError> {
 
 /// What the lines so far have declared.
 struct Scope {
-    ensemble: Ensemble,
+    /// The highest number of a machine. `add` raises it.
+    last_machine: ServerId,
+    sites: Vec<String>,
     /// The wall-clock time at the start of the run.
     clock_ms: i64,
     clients: BTreeSet<String>,
@@ -159,7 +162,8 @@ impl<'a> Parser<'a> {
         Self {
             lines: Lines::new(text),
             scope: Scope {
-                ensemble: Config::default().ensemble,
+                last_machine: Config::default().last_machine(),
+                sites: Vec::new(),
                 clock_ms: Config::default().clock_ms,
                 clients: BTreeSet::new(),
                 backups: BTreeSet::new(),
@@ -168,6 +172,25 @@ impl<'a> Parser<'a> {
             found: Vec::new(),
             seen_any: false,
         }
+    }
+
+    /// The machines of a run are fixed before it begins, so those that later lines have declared become spare ones.
+    fn into_program(self) -> Program {
+        let mut program = Program { lines: self.found };
+        let mut config = Arc::unwrap_or_clone(program.config());
+        let further = self.scope.last_machine.0 - config.last_machine().0;
+        if further > 0 {
+            config.spare += further;
+            let action = Action::Ensemble(Arc::new(config));
+            match &mut program.lines[0] {
+                Line {
+                    action: first @ Action::Ensemble(_),
+                    ..
+                } => *first = action,
+                &mut Line { at, .. } => program.lines.insert(0, Line { at, action }),
+            }
+        }
+        program
     }
 
     fn is_unreserved_verb(&self, source: &Source, verb: &str) -> bool {
@@ -184,7 +207,8 @@ impl<'a> Parser<'a> {
             return self.lines.repeat(source);
         }
         source.fill_in_round();
-        let fault_verb = unreserved_fault_verbs().find(|it| self.is_unreserved_verb(&source, it));
+        let mut unreserved = unreserved_fault_verbs().chain(MEMBER_VERBS);
+        let unreserved = unreserved.find(|it| self.is_unreserved_verb(&source, it));
         let is_repeated = source.round.is_some();
         let mut first = Piece {
             at: Position {
@@ -204,7 +228,7 @@ impl<'a> Parser<'a> {
             };
             return Err(ScriptError::new(first.at, problem));
         }
-        if let Some(verb) = fault_verb {
+        if let Some(verb) = unreserved {
             first.text = verb.to_owned();
         } else if !self.scope.clients.contains(&first.text) {
             // Verbs are case-insensitive.
@@ -228,7 +252,7 @@ impl<'a> Parser<'a> {
                 return Ok(());
             }
             "ensemble" => self.ensemble(&first, &mut args)?,
-            name if fault_verb.is_none() && self.scope.clients.contains(name) => {
+            name if unreserved.is_none() && self.scope.clients.contains(name) => {
                 let name = name.to_owned();
                 self.client_line(name, &mut args)?
             }
@@ -251,7 +275,8 @@ impl<'a> Parser<'a> {
             return Err(ScriptError::new(first.at, problem));
         }
         let config = setup::ensemble(args)?;
-        self.scope.ensemble = config.ensemble.clone();
+        self.scope.last_machine = config.last_machine();
+        self.scope.sites = config.sites.iter().map(|it| it.name.clone()).collect();
         self.scope.clock_ms = config.clock_ms;
         Ok(Action::Ensemble(Arc::new(config)))
     }
@@ -325,6 +350,9 @@ fn verb(first: &Piece, args: &mut Args, scope: &mut Scope) -> Result<Action, Scr
         "load" => vault::load(args, scope)?,
         "backup" | "vault" | "restore" | "copy" | "admin-restore" => {
             vault::action(&first.text, args, scope)?
+        }
+        verb if MEMBER_VERBS.contains(&verb) => {
+            Action::Perform(Arc::new(members::command(verb, args, scope)?))
         }
         other => match fault::command(other, args, scope)? {
             Some(command) => Action::Perform(Arc::new(command)),
@@ -431,8 +459,7 @@ fn fresh_name(piece: &Piece, what: Phrase) -> Result<String, ScriptError> {
 
 impl Scope {
     fn server(&self, piece: &Piece) -> Result<ServerId, ScriptError> {
-        let last = self.ensemble.servers().last().map_or(1, |s| s.0);
-        let n = value::number(piece, expected::SERVER, 1, u64::from(last))?;
+        let n = value::number(piece, expected::SERVER, 1, u64::from(self.last_machine.0))?;
         Ok(ServerId(n as u8))
     }
 

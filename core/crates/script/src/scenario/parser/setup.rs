@@ -5,9 +5,9 @@ use std::collections::BTreeMap;
 use super::super::error::{Phrase, ScriptError};
 use super::args::{Args, Piece};
 use super::expected;
-use super::value;
+use super::{members, value};
 use zablab_sim::protocol::{Profile, Protocol, Switch, Switches};
-use zablab_sim::world::config::{Config, OBSERVERS_MAX, Range, VOTERS_MAX};
+use zablab_sim::world::config::{Config, MACHINES_MAX, OBSERVERS_MAX, Range, VOTERS_MAX};
 use zablab_store::base::{Duration, ServerId, Text};
 use zablab_store::model::{Ensemble, Quorum};
 
@@ -31,10 +31,24 @@ pub fn ensemble(args: &mut Args) -> Result<Config, ScriptError> {
     let mut ensemble = Ensemble::majority(servers, observers);
     ensemble.quorum = quorum(args, servers)?;
     let (profile, switches) = profile(args)?;
+    let protocol = protocol(args)?;
+    let what = sentence!("the number of spare machines", "备用机器的数量");
+    let spare = count(
+        args,
+        "spare",
+        what,
+        (0, MACHINES_MAX - servers - observers),
+        0,
+    )?;
     Ok(Config {
         ensemble,
+        spare,
+        sites: members::sites(args, servers + observers + spare)?,
+        reconfig: zab_only(args, "reconfig", protocol)?,
+        read_only: zab_only(args, "read-only", protocol)?,
+        local_sessions: yes_no(args, "local-sessions", base.local_sessions)?,
         stopped: stopped(args, servers + observers)?,
-        protocol: protocol(args)?,
+        protocol,
         seed: bounded(args, "seed", (0, u64::MAX), base.seed)?,
         profile,
         switches,
@@ -104,6 +118,18 @@ fn standalone(args: &mut Args, servers: u8, observers: u8) -> Result<bool, Scrip
             "standalone=yes with servers=1",
             "standalone=yes 与 servers=1 同写"
         ))),
+    }
+}
+
+/// An option that is off by default, and that the other protocols do not have.
+fn zab_only(args: &mut Args, key: &'static str, protocol: Protocol) -> Result<bool, ScriptError> {
+    let Some(piece) = args.option(key) else {
+        return Ok(false);
+    };
+    match value::yes_no(&piece)? {
+        true if protocol != Protocol::Zab => Err(piece
+            .expected(text!("{key}=yes with protocol=zab", "{key}=yes 与 protocol=zab 同写"; key))),
+        is_on => Ok(is_on),
     }
 }
 

@@ -45,6 +45,9 @@ pub const OF_LINES: Synonyms = &[
     (&["assert", "check", "verify"], &["expect"]),
     (&["erase", "format", "clear", "reset"], &["wipe"]),
     (&["corrupt"], &["disk"]),
+    (&["join", "grow"], &["add"]),
+    (&["remove", "shrink", "leave"], &["members", "crash"]),
+    (&["datacenter", "dc", "zone"], &["site"]),
     (&["cluster", "servers", "config"], &["ensemble"]),
     (&["print", "echo", "comment"], &["note"]),
 ];

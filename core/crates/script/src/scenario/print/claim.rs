@@ -1,7 +1,7 @@
 //! Prints the claims of `until` and `expect`.
 
 use super::super::ast::{Claim, Fact, On, ReplyOutcome, Target};
-use super::{Options, bytes, packet, quote, size, word, yes_no};
+use super::{Options, bytes, member_list, packet, quote, size, word, yes_no};
 use zablab_store::base::ServerId;
 
 /// A claim, with its `not`.
@@ -142,6 +142,20 @@ fn fact(fact: &Fact) -> String {
             line.add_some("current", *current);
             line.0
         }
+        Fact::Members {
+            list,
+            version,
+            on: o,
+        } => {
+            let mut line = Options(format!("members {}", member_list(list)));
+            line.add_some("version", *version);
+            line.0 + &on(o)
+        }
+        Fact::Pending { list, on: o } => {
+            let list = list.as_ref().map_or("none".to_owned(), member_list);
+            format!("pending {list}{}", on(o))
+        }
+        Fact::ReadOnly(s) => format!("read-only {}", s.0),
         Fact::Started(s, yes) => format!("started {} {}", s.0, yes_no(*yes)),
         Fact::Crash(s) => format!("crash {}", s.0),
         Fact::Synced(s) => format!("synced {}", s.0),

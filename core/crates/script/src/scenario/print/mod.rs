@@ -4,6 +4,7 @@
 //! default value are left out, except where a reader would miss them.
 
 mod claim;
+mod members;
 mod recipe;
 mod request;
 mod vault;
@@ -12,6 +13,7 @@ use std::fmt::Write;
 
 pub use self::claim::claim;
 use self::claim::servers;
+pub use self::members::member_list;
 pub use self::recipe::recipe;
 pub use self::request::{request, watch_kind};
 use super::ast::{Action, Program};
@@ -22,7 +24,7 @@ use zablab_sim::protocol::Switches;
 use zablab_sim::world::command::{Argument, Command, Endpoint, FaultCommand, PacketMatch};
 use zablab_sim::world::config::{Config, Range};
 use zablab_store::base::{Duration, ServerId};
-use zablab_store::model::{Acl, Quorum};
+use zablab_store::model::{Acl, Quorum, Zxid};
 
 /// A whole script, with its first line.
 pub fn program(program: &Program) -> String {
@@ -69,6 +71,15 @@ pub fn ensemble(config: &Config) -> String {
         "observers",
         config.ensemble.observers.len(),
     );
+    line.add_if(config.spare > 0, "spare", config.spare);
+    line.add_if(
+        !config.sites.is_empty(),
+        "sites",
+        members::sites(&config.sites),
+    );
+    line.add_if(config.reconfig, "reconfig", "yes");
+    line.add_if(config.read_only, "read-only", "yes");
+    line.add_if(config.local_sessions, "local-sessions", "yes");
     line.add_if(config.standalone, "standalone", yes_no(config.standalone));
     line.add_if(
         !config.stopped.is_empty(),
@@ -209,6 +220,22 @@ pub fn command(command: &Command) -> String {
             line.0
         }
         Command::Load { server, image } => load(&image.name, *server, Some(&image.sha256)),
+        Command::AddMachine { server, list } => {
+            let mut line = Options(format!("add {}", server.0));
+            line.add_some("members", list.as_ref().map(member_list));
+            line.0
+        }
+        Command::EditMembers { server, members } => {
+            let mut line = Options(format!(
+                "members {} {}",
+                server.0,
+                member_list(&members.ensemble)
+            ));
+            line.add_if(members.version != Zxid::ZERO, "version", members.version);
+            line.0
+        }
+        Command::Site { name, change } => format!("site {name} {}", change.word()),
+        Command::AcceptReadOnly { client } => format!("{client} read-only"),
         Command::Cut(a, b) => format!("cut {} {}", end(a), end(b)),
         Command::CutOneWay { from, to } => format!("cut {} {} one-way", end(from), end(to)),
         Command::Partition(groups) => {

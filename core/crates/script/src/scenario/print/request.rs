@@ -74,6 +74,7 @@ pub fn request(request: &Request) -> String {
         Request::Auth { scheme, auth } => format!("auth {} {}", word(scheme), bytes(auth)),
         Request::WhoAmI => "whoami".to_owned(),
         Request::Reconfig => "reconfig".to_owned(),
+        Request::ChangeMembers(change) => super::members::reconfig(change),
         Request::Sync { path } => format!("sync {}", word(path)),
         // A script cannot contain these. Sessions, reapers and raw clients create them.
         Request::SetWatches { watches, .. } => format!("setWatches {}", watches.len()),

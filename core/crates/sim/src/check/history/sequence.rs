@@ -313,6 +313,7 @@ fn is_answer_modelled(reply: &Reply) -> bool {
 fn is_of_servers(request: &Request) -> bool {
     match request {
         Request::Multi(parts) | Request::MultiRead(parts) => parts.iter().any(is_of_servers),
+        Request::Reconfig | Request::ChangeMembers(_) => true,
         _ => request
             .path()
             .and_then(|path| path.strip_prefix("/zookeeper"))

@@ -22,6 +22,8 @@ pub enum Unjudged {
     Loaded,
     /// A joint restore has undone writes on purpose.
     Restored,
+    /// A client has used a server in read-only mode, which may show writes that are never committed.
+    ReadOnly,
 }
 
 impl Monitor {
@@ -62,6 +64,8 @@ impl Monitor {
             Some(Unjudged::Loaded)
         } else if self.restored_at.is_some() {
             Some(Unjudged::Restored)
+        } else if world.clients().iter().any(|it| it.was_read_only) {
+            Some(Unjudged::ReadOnly)
         } else {
             (size > REQUESTS_MAX).then_some(Unjudged::TooLong)
         }

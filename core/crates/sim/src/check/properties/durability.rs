@@ -94,7 +94,7 @@ pub(in crate::check) fn on_enough_disks(ghost: &Ghost, findings: &mut Findings, 
     }
     let without = ghost.voters_without(zxid);
     let nowhere = || ghost.holders(zxid).is_empty();
-    if ghost.ensemble.is_quorum(without.iter().copied()) || nowhere() {
+    if ghost.members.ensemble.is_quorum(without.iter().copied()) || nowhere() {
         let since = history_of(ghost, zxid);
         let given_twice = ghost.entry(zxid).is_some_and(|it| !it.rivals.is_empty());
         let what = match without.first() {
@@ -125,7 +125,7 @@ pub(in crate::check) fn still_on_enough_disks(ghost: &mut Ghost, findings: &mut 
 /// Each server holds a prefix of the committed sequence, so the first transaction at risk is at the end of some server's
 /// prefix.
 fn first_at_risk(ghost: &mut Ghost) -> Option<usize> {
-    let voters = ghost.ensemble.voters.clone();
+    let voters = ghost.members.ensemble.voters.clone();
     let mut ends: Vec<usize> = voters.iter().map(|v| ghost.advance_kept(*v)).collect();
     ends.push(0);
     ends.order();
@@ -134,7 +134,7 @@ fn first_at_risk(ghost: &mut Ghost) -> Option<usize> {
     ends.into_iter().filter(|end| *end < all).find(|end| {
         let zxid = ghost.committed_at(*end);
         let without = ghost.voters_without(zxid);
-        ghost.ensemble.is_quorum(without) || ghost.holders(zxid).is_empty()
+        ghost.members.ensemble.is_quorum(without) || ghost.holders(zxid).is_empty()
     })
 }
 
@@ -146,7 +146,12 @@ pub(in crate::check) fn acked(
     zxid: Zxid,
 ) {
     let first_pending = ghost.model(server).pending.first().map(|(z, ())| *z);
-    let missing = (!ghost.holds_durably(server, zxid)).then_some(zxid);
+    // Two ensembles may give one zxid to two writes, and the ledger follows only the first onto the disks.
+    let is_shared = || {
+        findings.assumptions.lists_differ()
+            && ghost.entry(zxid).is_some_and(|it| !it.rivals.is_empty())
+    };
+    let missing = (!ghost.holds_durably(server, zxid) && !is_shared()).then_some(zxid);
     if let Some(pending) = first_pending.filter(|z| *z <= zxid).or(missing) {
         not_durable(ghost, findings, server, zxid, pending);
     }

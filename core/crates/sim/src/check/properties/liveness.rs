@@ -12,8 +12,8 @@ use crate::check::breach_detail::BreachDetail;
 use crate::check::findings::Findings;
 use crate::check::ghost::Ghost;
 use crate::check::verdict::Property;
-use crate::protocol::Config;
 use crate::protocol::zab::state::{Phase, Role, Status};
+use crate::protocol::{Config, HaltReason};
 use crate::world::message::End;
 use crate::world::step::Step;
 use crate::world::{DownReason, Host, RequestOutcome, World};
@@ -71,7 +71,7 @@ impl Liveness {
             return;
         };
         let able: Vec<&Host> = world.hosts().iter().filter(|h| is_able(h, world)).collect();
-        if !ghost.ensemble.is_quorum(able.iter().map(|h| h.id)) {
+        if !ghost.members.ensemble.is_quorum(able.iter().map(|h| h.id)) {
             return;
         }
         let all = Property::ALL.iter().filter(|p| !p.is_safety());
@@ -111,7 +111,7 @@ impl Case<'_> {
         let serving = able.iter().filter(|h| serves(h));
         let leads = |leader: ServerId| {
             let with = serving.clone().filter(|h| leader_of(h) == Some(leader));
-            self.ghost.ensemble.is_quorum(with.map(|h| h.id))
+            self.ghost.members.ensemble.is_quorum(with.map(|h| h.id))
         };
         if !able.iter().any(|h| leads(h.id)) {
             self.report(Property::L1, None, BreachDetail::NoLeader);
@@ -195,9 +195,9 @@ impl Case<'_> {
             .gather()
     }
 
-    /// L6: every server that is able to serve does, and none with an intact disk has exited.
+    /// L6: every server that is able to serve does, and no member with an intact disk has exited.
     fn returns(&mut self, able: &[&Host]) {
-        let gave_up = |h: &&Host| matches!(h.down, Some(DownReason::Halted(_)));
+        let gave_up = |h: &&Host| matches!(&h.down, Some(DownReason::Halted(why)) if *why != HaltReason::NotAMember);
         let halted = self.world.hosts().iter().filter(gave_up);
         let idle = able.iter().copied().filter(|h| !serves(h));
         let away: Vec<ServerId> = halted.chain(idle).map(|h| h.id).collect();

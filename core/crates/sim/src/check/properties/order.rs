@@ -12,7 +12,7 @@ use crate::check::findings::Findings;
 use crate::check::ghost::{Conflict, Ghost};
 use crate::check::verdict::Property;
 use zablab_store::base::{ServerId, StepId};
-use zablab_store::model::{Epoch, Record, Zxid};
+use zablab_store::model::{Epoch, Members, Record, TxnBody, Zxid};
 
 /// S3: a second transaction claims a zxid.
 pub(in crate::check) fn conflict(
@@ -100,7 +100,15 @@ fn with_quorum(ghost: &Ghost, findings: &mut Findings, leader: ServerId, zxid: Z
         .iter()
         .filter(|s| ghost.holds_durably(*s, zxid))
         .collect();
-    if !ghost.ensemble.is_quorum(durable.iter().copied()) {
+    // A reconfiguration also needs a quorum of the list that it proposes.
+    let proposed = match &entry.record.txn.body {
+        TxnBody::Reconfig {
+            data: Some(data), ..
+        } => Members::parse(data),
+        _ => None,
+    };
+    let mut lists = proposed.iter().chain([&**ghost.list_of(leader)]);
+    if !lists.all(|list| list.ensemble.is_quorum(durable.iter().copied())) {
         let since = [entry.seen];
         let hollow: Vec<ServerId> = acked.iter().filter(|s| !durable.contains(s)).collect();
         let blamed = findings.assumptions.likeliest(&hollow).unwrap_or(leader);

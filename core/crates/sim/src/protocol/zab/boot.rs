@@ -22,10 +22,14 @@ use zablab_store::tree::Database;
 
 impl Peer {
     pub(super) fn boot(&mut self, cx: &mut Cx<'_>) {
+        if !self.ensemble().contains(self.id) {
+            cx.out.push(Effect::Halt(HaltReason::NotAMember));
+            return;
+        }
         if !self.load(cx) {
             return;
         }
-        if self.config.standalone {
+        if self.is_standalone() {
             self.serve_alone(cx);
             return;
         }
@@ -68,6 +72,7 @@ impl Peer {
                 self.trusted = summary.trusted;
                 self.disk_log_floor = summary.snapshot.unwrap_or(Zxid::ZERO);
                 self.db = db;
+                self.show_members();
                 self.committed_log = recovered.window.into_iter().collect();
                 self.reset_log();
                 if recovered.first_snapshot {
@@ -86,6 +91,7 @@ impl Peer {
     pub(super) fn adopt_image(&mut self, db: Database, zxid: Zxid) {
         self.db = db;
         self.db.last_zxid = zxid;
+        self.show_members();
         self.trusted = true;
         self.needs_snap = false;
         self.committed_log.clear();

@@ -18,10 +18,13 @@ use super::synchronization::{LearnerState, REAPER_INTERVAL};
 use crate::protocol::config::Config;
 use crate::protocol::decision::{Decision, LeaveReason};
 use crate::protocol::machine::{Effect, HaltReason, Timer};
+use crate::protocol::membership::Membership;
 use crate::protocol::rules::Protocol;
 use crate::protocol::switch::Switch;
 use zablab_store::base::{Duration, Instant, Ordered, ServerId, SessionId};
-use zablab_store::model::{Epoch, ErrorCode, Record, Request, Txn, TxnBody, TxnHeader, Zxid};
+use zablab_store::model::{
+    Epoch, ErrorCode, Members, Record, Request, Txn, TxnBody, TxnHeader, Zxid,
+};
 use zablab_store::storage::codec;
 use zablab_store::tree::{Database, NodeOwner, Prep, PrepContext, TreeRules};
 
@@ -31,6 +34,8 @@ pub struct Outstanding {
     pub record: Arc<Record>,
     /// The servers that hold it durably.
     pub acks: BTreeSet<ServerId>,
+    /// Both member lists, if a change was pending when it was proposed. It then needs a quorum of each.
+    pub joint: Option<Membership>,
 }
 
 /// The state of a leader, from its election on.
@@ -112,6 +117,7 @@ impl Peer {
     ) {
         let guard = self.config.switches.on(Switch::RolloverGuard);
         let counter_max = self.config.counter_max;
+        let new_list = self.check_reconfig(request);
         let Part::Leading(leading) = &mut self.part else {
             return;
         };
@@ -136,15 +142,25 @@ impl Peer {
             zxid,
             time_ms: cx.wall_ms,
         };
-        let txn = prepare(
+        let context = context(
             leading,
-            &self.db,
             header,
             (via, caller),
             request,
             &self.config,
             self.rules,
         );
+        let txn = match new_list {
+            None => leading.prep.prepare(&self.db, context, request),
+            Some(checked) => {
+                let members = checked.map(|ensemble| Members {
+                    ensemble,
+                    version: zxid,
+                });
+                let members = members.as_ref().map_err(|error| *error);
+                leading.prep.prepare_reconfig(&self.db, context, members)
+            }
+        };
         if let TxnBody::Error { code } = txn.body {
             let error = ErrorCode::from_code(code).unwrap_or(ErrorCode::SystemError);
             cx.out.decide(Decision::FailedRequest { zxid, error });
@@ -153,11 +169,18 @@ impl Peer {
         let payload = codec::encode_txn(&txn);
         let record = Record::new(txn, payload);
         leading.last_proposed = zxid;
+        self.note_members_in(cx, &record);
+        let is_changing = self.membership.pending.is_some();
+        let joint = is_changing.then(|| self.membership.clone());
+        let Part::Leading(leading) = &mut self.part else {
+            return;
+        };
         leading.outstanding.insert(
             zxid,
             Outstanding {
                 record: Arc::clone(&record),
                 acks: BTreeSet::new(),
+                joint,
             },
         );
         cx.out.push(Effect::Propose(Arc::clone(&record)));
@@ -179,7 +202,7 @@ impl Peer {
             return;
         }
         let count_all = !self.config.switches.on(Switch::ObserversDoNotCount);
-        let is_voter = self.config.ensemble.is_voter(from);
+        let is_voter = self.membership.counts(from);
         let Part::Leading(leading) = &mut self.part else {
             return;
         };
@@ -193,7 +216,7 @@ impl Peer {
             return;
         }
         if let Some(proposal) = leading.outstanding.get_mut(&zxid)
-            && (is_voter || count_all)
+            && (is_voter || count_all || proposal.joint.as_ref().is_some_and(|it| it.counts(from)))
         {
             proposal.acks.insert(from);
             self.try_to_commit(cx);
@@ -203,7 +226,8 @@ impl Peer {
     /// Commits outstanding proposals in order, up to the first that lacks a quorum.
     fn try_to_commit(&mut self, cx: &mut Cx<'_>) {
         loop {
-            let Part::Leading(leading) = &self.part else {
+            // A leader that has named a successor leaves the remaining proposals to it.
+            let (Part::Leading(leading), None) = (&self.part, self.next_leader) else {
                 return;
             };
             let Some((zxid, proposal)) = leading.outstanding.first() else {
@@ -211,7 +235,7 @@ impl Peer {
             };
             let zxid = *zxid;
             let acks: Vec<ServerId> = proposal.acks.iter().copied().collect();
-            if !self.may_carry_out(acks.clone()) {
+            if !self.may_carry_out(proposal, &acks) {
                 return;
             }
             if self.config.protocol.has_leader() {
@@ -222,10 +246,14 @@ impl Peer {
     }
 
     /// True if a write can be committed once these servers have it on disk.
-    fn may_carry_out(&self, have: Vec<ServerId>) -> bool {
-        match self.config.protocol {
-            Protocol::Zab => self.counts_as_quorum(have),
-            believed => believed.is_enough(&self.config.ensemble, &have),
+    fn may_carry_out(&self, proposal: &Outstanding, have: &[ServerId]) -> bool {
+        let is_enough = |list| match self.config.protocol {
+            Protocol::Zab => self.counts_as_quorum(list, have),
+            believed => believed.is_enough(list, have),
+        };
+        match &proposal.joint {
+            Some(joint) => joint.lists().all(is_enough),
+            None => is_enough(self.ensemble()),
         }
     }
 
@@ -239,11 +267,19 @@ impl Peer {
         let record = proposal.record;
         leading.last_committed = zxid;
         cx.out.push(Effect::Commit(zxid));
+        let mut next_leader = None;
+        if let TxnBody::Reconfig { .. } = record.txn.body {
+            let acks: Vec<ServerId> = proposal.acks.into_iter().collect();
+            next_leader = self.activate_as_leader(cx, &acks);
+        }
+        let Part::Leading(leading) = &self.part else {
+            return;
+        };
         for (id, learner) in leading.learners.iter().filter(|(_, l)| l.forwarding) {
             let packet = if learner.participant {
-                Packet::Commit { zxid }
+                Packet::Commit { zxid, next_leader }
             } else {
-                Packet::Inform(Arc::clone(&record))
+                Packet::Inform(Arc::clone(&record), next_leader)
             };
             cx.out.send(*id, packet);
         }
@@ -305,9 +341,20 @@ impl Peer {
         let there = |l: &LearnerState| l.synced || cx.now <= l.counts_until;
         let learners = leading.learners.iter();
         let voters = learners.filter(|(_, l)| l.participant && there(l));
-        let present = voters.map(|(id, _)| *id).chain([id]).collect();
-        if !self.is_quorum(present) {
-            self.leave(cx, LeaveReason::NoQuorum);
+        let present: Vec<ServerId> = voters.map(|(id, _)| *id).chain([id]).collect();
+        // A proposal from the time of a change still needs the old quorum, and would wait for ever without it.
+        let joint = leading
+            .outstanding
+            .first()
+            .and_then(|(_, it)| it.joint.clone());
+        let can_commit =
+            |joint: Membership| joint.lists().all(|it| self.is_quorum_of(it, &present));
+        if !self.is_quorum(&present) || !joint.is_none_or(can_commit) {
+            // The followers of a leader that has named a successor leave on purpose.
+            let why = self
+                .next_leader
+                .map_or(LeaveReason::NoQuorum, |_| LeaveReason::Reconfigured);
+            self.leave(cx, why);
         }
     }
 
@@ -333,15 +380,15 @@ impl Peer {
     }
 }
 
-fn prepare(
+/// Checks the session of a request, and collects what is needed to turn it into a transaction.
+fn context<'a>(
     leading: &mut Leading,
-    db: &Database,
     header: TxnHeader,
-    (via, caller): (Option<ServerId>, &Caller),
+    (via, caller): (Option<ServerId>, &'a Caller),
     request: &Request,
     config: &Config,
     rules: TreeRules,
-) -> Txn {
+) -> PrepContext<'a> {
     let refused = match request {
         Request::CreateSession { .. } | Request::DeleteContainer { .. } => None,
         _ => match leading.sessions.get_mut(&header.session) {
@@ -352,7 +399,7 @@ fn prepare(
             }
         },
     };
-    let context = PrepContext {
+    PrepContext {
         session: header.session,
         cxid: header.cxid,
         zxid: header.zxid,
@@ -362,8 +409,7 @@ fn prepare(
         enforce_quota: config.enforce_quota,
         refused,
         rules,
-    };
-    leading.prep.prepare(db, context, request)
+    }
 }
 
 /// The unused containers and expired TTL nodes. ZooKeeper: `ContainerManager`.
@@ -409,6 +455,7 @@ impl Peer {
     /// Handles a PROPOSAL during broadcast by queueing and logging it. A gap is not an error, since
     /// ZooKeeper only logs a warning.
     pub(super) fn on_proposal(&mut self, cx: &mut Cx<'_>, record: Arc<Record>) {
+        self.note_members_in(cx, &record);
         self.pend(&record);
         self.log(cx, record, true);
     }

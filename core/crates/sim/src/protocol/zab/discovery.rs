@@ -3,7 +3,8 @@
 //! The leader collects acceptedEpoch from a quorum, including itself, and takes the maximum plus one.
 //! It persists the new epoch before announcing it. A learner persists it too, and then replies with
 //! its currentEpoch and last zxid. A learner whose history is ahead of the leader's is disconnected.
-//! The leader keeps waiting for the others, and gives up if it has no quorum within initLimit.
+//! The leader keeps waiting for the others, and gives up if it has no quorum within initLimit. Both steps count the
+//! active member list only, even while a change is pending.
 //!
 //! In ZooKeeper: `Leader.getEpochToPropose`, `waitForEpochAck`, `Learner.registerWithLeader`.
 
@@ -17,7 +18,7 @@ use crate::protocol::decision::{Decision, LeaveReason};
 use crate::protocol::machine::{Effect, Timer};
 use crate::protocol::switch::Switch;
 use zablab_store::base::ServerId;
-use zablab_store::model::{Epoch, Zxid};
+use zablab_store::model::{Ensemble, Epoch, Zxid};
 use zablab_store::storage::epochs::EpochFile;
 
 impl Peer {
@@ -69,7 +70,7 @@ impl Peer {
             return;
         };
         let heard: Vec<ServerId> = leading.announced.keys().copied().collect();
-        if leading.epoch.is_some() || !self.counts_as_quorum(heard) {
+        if leading.epoch.is_some() || !self.counts_as_quorum(self.ensemble(), &heard) {
             return;
         }
         let Part::Leading(leading) = &mut self.part else {
@@ -98,6 +99,7 @@ impl Peer {
             cx.out.send(*to, Packet::LeaderInfo { epoch });
         }
         leading.epoch_acks.insert(self.id);
+        self.propose_first_version(cx, epoch);
         self.arm_init_limit(cx);
         self.maybe_agree_epoch(cx);
     }
@@ -151,7 +153,7 @@ impl Peer {
             return;
         };
         let acks: Vec<ServerId> = leading.epoch_acks.iter().copied().collect();
-        if leading.epoch_agreed || !self.counts_as_quorum(acks) {
+        if leading.epoch_agreed || !self.counts_as_quorum(self.ensemble(), &acks) {
             return;
         }
         let Part::Leading(leading) = &mut self.part else {
@@ -179,15 +181,15 @@ impl Peer {
     /// Sends FOLLOWERINFO or OBSERVERINFO once the connection to the leader is open.
     pub(super) fn register_with_leader(&mut self, cx: &mut Cx<'_>) {
         let limit = self.init_limit();
-        let accepted = self.accepted;
+        let (accepted, version) = (self.accepted, self.membership.active.version);
         let Part::Learning(learning) = &mut self.part else {
             return;
         };
         learning.stage = LearnStage::Discovery;
         let packet = if learning.observer {
-            Packet::ObserverInfo { accepted }
+            Packet::ObserverInfo { accepted, version }
         } else {
-            Packet::FollowerInfo { accepted }
+            Packet::FollowerInfo { accepted, version }
         };
         cx.out.send(learning.leader, packet);
         cx.out.arm(Timer::ReadTimeout, limit);
@@ -235,13 +237,11 @@ impl Peer {
             .send(learning.leader, Packet::AckEpoch { current, last_zxid });
     }
 
-    /// Quorum test of discovery and synchronisation; it honours the switches that weaken it.
-    pub(super) fn counts_as_quorum(&self, mut set: Vec<ServerId>) -> bool {
+    /// True if the leader takes the answers of `set` as a quorum of `list`. It honours the switches that weaken the test.
+    pub(super) fn counts_as_quorum(&self, list: &Ensemble, set: &[ServerId]) -> bool {
         if self.config.switches.on(Switch::ObserversDoNotCount) {
-            return self.is_quorum(set);
+            return self.is_quorum_of(list, set);
         }
-        let voters = self.config.ensemble.voters.len();
-        set.dedup();
-        set.len() > voters / 2
+        set.len() > list.voters.len() / 2
     }
 }

@@ -24,7 +24,7 @@ use crate::protocol::decision::Decision;
 use crate::protocol::machine::{Effect, Timer};
 use crate::protocol::switch::{Switch, Switches};
 use zablab_store::base::{Duration, ServerId};
-use zablab_store::model::{Epoch, Zxid};
+use zablab_store::model::{Ensemble, Epoch, Zxid};
 
 /// How long a decided server waits for a better vote. ZooKeeper: `finalizeWait`.
 const FINALIZE_WAIT: Duration = Duration::from_ms(200);
@@ -122,12 +122,23 @@ impl Election {
 impl Peer {
     /// Starts a new round, votes for this server, and notifies every voter.
     pub(super) fn start_election(&mut self, cx: &mut Cx<'_>) {
-        self.round += 1;
-        let vote = self.initial_vote();
         self.last_vote = match self.vote {
-            Vote::NOBODY => vote,
+            Vote::NOBODY => self.initial_vote(),
             leader => leader,
         };
+        self.await_read_only(cx);
+        self.start_round(cx);
+    }
+
+    /// Forgets all votes of a running election, and starts a new round.
+    pub(super) fn restart_election(&mut self, cx: &mut Cx<'_>) {
+        cx.out.push(Effect::Disarm(Timer::Finalize));
+        self.start_round(cx);
+    }
+
+    fn start_round(&mut self, cx: &mut Cx<'_>) {
+        self.round += 1;
+        let vote = self.initial_vote();
         self.vote = vote;
         self.election = Some(Election {
             vote,
@@ -150,7 +161,7 @@ impl Peer {
     }
 
     fn initial_vote(&self) -> Vote {
-        if !self.config.ensemble.is_voter(self.id) {
+        if !self.ensemble().is_voter(self.id) {
             return Vote::NOBODY;
         }
         Vote {
@@ -169,26 +180,32 @@ impl Peer {
     }
 
     /// ZooKeeper sets its state to LOOKING only when the old role has been shut down.
-    fn announced_role(&self) -> Role {
+    pub(super) fn announced_role(&self) -> Role {
         self.leaving.unwrap_or_else(|| self.role())
     }
 
     fn notify(&self, cx: &mut Cx<'_>, to: ServerId) {
-        let Heard { vote, round, state } = self.own_notification();
-        cx.out.send(to, Packet::Notification { vote, round, state });
+        cx.out.send(to, self.notification_of(self.vote));
+    }
+
+    fn notification_of(&self, vote: Vote) -> Packet {
+        Packet::Notification {
+            vote,
+            round: self.round,
+            state: self.announced_role(),
+            members: self.config.reconfig.then(|| self.membership.active.clone()),
+        }
     }
 
     fn notify_all(&self, cx: &mut Cx<'_>) {
-        for to in &self.config.ensemble.voters {
-            if *to != self.id {
-                self.notify(cx, *to);
-            }
+        for to in self.membership.voters().filter(|to| *to != self.id) {
+            self.notify(cx, to);
         }
     }
 
     /// Resends the current vote when the election channel to `peer` comes back.
     pub(super) fn on_link_up(&mut self, cx: &mut Cx<'_>, peer: ServerId) {
-        if self.election.is_some() && self.config.ensemble.is_voter(peer) {
+        if self.election.is_some() && self.membership.counts(peer) {
             self.notify(cx, peer);
         }
     }
@@ -200,35 +217,38 @@ impl Peer {
         };
         election.wait = election.wait.times(2).min(NOTIFY_MAX);
         cx.out.arm(Timer::Notify, election.wait);
-        let votes = election.agreeing(self.round).len();
+        let agreeing = election.agreeing(self.round);
+        // While a change is pending, report the list whose quorum is missing.
+        let mut lists = self.membership.lists();
+        let short = lists.find(|list| !list.is_quorum(agreeing.iter().copied()));
+        let ensemble = short.unwrap_or(&self.membership.active.ensemble);
+        let votes = agreeing.iter().filter(|id| ensemble.is_voter(**id)).count();
         let is_news = std::mem::replace(&mut election.reported, votes) != votes;
-        let ensemble = &self.config.ensemble;
-        cx.out.decide(match is_news && ensemble.is_voter(self.id) {
-            true => Decision::TooFewVotes {
-                leader: election.vote.leader,
-                votes,
-                voters: ensemble.voters.len(),
-            },
-            false => Decision::RepeatedVote,
-        });
+        cx.out
+            .decide(match is_news && self.membership.counts(self.id) {
+                true => Decision::TooFewVotes {
+                    leader: election.vote.leader,
+                    votes,
+                    voters: ensemble.voters.len(),
+                },
+                false => Decision::RepeatedVote,
+            });
         self.notify_all(cx);
     }
 
     /// Handles a notification: replies if the sender needs it, and counts the vote if this server is looking.
     ///
-    /// An observer is answered only while it is LOOKING. Otherwise the two would exchange notifications forever, because the
+    /// An observer, like any server without a vote in the lists here, is answered only while it is LOOKING. Otherwise the two would exchange notifications forever, because the
     /// observer itself answers a LOOKING voter. It is told the last elected leader even during a new election, so it may
     /// first try to connect to a dead one.
     pub(super) fn on_notification(&mut self, cx: &mut Cx<'_>, from: ServerId, heard: Heard) {
-        if !self.config.ensemble.is_voter(from) {
+        if !self.membership.counts(from) {
             if heard.state == Role::Looking {
                 let vote = match self.election {
                     Some(_) => self.last_vote,
                     None => self.vote,
                 };
-                let (round, state) = (self.round, self.announced_role());
-                let packet = Packet::Notification { vote, round, state };
-                cx.out.send(from, packet);
+                cx.out.send(from, self.notification_of(vote));
             }
             return;
         }
@@ -252,7 +272,11 @@ impl Peer {
         let Some(election) = &mut self.election else {
             return;
         };
-        if from != self.id && !self.config.ensemble.is_voter(heard.vote.leader) {
+        // A voter of the pending list alone is no candidate and begins without a vote. Its round must still be joined, or it
+        // would ignore every vote from here and the pending list would never have a quorum.
+        let is_joiner =
+            heard.vote == Vote::NOBODY && !self.membership.active.ensemble.is_voter(from);
+        if from != self.id && !self.membership.counts(heard.vote.leader) && !is_joiner {
             return;
         }
         if election.finalizing {
@@ -276,8 +300,7 @@ impl Peer {
     }
 
     fn hear_looking(&mut self, cx: &mut Cx<'_>, from: ServerId, heard: Heard) {
-        let abstains =
-            self.last_zxid() == Zxid::UNTRUSTED && self.config.ensemble.is_voter(self.id);
+        let abstains = self.last_zxid() == Zxid::UNTRUSTED && self.membership.counts(self.id);
         if abstains || heard.vote.zxid == Zxid::UNTRUSTED {
             return;
         }
@@ -333,7 +356,7 @@ impl Peer {
         }
         self.notify_all(cx);
         let mine = self.own_notification();
-        if self.config.ensemble.is_voter(self.id)
+        if self.membership.counts(self.id)
             && let Some(election) = &mut self.election
         {
             election.received.insert(self.id, mine);
@@ -345,7 +368,7 @@ impl Peer {
             return;
         };
         let same = election.agreeing(self.round);
-        if self.is_quorum(same) {
+        if self.is_quorum(&same) {
             let Some(election) = &mut self.election else {
                 return;
             };
@@ -429,24 +452,34 @@ impl Peer {
         } else {
             votes.get(&leader).is_some_and(|h| h.state == Role::Leading)
         };
-        confirmed && self.is_quorum(same)
+        if leader != self.id && self.config.profile.joins_despite_pending_list() {
+            return confirmed && self.is_quorum_of(self.ensemble(), &same);
+        }
+        confirmed && self.is_quorum(&same)
     }
 
     /// Whether the new vote is better. ZooKeeper: `totalOrderPredicate`.
     fn beats(&self, new: Vote, old: Vote) -> bool {
-        if self.config.ensemble.weight(new.leader) == 0 {
+        if self.ensemble().weight(new.leader) == 0 {
             return false;
         }
         let criterion = new.differs_by(old, self.config.switches);
         new.rank(criterion) > old.rank(criterion)
     }
 
-    /// True if `set` is a quorum. With `strict-quorum` off, half of the voters is enough.
-    pub(super) fn is_quorum(&self, set: Vec<ServerId>) -> bool {
+    /// True if `set` is a quorum of the active list and, while a change is pending, of the new one.
+    pub(super) fn is_quorum(&self, set: &[ServerId]) -> bool {
+        self.membership
+            .lists()
+            .all(|list| self.is_quorum_of(list, set))
+    }
+
+    /// True if `set` is a quorum of `list`. With `strict-quorum` off, half of the voters is enough.
+    pub(super) fn is_quorum_of(&self, list: &Ensemble, set: &[ServerId]) -> bool {
         if self.config.switches.on(Switch::StrictQuorum) {
-            return self.config.ensemble.is_quorum(set);
+            return list.is_quorum(set.iter().copied());
         }
-        let voters = &self.config.ensemble.voters;
+        let voters = &list.voters;
         set.iter().filter(|id| voters.contains(id)).count() * 2 >= voters.len()
     }
 }

@@ -189,16 +189,24 @@ impl Peer {
                 self.set_mode(SyncMode::Snap);
                 self.load_image(cx, zxid, &image);
             }
-            Packet::Proposal(record) | Packet::Inform(record) if self.refuses_gap(&record) => {
+            Packet::Proposal(record) | Packet::Inform(record, _) if self.refuses_gap(&record) => {
                 self.leave(cx, LeaveReason::GapInDiff);
             }
-            Packet::Proposal(record) => self.queue_synced(record, false),
-            Packet::Inform(record) => self.queue_synced(record, true),
+            Packet::Proposal(record) => {
+                self.note_members_in(cx, &record);
+                self.queue_synced(record, false);
+            }
+            Packet::Inform(record, _) => self.queue_synced(record, true),
             Packet::Commit { .. } if self.has_passed_on_all() => {
                 self.leave(cx, LeaveReason::UnknownCommit);
             }
-            Packet::Commit { zxid } => self.commit_synced(zxid),
-            Packet::NewLeader { epoch } => self.on_new_leader(cx, epoch),
+            Packet::Commit { zxid, .. } => self.commit_synced(zxid),
+            Packet::NewLeader { epoch, members } => {
+                if let Some(members) = members {
+                    self.adopt_members_of_leader(cx, members);
+                }
+                self.on_new_leader(cx, epoch);
+            }
             Packet::UpToDate => self.on_up_to_date(cx),
             _ => {}
         }
@@ -425,6 +433,7 @@ impl Peer {
     }
 
     fn on_up_to_date(&mut self, cx: &mut Cx<'_>) {
+        self.activate_recovered_members(cx);
         let Part::Learning(learning) = &mut self.part else {
             return;
         };

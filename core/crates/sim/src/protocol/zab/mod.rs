@@ -47,7 +47,7 @@
 //! - A committed transaction is applied at once: there is no separate CommitProcessor queue.
 //! - The election channel is one virtual link per pair, on which only the newest notification matters.
 //!   The handshake of `QuorumCnxManager` and its rule that the larger id connects are not modelled.
-//! - Local sessions, reconfiguration, read-only mode and observer masters do not exist here.
+//! - Observer masters do not exist here, and local sessions only in read-only mode.
 
 mod boot;
 pub mod broadcast;
@@ -61,6 +61,7 @@ pub mod packet;
 pub mod peer;
 pub mod pipeline;
 mod reading;
+mod reconfig;
 mod restore;
 pub mod snapshots;
 mod standalone;

@@ -9,8 +9,9 @@ use std::sync::Arc;
 use super::election::Vote;
 use super::leaderless::Stamped;
 use super::state::Role;
-use zablab_store::base::SessionId;
-use zablab_store::model::{Epoch, Record, Request, Zxid};
+use crate::protocol::membership::Membership;
+use zablab_store::base::{ServerId, SessionId};
+use zablab_store::model::{Epoch, Members, Record, Request, Zxid};
 use zablab_store::tree::AuthId;
 
 /// The origin of a write request.
@@ -44,16 +45,22 @@ pub enum Packet {
         /// Its election round (ZooKeeper: `electionEpoch`).
         round: u64,
         state: Role,
+        /// The sender's active member list, if reconfiguration is on.
+        members: Option<Arc<Members>>,
     },
     /// Follower to leader, first packet.
     FollowerInfo {
         /// The sender's `acceptedEpoch`.
         accepted: Epoch,
+        /// The version of the sender's active member list.
+        version: Zxid,
     },
     /// Observer to leader, first packet.
     ObserverInfo {
         /// The sender's `acceptedEpoch`.
         accepted: Epoch,
+        /// The version of the sender's active member list.
+        version: Zxid,
     },
     /// Leader to learner: the new epoch.
     LeaderInfo { epoch: Epoch },
@@ -82,17 +89,25 @@ pub enum Packet {
         image: Arc<[u8]>,
     },
     /// End of the history.
-    NewLeader { epoch: Epoch },
+    NewLeader {
+        epoch: Epoch,
+        /// The leader's member lists, if reconfiguration is on.
+        members: Option<Membership>,
+    },
     /// The learner may serve.
     UpToDate,
     /// A transaction to log.
     Proposal(Arc<Record>),
     /// The sender has the transaction on disk. With counter 0, it acknowledges NEWLEADER.
     Ack { zxid: Zxid },
-    /// A quorum holds it.
-    Commit { zxid: Zxid },
-    /// Proposal and commit in one, for observers.
-    Inform(Arc<Record>),
+    /// A quorum holds the transaction.
+    Commit {
+        zxid: Zxid,
+        /// For a reconfiguration, the leader of the new list. The packet is then called COMMITANDACTIVATE.
+        next_leader: Option<ServerId>,
+    },
+    /// Proposal and commit in one, for observers. With the leader of a new list, it is called INFORMANDACTIVATE.
+    Inform(Arc<Record>, Option<ServerId>),
     /// Leader to learner: a heartbeat.
     Ping {
         /// The last zxid proposed.
@@ -155,8 +170,12 @@ impl Packet {
             Self::UpToDate => "uptodate",
             Self::Proposal(_) => "proposal",
             Self::Ack { .. } => "ack",
-            Self::Commit { .. } => "commit",
-            Self::Inform(_) => "inform",
+            Self::Commit {
+                next_leader: None, ..
+            } => "commit",
+            Self::Commit { .. } => "commitandactivate",
+            Self::Inform(_, None) => "inform",
+            Self::Inform(..) => "informandactivate",
             Self::Ping { .. } => "ping",
             Self::PingReply { .. } => "pingreply",
             Self::Request { .. } => "request",
@@ -168,8 +187,8 @@ impl Packet {
         }
     }
 
-    /// All packet names, for scripts.
-    pub const WORDS: [&'static str; 22] = [
+    /// All packet names, for scripts. The two of a reconfiguration come last.
+    pub const WORDS: [&'static str; 24] = [
         "notification",
         "followerinfo",
         "observerinfo",
@@ -192,6 +211,8 @@ impl Packet {
         "sync",
         "gossip",
         "stamped",
+        "commitandactivate",
+        "informandactivate",
     ];
 
     /// The zxid that the packet refers to, if any.
@@ -201,9 +222,11 @@ impl Packet {
             | Self::Trunc { zxid }
             | Self::Snap { zxid, .. }
             | Self::Ack { zxid }
-            | Self::Commit { zxid } => Some(*zxid),
-            Self::Proposal(r) | Self::Inform(r) => Some(r.zxid()),
-            Self::NewLeader { epoch } | Self::LeaderInfo { epoch } => Some(Zxid::new(*epoch, 0)),
+            | Self::Commit { zxid, .. } => Some(*zxid),
+            Self::Proposal(r) | Self::Inform(r, _) => Some(r.zxid()),
+            Self::NewLeader { epoch, .. } | Self::LeaderInfo { epoch } => {
+                Some(Zxid::new(*epoch, 0))
+            }
             Self::AckEpoch { last_zxid, .. } => Some(*last_zxid),
             Self::Notification { vote, .. } => Some(vote.zxid),
             _ => None,

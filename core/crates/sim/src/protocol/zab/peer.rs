@@ -17,9 +17,10 @@ use super::state::{Phase, Role, Status};
 use crate::protocol::config::Config;
 use crate::protocol::decision::{Decision, LeaveReason};
 use crate::protocol::machine::{Effect, HaltReason, Input, Outbox, Timer};
+use crate::protocol::membership::Membership;
 use crate::protocol::switch::Switch;
 use zablab_store::base::{Duration, Instant, Queue, ServerId, WriteId};
-use zablab_store::model::{Epoch, Record, Zxid};
+use zablab_store::model::{Ensemble, Epoch, Record, Zxid};
 use zablab_store::storage::Disk;
 use zablab_store::storage::report::Report;
 use zablab_store::tree::{Database, TreeRules, is_poison};
@@ -56,6 +57,11 @@ pub enum Part {
 pub struct Peer {
     pub(super) id: ServerId,
     pub(super) config: Arc<Config>,
+    pub(super) membership: Membership,
+    /// The leader that a reconfiguration has named. When the server has left its role, it joins this leader without an election.
+    pub(super) next_leader: Option<ServerId>,
+    /// It is looking for a leader, and serves reads meanwhile.
+    pub(super) read_only: bool,
     pub(super) accepted: Epoch,
     pub(super) current: Epoch,
     pub(super) db: Database,
@@ -89,10 +95,13 @@ pub struct Peer {
 }
 
 impl Peer {
-    /// A process that has not booted yet.
-    pub fn new(id: ServerId, config: Arc<Config>) -> Self {
+    /// A process that has not booted yet. `membership` is what it finds in the files beside its `zoo.cfg`.
+    pub fn new(id: ServerId, config: Arc<Config>, membership: Membership) -> Self {
         Self {
             id,
+            membership,
+            next_leader: None,
+            read_only: false,
             accepted: Epoch::default(),
             current: Epoch::default(),
             db: Database::new(),
@@ -127,6 +136,25 @@ impl Peer {
 
     pub fn config(&self) -> &Config {
         &self.config
+    }
+
+    pub fn membership(&self) -> &Membership {
+        &self.membership
+    }
+
+    /// Its active member list.
+    pub fn ensemble(&self) -> &Ensemble {
+        &self.membership.active.ensemble
+    }
+
+    /// True if it runs without an ensemble.
+    pub fn is_standalone(&self) -> bool {
+        self.config.standalone && self.ensemble().servers().count() == 1
+    }
+
+    /// True while it has no leader and serves reads. [`Self::serves`] is false then.
+    pub fn is_read_only(&self) -> bool {
+        self.read_only
     }
 
     pub fn db(&self) -> &Database {
@@ -268,8 +296,16 @@ impl Peer {
     // --- dispatch ---
 
     fn on_packet(&mut self, cx: &mut Cx<'_>, from: ServerId, packet: Packet) {
-        if let Packet::Notification { vote, round, state } = packet {
-            self.on_notification(cx, from, Heard { vote, round, state });
+        if let Packet::Notification {
+            vote,
+            round,
+            state,
+            members,
+        } = packet
+        {
+            if !members.is_some_and(|members| self.restarts_election_with(cx, from, members)) {
+                self.on_notification(cx, from, Heard { vote, round, state });
+            }
             return;
         }
         match &mut self.part {
@@ -287,8 +323,18 @@ impl Peer {
 
     fn on_learner_packet(&mut self, cx: &mut Cx<'_>, from: ServerId, packet: Packet) {
         match packet {
-            Packet::FollowerInfo { accepted } => self.on_learner_info(cx, from, accepted, true),
-            Packet::ObserverInfo { accepted } => self.on_learner_info(cx, from, accepted, false),
+            Packet::FollowerInfo { version, .. } | Packet::ObserverInfo { version, .. }
+                if self.config.reconfig && version > self.membership.active.version =>
+            {
+                let learner = from;
+                cx.out
+                    .decide(Decision::LearnerHasNewerMembers { learner, version });
+                cx.out.push(Effect::Close(from));
+            }
+            Packet::FollowerInfo { accepted, .. } => self.on_learner_info(cx, from, accepted, true),
+            Packet::ObserverInfo { accepted, .. } => {
+                self.on_learner_info(cx, from, accepted, false)
+            }
             Packet::AckEpoch { current, last_zxid } => {
                 self.on_ack_epoch(cx, from, current, last_zxid);
             }
@@ -316,8 +362,25 @@ impl Peer {
             Packet::Revalidated { session, valid } => self.on_revalidated(cx, session, valid),
             Packet::Sync { session, cxid } => self.on_sync_answer(cx, session, cxid),
             Packet::Proposal(record) if serving => self.on_proposal(cx, record),
-            Packet::Commit { zxid } if serving => self.on_commit(cx, zxid),
-            Packet::Inform(record) if serving => self.on_inform(cx, record),
+            Packet::Commit {
+                next_leader: Some(leader),
+                zxid,
+            } => {
+                self.on_activation(
+                    cx,
+                    Packet::Commit {
+                        zxid,
+                        next_leader: None,
+                    },
+                    leader,
+                );
+            }
+            Packet::Inform(record, Some(leader)) => {
+                self.note_members_in(cx, &record);
+                self.on_activation(cx, Packet::Inform(record, None), leader);
+            }
+            Packet::Commit { zxid, .. } if serving => self.on_commit(cx, zxid),
+            Packet::Inform(record, _) if serving => self.on_inform(cx, record),
             packet => self.on_sync_packet(cx, packet),
         }
     }
@@ -335,6 +398,7 @@ impl Peer {
             Timer::SessionBucket => self.expire_sessions(cx),
             Timer::Turn => self.on_turn(cx),
             Timer::ObserverDelay => self.start_election(cx),
+            Timer::ReadOnly => self.begin_read_only(cx),
         }
     }
 
@@ -433,10 +497,12 @@ impl Peer {
         self.pipeline.take_up();
         cx.out.push(Effect::Disarm(Timer::Notify));
         cx.out.push(Effect::Disarm(Timer::Finalize));
+        self.end_read_only(cx);
         if vote.leader == self.id {
             self.lead(cx);
         } else {
-            let observer = !self.config.ensemble.is_voter(self.id);
+            // A server that is not in its own list follows like a voter, but nobody counts it.
+            let observer = self.ensemble().observers.contains(&self.id);
             let last = self.db.last_zxid;
             self.part = Part::Learning(Box::new(Learning::new(vote.leader, observer, last)));
             self.connect_to_leader(cx);
@@ -493,6 +559,7 @@ impl Peer {
     /// Closes the role's connections and stops its timers. Returns the proposals that are not committed yet.
     pub(super) fn drop_part(&mut self, cx: &mut Cx<'_>, why: LeaveReason) -> Vec<Arc<Record>> {
         cx.out.decide(Decision::WentLooking { why });
+        self.end_read_only(cx);
         let timers = [
             Timer::Reconnect,
             Timer::ReadTimeout,
@@ -539,7 +606,8 @@ impl Peer {
         let observed = self.leaving.take() == Some(Role::Observing);
         let pauses = observed && self.config.profile.delays_observers();
         match self.config.protocol.has_leader() {
-            _ if self.config.standalone => self.serve_alone(cx),
+            _ if self.is_standalone() => self.serve_alone(cx),
+            true if let Some(leader) = self.next_leader.take() => self.skip_election(cx, leader),
             true if pauses => cx.out.push(Effect::Arm {
                 timer: Timer::ObserverDelay,
                 at_least: Duration::ZERO,

@@ -119,17 +119,25 @@ impl Peer {
             },
         );
         let early = !self.config.switches.on(Switch::QueueBeforeNewleader);
+        let members = self.config.reconfig.then(|| self.membership.clone());
+        let new_leader = Packet::NewLeader { epoch, members };
         if early {
-            cx.out.send(id, Packet::NewLeader { epoch });
+            cx.out.send(id, new_leader.clone());
         }
         for record in planned.records {
             let zxid = record.zxid();
             cx.out.send(id, Packet::Proposal(record));
-            cx.out.send(id, Packet::Commit { zxid });
+            cx.out.send(
+                id,
+                Packet::Commit {
+                    zxid,
+                    next_leader: None,
+                },
+            );
         }
         self.start_forwarding(cx, id, participant);
         if !early {
-            cx.out.send(id, Packet::NewLeader { epoch });
+            cx.out.send(id, new_leader);
         }
     }
 
@@ -190,11 +198,13 @@ impl Peer {
             return;
         };
         let acks: Vec<ServerId> = leading.newleader_acks.iter().copied().collect();
-        if leading.phase != Phase::Synchronization || !self.counts_as_quorum(acks) {
+        let agrees = |list| self.counts_as_quorum(list, &acks);
+        if leading.phase != Phase::Synchronization || !self.membership.lists().all(agrees) {
             return;
         }
         let history = self.db.last_zxid;
         cx.out.decide(Decision::Established { epoch, history });
+        self.activate_as_leader(cx, &acks);
         self.db.last_zxid = Zxid::new(epoch, 0);
         self.vote.peer_epoch = epoch;
         self.number_sessions(cx);

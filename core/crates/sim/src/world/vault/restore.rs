@@ -143,6 +143,7 @@ impl World {
     fn names_everybody(&self, to: &[ServerId]) -> Result<(), Refusal> {
         for id in to {
             self.server_exists(*id)?;
+            self.needs_added(*id)?;
             if self.host(*id).disk.is_full() {
                 return Err(Refusal::DiskFull(*id));
             }
@@ -153,7 +154,7 @@ impl World {
         if let Some(host) = self.hosts.iter().find(left_out) {
             return Err(Refusal::LeftOut(host.id));
         }
-        let quorum = self.config.ensemble.is_quorum(to.iter().copied());
+        let quorum = self.ensemble().is_quorum(to.iter().copied());
         quorum.then_some(()).ok_or(Refusal::NoQuorumOfRestored)
     }
 

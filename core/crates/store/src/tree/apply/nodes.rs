@@ -89,12 +89,16 @@ impl Run<'_> {
                 path,
                 data,
                 version,
-            }
-            | TxnBody::Reconfig {
+            } => self.set_data(path, data, *version).map(ReplyBody::Stat),
+            TxnBody::Reconfig {
                 path,
                 data,
                 version,
-            } => self.set_data(path, data, *version),
+            } => {
+                let stat = self.set_data(path, data, *version)?;
+                let data = data.clone();
+                Ok(ReplyBody::Data { data, stat })
+            }
             TxnBody::SetAcl { path, acl, version } => self.set_acl(path, acl, *version),
             TxnBody::Error { code } => Err(error_code(*code)),
             TxnBody::Check { .. }
@@ -189,7 +193,7 @@ impl Run<'_> {
         path: &str,
         data: &Option<Data>,
         version: i32,
-    ) -> Result<ReplyBody, ErrorCode> {
+    ) -> Result<crate::model::Stat, ErrorCode> {
         let (zxid, time_ms) = (self.header.zxid, self.header.time_ms);
         let changed = self.tree.change(path, |node| {
             let before = node.data_length();
@@ -203,7 +207,7 @@ impl Run<'_> {
         let (stat, grown) = changed.ok_or(ErrorCode::NoNode)?;
         quota::changed(self.tree, path, grown);
         self.note(path, Change::Data);
-        Ok(ReplyBody::Stat(stat))
+        Ok(stat)
     }
 
     fn set_acl(&mut self, path: &str, acl: &[Acl], version: i32) -> Result<ReplyBody, ErrorCode> {

@@ -37,7 +37,7 @@ use super::rules::TreeRules;
 use crate::base::SessionId;
 use crate::model::request::{CreateMode, CreateOp};
 use crate::model::txn::Data;
-use crate::model::{Acl, ErrorCode, Request, Txn, TxnBody, TxnHeader, Zxid};
+use crate::model::{Acl, ErrorCode, Members, Request, Txn, TxnBody, TxnHeader, Zxid};
 
 /// The origin of a request, and the zxid with which it will be proposed.
 #[derive(Clone, Copy, Debug)]
@@ -89,6 +89,28 @@ impl Prep {
             Request::Check { .. } if ctx.rules.refuse_bare_check => Err(ErrorCode::Unimplemented),
             _ => work.operation(request),
         };
+        self.finish(db, ctx, body)
+    }
+
+    /// Makes the transaction of a `reconfig`. `checked` is the new list, or the reason why the leader refuses it. The right
+    /// to write `/zookeeper/config` is checked last, as in ZooKeeper.
+    pub fn prepare_reconfig(
+        &mut self,
+        db: &Database,
+        ctx: PrepContext<'_>,
+        checked: Result<&Members, ErrorCode>,
+    ) -> Txn {
+        let mut work = Work {
+            prep: self,
+            db,
+            ctx,
+            undo: Undo::default(),
+        };
+        let body = work.reconfig(checked);
+        self.finish(db, ctx, body)
+    }
+
+    fn finish(&self, db: &Database, ctx: PrepContext<'_>, body: Result<TxnBody, ErrorCode>) -> Txn {
         let body = body.unwrap_or_else(error_body);
         let digest = match body {
             TxnBody::Error { .. } => None,
@@ -231,7 +253,8 @@ impl Work<'_> {
             Request::CreateSession { timeout_ms } => Ok(self.create_session(*timeout_ms)),
             Request::CloseSession => Ok(self.close_session()),
             Request::DeleteContainer { path } => self.delete_container(path),
-            Request::Reconfig => Err(ErrorCode::ReconfigDisabled),
+            // A leader that allows these requests calls `prepare_reconfig` instead.
+            Request::Reconfig | Request::ChangeMembers(_) => Err(ErrorCode::ReconfigDisabled),
             Request::Malformed { .. } => Err(ErrorCode::MarshallingError),
             _ => Err(ErrorCode::Unimplemented),
         }

@@ -190,6 +190,26 @@ impl Work<'_> {
         })
     }
 
+    pub(super) fn reconfig(
+        &mut self,
+        checked: Result<&crate::model::Members, ErrorCode>,
+    ) -> Result<TxnBody, ErrorCode> {
+        self.check_session()?;
+        let data: Option<Data> = Some(checked?.text().as_bytes().into());
+        let mut node = self.node(path::CONFIG)?;
+        self.permit(&node, perms::WRITE)?;
+        // The list has a version of its own, so the version of the znode is not counted.
+        let version = -1;
+        node.stat.version = version;
+        node.data.clone_from(&data);
+        self.add(path::CONFIG, Some(node));
+        Ok(TxnBody::Reconfig {
+            path: path::CONFIG.to_owned(),
+            data,
+            version,
+        })
+    }
+
     pub(super) fn set_acl(
         &mut self,
         path: &str,

@@ -370,6 +370,7 @@ fn comparison(
             vote,
             state: state::Role::Looking,
             round,
+            ..
         } if *vote != old.vote && *round == old.round && vote.leader.0 > 0 => Some(*vote),
         _ => None,
     };

@@ -88,7 +88,7 @@ impl Peer {
         conn: ConnId,
         packet: ClientPacket,
     ) {
-        if !self.serves() {
+        if !self.serves() && !self.read_only {
             cx.out.push(Effect::CloseClient { client, conn });
             return;
         }
@@ -98,7 +98,13 @@ impl Peer {
                 session,
                 password,
                 timeout_ms,
+                read_only,
             } => {
+                if self.read_only
+                    && let Some(why) = self.read_only_refusal(read_only, session != SessionId(0))
+                {
+                    return self.refuse_read_only(cx, (client, conn), why);
+                }
                 let introduction = Introduction {
                     last_zxid,
                     session,
@@ -146,7 +152,9 @@ impl Peer {
             queue: Queue::new(),
         };
         self.service.conns.insert(client, connection);
-        if fresh {
+        if self.read_only {
+            self.open_session(cx, client);
+        } else if fresh {
             let request = Arc::new(Request::CreateSession { timeout_ms });
             self.submit(cx, client, 0, &request);
         } else if shown.password == password(session) {
@@ -202,6 +210,7 @@ impl Peer {
                     session: connection.session,
                     password: password(connection.session),
                     timeout_ms: connection.timeout_ms,
+                    read_only: self.read_only,
                 },
             });
         }
@@ -216,6 +225,7 @@ impl Peer {
                 session: SessionId(0),
                 password: Password::default(),
                 timeout_ms: 0,
+                read_only: false,
             };
             cx.out.push(Effect::ToClient {
                 client,

@@ -2,5 +2,6 @@
 
 pub mod connections;
 pub(super) mod notices;
+mod read_only;
 pub mod service;
 pub(super) mod sessions;

@@ -56,6 +56,13 @@ impl Peer {
                 self.refuse_type(cx, (client, conn), waiting.cxid);
                 return;
             }
+            request
+                if self.read_only
+                    && (request.is_write() || matches!(request, Request::Sync { .. })) =>
+            {
+                self.answer_without_leader(cx, (client, conn), &waiting);
+                return;
+            }
             _ => {}
         }
         if let Request::Malformed { zxid: Taken::Lost } = *waiting.request {
@@ -243,7 +250,7 @@ impl Peer {
         }
     }
 
-    fn reply(
+    pub(super) fn reply(
         &self,
         cx: &mut Cx<'_>,
         to: (ClientId, ConnId),

@@ -41,7 +41,7 @@ impl Peer {
             self.leaderless.gossip.note(&record.txn);
             self.leaderless.clocks.note(&record.txn);
         }
-        let others = self.config.ensemble.servers().filter(|id| *id != self.id);
+        let others = self.ensemble().servers().filter(|id| *id != self.id);
         for other in others {
             cx.out.push(Effect::Connect(other));
         }

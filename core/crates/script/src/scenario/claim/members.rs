@@ -1,0 +1,36 @@
+//! Claims about the member lists in the servers' files.
+
+use super::Scene;
+use crate::scenario::ast::On;
+use crate::scenario::print::member_list;
+use zablab_sim::protocol::Membership;
+use zablab_sim::world::Host;
+
+impl Scene<'_> {
+    /// Whether `on` names at least one server and the condition holds for the files of each. A server that is named may be down.
+    pub(super) fn all_lists(&self, on: &On, holds: impl Fn(&Membership) -> bool) -> bool {
+        let hosts = self.hosts(on);
+        let at = |host: &&Host| !host.is_spare && holds(&host.member_files.membership);
+        !hosts.is_empty() && hosts.iter().all(at)
+    }
+
+    pub(super) fn lists_text(&self, on: &On) -> String {
+        let said: Vec<String> = self.hosts(on).into_iter().map(lists_of).collect();
+        match said.is_empty() {
+            true => "every server is down".to_owned(),
+            false => said.join("; "),
+        }
+    }
+}
+
+fn lists_of(host: &Host) -> String {
+    if host.is_spare {
+        return format!("{} has not been added", host.id);
+    }
+    let Membership { active, pending } = &host.member_files.membership;
+    let pending = pending
+        .as_ref()
+        .map(|it| format!(", pending {}", member_list(&it.ensemble)));
+    let (list, pending) = (member_list(&active.ensemble), pending.unwrap_or_default());
+    format!("{}: {list} in version {}{pending}", host.id, active.version)
+}

@@ -1,0 +1,208 @@
+//! The operator of a random scenario who adds machines and changes the member list by `reconfig`, in the midst of the faults.
+//!
+//! The operator follows the rules of ZooKeeper's manual, so the scenario is of class A. A machine joins only once. It starts
+//! with the present members and itself, and only after the list has a version.
+
+use std::sync::Arc;
+
+use super::super::ast::Action;
+use super::super::error::ScriptError;
+use super::Player;
+use zablab_sim::world::Host;
+use zablab_sim::world::command::{Command, CrashKind};
+use zablab_sim::world::config::Config;
+use zablab_store::base::{Dice, Duration, ServerId};
+use zablab_store::model::{Member, MemberChange, Members, Request, Zxid};
+
+const PASSWORD: &str = "secret";
+const SPARE: u8 = 3;
+/// How often the operator looks for servers that cannot recover by themselves, a second apart.
+const REPAIRS_MAX: u32 = 20;
+
+/// The operator's own random numbers, and the machines that run but were never asked to join.
+pub(super) struct Reconfigurer {
+    dice: Dice,
+    joiners: Vec<ServerId>,
+}
+
+impl Reconfigurer {
+    pub(super) fn new(dice: Dice, config: &mut Config) -> Self {
+        config.reconfig = true;
+        config.spare = SPARE;
+        config.super_password = Some(PASSWORD.to_owned());
+        let joiners = Vec::new();
+        Self { dice, joiners }
+    }
+
+    /// A random change of the list in force.
+    fn change(&mut self, present: &Members, leader: Option<ServerId>) -> MemberChange {
+        let mut members = present.ensemble.members();
+        let mut change = MemberChange::default();
+        let any = *self.dice.pick(&members);
+        let count = self.dice.between(0, self.joiners.len() as u64) as usize;
+        let mut joining: Vec<Member> = self.joiners.drain(..count).map(Member::voter).collect();
+        for member in &mut joining {
+            member.is_observer = self.dice.chance(1, 5);
+        }
+        let mut leaving = Vec::new();
+        for _ in 0..self.dice.below(3) {
+            let other = self.dice.pick(&members).id;
+            leaving.push(leader.filter(|_| self.dice.chance(1, 2)).unwrap_or(other));
+        }
+        // A request that names a present member expects the present version. Otherwise it could wait in a client's queue
+        // and then bring back a machine that has left meanwhile.
+        if self.dice.chance(1, 3) {
+            let is_observer = !any.is_observer;
+            joining.push(Member { is_observer, ..any });
+            change.version = Some(present.version);
+        }
+        let lines = |members: Vec<Member>| joined(members.into_iter().map(Member::line));
+        if self.dice.chance(1, 4) {
+            members.retain(|it| !leaving.contains(&it.id));
+            members.extend(joining);
+            change.members = lines(members);
+            change.version = Some(present.version);
+        } else {
+            change.joining = lines(joining);
+            change.leaving = joined(leaving.iter().map(|id| id.0.to_string()));
+        }
+        change
+    }
+}
+
+fn joined(entries: impl Iterator<Item = String>) -> Option<String> {
+    Some(entries.collect::<Vec<_>>().join(",")).filter(|list| !list.is_empty())
+}
+
+impl Player {
+    /// Perhaps adds a machine, and perhaps asks for a change, with a fault shortly after it.
+    pub(super) fn reconfigure(&mut self) -> Result<(), ScriptError> {
+        let present = self.world().members().clone();
+        let spare = self
+            .world()
+            .hosts()
+            .iter()
+            .find(|it| it.is_spare)
+            .map(|it| it.id);
+        let leads = |it: &Host| {
+            it.process
+                .as_ref()
+                .is_some_and(|p| p.status().leader == Some(it.id))
+        };
+        let leader = self.servers(leads).first().copied();
+        let Some(operator) = self
+            .reconfigurer
+            .as_mut()
+            .filter(|_| present.version != Zxid::ZERO)
+        else {
+            return Ok(());
+        };
+        let change = operator
+            .dice
+            .chance(2, 3)
+            .then(|| operator.change(&present, leader));
+        let added = spare.filter(|_| operator.dice.chance(1, 2));
+        operator.joiners.extend(added);
+        let (steps, faults) = (operator.dice.between(1, 30), operator.dice.below(3));
+        if let Some(server) = added {
+            self.perform(Command::AddMachine { server, list: None })?;
+            self.perform(Command::Start(server))?;
+        }
+        let Some(change) = change else {
+            return Ok(());
+        };
+        self.ask_for(change)?;
+        self.play(Action::Step(steps))?;
+        (0..faults).try_for_each(|_| self.fault())
+    }
+
+    fn ask_for(&mut self, change: MemberChange) -> Result<(), ScriptError> {
+        let Some(client) = self
+            .world()
+            .clients()
+            .iter()
+            .rfind(|it| it.takes_requests())
+        else {
+            return self.new_client();
+        };
+        let client = client.name.clone();
+        let auth = Request::Auth {
+            scheme: "digest".to_owned(),
+            auth: format!("super:{PASSWORD}").into_bytes(),
+        };
+        let reconfig = match change == MemberChange::default() {
+            true => Request::Reconfig,
+            false => Request::ChangeMembers(Arc::new(change)),
+        };
+        [auth, reconfig].into_iter().try_for_each(|request| {
+            let (client, request) = (client.clone(), Arc::new(request));
+            self.perform(Command::Invoke { client, request })
+        })
+    }
+
+    /// Starts every server that can start, and does what only an operator can do for the others. A server that has left the
+    /// list stays down once it has stopped.
+    pub(super) fn start_all_members(&mut self) -> Result<(), ScriptError> {
+        let mut retired = Vec::new();
+        for _ in 0..REPAIRS_MAX {
+            let mut is_done = true;
+            for server in self.servers(|it| !it.is_up() && !retired.contains(&it.id)) {
+                is_done &= !self.start_if_needed(server)?;
+            }
+            for server in self.servers(|it| is_done && self.is_stranded(it)) {
+                is_done = false;
+                let kind = CrashKind::Process;
+                self.perform(Command::Crash { server, kind })?;
+                match self.world().ensemble().contains(server) {
+                    true => self.give_list(server, self.world().members().clone())?,
+                    false => retired.push(server),
+                }
+            }
+            if is_done {
+                break;
+            }
+            self.play(Action::Run(Duration::from_s(1)))?;
+        }
+        Ok(())
+    }
+
+    /// Starts a server, and returns false if it is neither in its own list nor needed.
+    fn start_if_needed(&mut self, server: ServerId) -> Result<bool, ScriptError> {
+        let world = self.world();
+        if !world.host(server).ensemble().contains(server) {
+            let hosts = world.hosts().iter();
+            let mut pending = hosts.filter_map(|it| it.member_files.membership.pending.as_ref());
+            let newest = world.members();
+            let members = if newest.ensemble.contains(server) {
+                newest.clone()
+            } else if pending.any(|it| it.version > newest.version && it.ensemble.contains(server))
+            {
+                Members {
+                    ensemble: world.joining_list(server),
+                    version: Zxid::ZERO,
+                }
+            } else {
+                return Ok(false);
+            };
+            self.give_list(server, members)?;
+        }
+        self.perform(Command::Restart(server))?;
+        Ok(true)
+    }
+
+    fn give_list(&mut self, server: ServerId, members: Members) -> Result<(), ScriptError> {
+        let members = Arc::new(members);
+        self.perform(Command::EditMembers { server, members })
+    }
+
+    /// True if a server runs with an outdated list whose voters are gone, so that it may never learn the new one
+    /// (ZOOKEEPER-2865).
+    fn is_stranded(&self, host: &Host) -> bool {
+        let (running, own) = (self.servers(Host::is_up), &host.member_files.membership);
+        host.is_up()
+            && own.active.version < self.world().members().version
+            && !own
+                .lists()
+                .all(|list| list.is_quorum(running.iter().copied()))
+    }
+}

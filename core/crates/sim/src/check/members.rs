@@ -1,0 +1,48 @@
+//! Follows the member lists of a run, so that the checks know which servers form a quorum.
+//!
+//! The guarantees hold for the whole run, whatever list a single server counts by. Lists that an operator edits by hand are
+//! safe only if every quorum of each leader's list meets every quorum of the previous leader's list. Where they do not, that
+//! is recorded as a broken assumption.
+
+use std::sync::Arc;
+
+use super::assumption::ListsDiffer;
+use super::monitor::Monitor;
+use zablab_store::base::ServerId;
+use zablab_store::model::{Members, Zxid};
+
+impl Monitor {
+    /// A server has written a list as its active one. The newest such list is in force.
+    pub(super) fn activates(&mut self, server: ServerId, members: &Arc<Members>) {
+        self.ghost.set_list(server, members);
+        if members.version > self.ghost.members.version {
+            self.ghost.members = Arc::clone(members);
+        }
+    }
+
+    /// A leader is established. If its list was written by hand, that list is in force from now on.
+    pub(super) fn leads_with_own_list(&mut self, leader: ServerId) {
+        let ghost = &mut self.ghost;
+        let own = Arc::clone(ghost.list_of(leader));
+        let assumptions = &mut self.findings.assumptions;
+        if !assumptions.lists_were_edited() || own.ensemble == ghost.members.ensemble {
+            return;
+        }
+        // A leader that completes a reconfiguration still has the old list, and has asked both quorums.
+        let is_by_hand = own.version == Zxid::ZERO || own.version > ghost.members.version;
+        let before = ghost.established.last().map(|(_, it)| it.leader);
+        if let Some(earlier) = before
+            && (is_by_hand || !ghost.model(leader).has_pending_list)
+            && own.ensemble.can_decide_apart_from(&ghost.members.ensemble)
+        {
+            assumptions.note_lists(ListsDiffer {
+                at: self.findings.step,
+                earlier: (earlier, ghost.members.ensemble.clone()),
+                later: (leader, own.ensemble.clone()),
+            });
+        }
+        if is_by_hand {
+            ghost.members = own;
+        }
+    }
+}

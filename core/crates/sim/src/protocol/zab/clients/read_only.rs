@@ -1,0 +1,102 @@
+//! Read-only mode: a server that finds no leader serves reads from its own tree, and goes on voting.
+//!
+//! That tree includes the unconfirmed end of its log, and no session expires in it. A new session cannot be committed, so it
+//! must be a local one, which only this server knows and which ends with its connection.
+//!
+//! In ZooKeeper: `QuorumPeer.run`, `ReadOnlyZooKeeperServer`, `ReadOnlyRequestProcessor`.
+
+use std::sync::Arc;
+
+use super::service::Waiting;
+use crate::protocol::decision::{Decision, ReadOnlyRefusal};
+use crate::protocol::machine::{Effect, ServerPacket, Timer};
+use crate::protocol::zab::peer::{Cx, Peer};
+use zablab_store::base::{ClientId, ConnId, Duration};
+use zablab_store::model::{ErrorCode, Reply, ReplyBody, Request, Zxid};
+
+/// How long a server looks for a leader before it serves reads, unless a tick is longer.
+const GRACE: Duration = Duration::from_s(2);
+
+impl Peer {
+    /// Starts the grace period, when an election begins.
+    pub(in crate::protocol::zab) fn await_read_only(&self, cx: &mut Cx<'_>) {
+        if self.config.read_only {
+            cx.out.arm(Timer::ReadOnly, GRACE.max(self.config.tick));
+        }
+    }
+
+    pub(in crate::protocol::zab) fn begin_read_only(&mut self, cx: &mut Cx<'_>) {
+        if self.election.is_some() {
+            self.read_only = true;
+            self.number_sessions(cx);
+            cx.out.decide(Decision::ServesReadOnly);
+        }
+    }
+
+    /// Closes all connections of read-only mode, when the election is over.
+    pub(in crate::protocol::zab) fn end_read_only(&mut self, cx: &mut Cx<'_>) {
+        if self.config.read_only {
+            cx.out.push(Effect::Disarm(Timer::ReadOnly));
+        }
+        if std::mem::take(&mut self.read_only) {
+            self.close_clients(cx);
+        }
+    }
+
+    /// Why this server, in read-only mode, would give such a client no session.
+    pub fn read_only_refusal(&self, has_asked: bool, has_session: bool) -> Option<ReadOnlyRefusal> {
+        match (has_asked, has_session) {
+            (false, _) => Some(ReadOnlyRefusal::NotAsked),
+            (true, true) => Some(ReadOnlyRefusal::EnsembleSession),
+            (true, false) => {
+                (!self.config.local_sessions).then_some(ReadOnlyRefusal::NoLocalSessions)
+            }
+        }
+    }
+
+    pub(super) fn refuse_read_only(
+        &self,
+        cx: &mut Cx<'_>,
+        (client, conn): (ClientId, ConnId),
+        why: ReadOnlyRefusal,
+    ) {
+        cx.out.decide(Decision::RefusedReadOnly { client, why });
+        if why == ReadOnlyRefusal::NoLocalSessions {
+            // The server treats the creation of the session like any other write, so the error takes the greeting's place.
+            let reply = Arc::new(Reply {
+                zxid: Zxid::ZERO,
+                error: ErrorCode::NotReadOnly,
+                body: ReplyBody::Empty,
+            });
+            let packet = ServerPacket::Reply {
+                cxid: 0,
+                reply,
+                txn: None,
+            };
+            cx.out.push(Effect::ToClient {
+                client,
+                conn,
+                packet,
+            });
+        }
+        cx.out.push(Effect::CloseClient { client, conn });
+    }
+
+    /// Answers a write or a sync, which would need a leader. Only the end of the local session succeeds.
+    pub(super) fn answer_without_leader(
+        &mut self,
+        cx: &mut Cx<'_>,
+        to: (ClientId, ConnId),
+        asked: &Waiting,
+    ) {
+        let closes = *asked.request == Request::CloseSession;
+        let error = match closes {
+            true => ErrorCode::Ok,
+            false => ErrorCode::NotReadOnly,
+        };
+        self.reply(cx, to, asked.cxid, (error, ReplyBody::Empty), None);
+        if closes {
+            self.hang_up(cx, to.0);
+        }
+    }
+}

@@ -1,0 +1,250 @@
+//! Dynamic reconfiguration: the member list is changed by a transaction that both the old and the new members agree on.
+//!
+//! ```text
+//!   leader                                        follower
+//!      │ ────────── PROPOSAL (the new list) ───────► │   both note the list as pending
+//!      │ ◄──────── ACK ───────────────────────────── │
+//!      │   a quorum of each list: it becomes active  │
+//!      │ ────────── COMMITANDACTIVATE next leader ─► │   it becomes active
+//! ```
+//! A server that gets another leader or another role takes it without an election. If the leader fails in between, the next
+//! one completes a change that it has seen, and needs both quorums for that. A server that missed a change learns the list
+//! from the votes of the others.
+//!
+//! One deliberate difference: a learner that joins an established leader while a change is pending keeps that change pending.
+//! ZooKeeper activates it at UPTODATE, although it is not committed yet.
+//!
+//! In ZooKeeper: `PrepRequestProcessor`, `Leader.tryToCommit`, `QuorumPeer.processReconfig`.
+
+use std::sync::Arc;
+
+use super::election::Vote;
+use super::packet::Packet;
+use super::peer::{Cx, Part, Peer};
+use super::state::Role;
+use crate::protocol::decision::{Decision, LeaveReason};
+use crate::protocol::machine::Effect;
+use crate::protocol::membership::Membership;
+use zablab_store::base::ServerId;
+use zablab_store::model::{Ensemble, Epoch, ErrorCode, Members, Record, Request, TxnBody, Zxid};
+
+/// The fewest voters that a reconfiguration may leave, with ZooKeeper's default `standaloneEnabled=true`.
+const VOTERS_MIN: usize = 2;
+
+// --- every role ---
+
+impl Peer {
+    /// Notes the list in a proposed `reconfig` as pending. This happens before the record is logged, so a server never
+    /// acknowledges a change that it could forget.
+    pub(super) fn note_members_in(&mut self, cx: &mut Cx<'_>, record: &Record) {
+        if let TxnBody::Reconfig {
+            data: Some(data), ..
+        } = &record.txn.body
+            && self.config.reconfig
+            && let Some(members) = Members::parse(data)
+            && members.version > self.membership.active.version
+            && self.config.has_room_for(&members.ensemble)
+        {
+            self.set_pending(cx, Some(Arc::new(members)));
+        }
+    }
+
+    fn set_pending(&mut self, cx: &mut Cx<'_>, pending: Option<Arc<Members>>) {
+        let decision = match (pending.clone(), self.membership.pending.clone()) {
+            (Some(members), old) if old != pending => Decision::NotedMembers { members },
+            (None, Some(members)) => Decision::DroppedMembers { members },
+            _ => return,
+        };
+        self.membership.pending = pending;
+        cx.out.push(Effect::SaveMembers(self.membership.clone()));
+        cx.out.decide(decision);
+    }
+
+    /// Makes a list the active one, unless the active one is as new.
+    fn activate(&mut self, cx: &mut Cx<'_>, members: Arc<Members>, from_vote: Option<ServerId>) {
+        if members.version <= self.membership.active.version {
+            return;
+        }
+        self.membership
+            .pending
+            .take_if(|it| it.version <= members.version);
+        self.membership.active = Arc::clone(&members);
+        self.show_members();
+        cx.out.push(Effect::SaveMembers(self.membership.clone()));
+        cx.out
+            .decide(Decision::ActivatedMembers { members, from_vote });
+    }
+
+    /// Puts the active list into `/zookeeper/config`, where clients can read it.
+    pub(super) fn show_members(&mut self) {
+        if self.config.reconfig {
+            self.db.show_members(&self.membership.active);
+        }
+    }
+
+    /// Handles the list that came with a vote. A looking server adopts a newer one. If the members differ, the votes that it
+    /// has counted mean nothing any more, so it starts again and returns true.
+    pub(super) fn restarts_election_with(
+        &mut self,
+        cx: &mut Cx<'_>,
+        from: ServerId,
+        members: Arc<Members>,
+    ) -> bool {
+        if self.announced_role() != Role::Looking
+            || members.version <= self.membership.active.version
+        {
+            return false;
+        }
+        let restarts = members.ensemble != *self.ensemble() && self.election.is_some();
+        self.activate(cx, members, Some(from));
+        if restarts {
+            self.restart_election(cx);
+        }
+        restarts
+    }
+
+    /// Takes the role that follows from the leader which a reconfiguration has named.
+    pub(super) fn skip_election(&mut self, cx: &mut Cx<'_>, leader: ServerId) {
+        cx.out.decide(Decision::SkippedElection { leader });
+        let vote = Vote {
+            leader,
+            zxid: self.membership.active.version,
+            peer_epoch: self.current,
+        };
+        self.take_role(cx, vote);
+    }
+}
+
+// --- leader ---
+
+impl Peer {
+    /// The list that a request asks for, or why it is refused. Returns `None` if the request is no `reconfig`, or if
+    /// reconfiguration is off.
+    pub(super) fn check_reconfig(&self, request: &Request) -> Option<Result<Ensemble, ErrorCode>> {
+        (request.is_reconfig() && self.config.reconfig).then(|| self.new_list(request))
+    }
+
+    /// The checks are in ZooKeeper's order, which decides the error if several fail.
+    fn new_list(&self, request: &Request) -> Result<Ensemble, ErrorCode> {
+        let active = &self.membership.active;
+        let change = match request {
+            Request::ChangeMembers(change) => Arc::clone(change),
+            _ => Arc::default(),
+        };
+        let (Part::Leading(leading), false) = (&self.part, self.is_standalone()) else {
+            return Err(ErrorCode::Unimplemented);
+        };
+        if self.membership.pending.is_some() {
+            return Err(ErrorCode::ReconfigInProgress);
+        }
+        if change.version.is_some_and(|it| it != active.version) {
+            return Err(ErrorCode::BadVersion);
+        }
+        let list = change.applied_to(&active.ensemble);
+        let list = list.filter(|it| it.voters.len() >= VOTERS_MIN && self.config.has_room_for(it));
+        let list = list.ok_or(ErrorCode::BadArguments)?;
+        let learners = leading.learners.iter();
+        let followers = learners.filter(|(_, it)| it.participant && it.forwarding);
+        match list.is_quorum(followers.map(|(id, _)| *id).chain([self.id])) {
+            true => Ok(list),
+            false => Err(ErrorCode::NewConfigNoQuorum),
+        }
+    }
+
+    /// Gives a list from `zoo.cfg` its first version, which is agreed together with NEWLEADER. From then on it wins against
+    /// the list of any joiner, which has version zero (ZOOKEEPER-1783).
+    pub(super) fn propose_first_version(&mut self, cx: &mut Cx<'_>, epoch: Epoch) {
+        let Membership { active, pending } = &self.membership;
+        if self.config.reconfig && active.version == Zxid::ZERO && pending.is_none() {
+            let members = Members {
+                ensemble: active.ensemble.clone(),
+                version: Zxid::new(epoch, 0),
+            };
+            self.set_pending(cx, Some(Arc::new(members)));
+        }
+    }
+
+    /// Activates the pending list, which `acks` have acknowledged, and returns its leader. Returns `None` if no list is pending.
+    pub(super) fn activate_as_leader(
+        &mut self,
+        cx: &mut Cx<'_>,
+        acks: &[ServerId],
+    ) -> Option<ServerId> {
+        let members = self.membership.pending.clone()?;
+        self.activate(cx, members, None);
+        if self.ensemble().is_voter(self.id) {
+            return Some(self.id);
+        }
+        let successor = self.successor_among(acks)?;
+        cx.out.decide(Decision::NamedSuccessor { successor });
+        self.next_leader = Some(successor);
+        Some(successor)
+    }
+
+    /// The new voter that has acknowledged the most of the later proposals, so that few of them are lost. Among equals it is
+    /// the lowest id. ZooKeeper: `Leader.getDesignatedLeader`.
+    fn successor_among(&self, acks: &[ServerId]) -> Option<ServerId> {
+        let Part::Leading(leading) = &self.part else {
+            return None;
+        };
+        let later = || leading.outstanding.values();
+        let acknowledged = |id: &ServerId| later().take_while(|it| it.acks.contains(id)).count();
+        let candidates = acks
+            .iter()
+            .copied()
+            .filter(|id| self.ensemble().is_voter(*id));
+        candidates.rev().max_by_key(acknowledged)
+    }
+}
+
+// --- learner ---
+
+impl Peer {
+    /// Handles COMMITANDACTIVATE or INFORMANDACTIVATE. `commit` is the same packet without the activation.
+    pub(super) fn on_activation(&mut self, cx: &mut Cx<'_>, commit: Packet, leader: ServerId) {
+        let pending = self.membership.pending.clone();
+        if let Some(members) = pending.filter(|it| Some(it.version) == commit.zxid()) {
+            self.activate(cx, members, None);
+        }
+        if self.keeps_role() {
+            return self.on_leader_packet(cx, commit);
+        }
+        // A real server shuts down before its other threads have sent the reply, so the caller does not learn the outcome.
+        self.close_clients(cx);
+        self.on_leader_packet(cx, commit);
+        self.next_leader = Some(leader);
+        self.leave(cx, LeaveReason::Reconfigured);
+    }
+
+    /// Takes over the lists that came with NEWLEADER. A change that only this server has seen is dropped with its proposal.
+    pub(super) fn adopt_members_of_leader(&mut self, cx: &mut Cx<'_>, theirs: Membership) {
+        self.activate(cx, theirs.active, None);
+        let active = self.membership.active.version;
+        self.set_pending(cx, theirs.pending.filter(|it| it.version > active));
+        self.leave_unless_role_is_kept(cx);
+    }
+
+    /// At UPTODATE, activates a list that was pending when this epoch began. The leader is established, so both quorums have
+    /// agreed to it.
+    pub(super) fn activate_recovered_members(&mut self, cx: &mut Cx<'_>) {
+        if let (Part::Learning(learning), Some(members)) = (&self.part, &self.membership.pending)
+            && members.version <= Zxid::new(learning.epoch, 0)
+        {
+            self.activate(cx, Arc::clone(members), None);
+            self.leave_unless_role_is_kept(cx);
+        }
+    }
+
+    fn leave_unless_role_is_kept(&mut self, cx: &mut Cx<'_>) {
+        if !self.keeps_role() {
+            self.leave(cx, LeaveReason::Reconfigured);
+        }
+    }
+
+    /// True if the active list lets it go on as the same kind of learner under the same leader.
+    fn keeps_role(&self) -> bool {
+        let list = self.ensemble();
+        let is_observer = list.observers.contains(&self.id);
+        matches!(&self.part, Part::Learning(it) if list.is_voter(it.leader) && it.observer == is_observer)
+    }
+}

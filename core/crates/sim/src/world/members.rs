@@ -1,0 +1,158 @@
+//! The member lists on each machine, and the commands with which an operator adds machines and edits lists.
+//!
+//! The files lie beside `zoo.cfg` and not in the data directory. A backup therefore holds no member list, and neither a wiped
+//! nor a full data disk affects them.
+
+use std::sync::Arc;
+
+use super::refusal::Refusal;
+use super::world::World;
+use crate::protocol::Membership;
+use zablab_store::base::ServerId;
+use zablab_store::model::{Ensemble, Member, Members, Request, Zxid};
+
+/// The files that tell a starting server who the members are.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MemberFiles {
+    pub membership: Membership,
+    /// The versions that have a file `zoo.cfg.dynamic.<version>`, oldest first. A server never deletes one.
+    dynamic: Arc<[Zxid]>,
+    /// Whether `zoo.cfg.bak` exists. With reconfiguration on, a server that starts from a list in `zoo.cfg` makes this copy.
+    has_backup: bool,
+}
+
+impl MemberFiles {
+    pub(super) fn new(membership: Membership) -> Self {
+        Self {
+            membership,
+            dynamic: Arc::default(),
+            has_backup: false,
+        }
+    }
+
+    /// The names of the files, as a real server has them.
+    pub fn names(&self) -> Vec<String> {
+        let mut names = vec!["zoo.cfg".to_owned()];
+        names.extend(self.has_backup.then(|| "zoo.cfg.bak".to_owned()));
+        names.extend(
+            self.dynamic
+                .iter()
+                .map(|it| format!("zoo.cfg.dynamic.{:x}", it.0)),
+        );
+        let pending = self.membership.pending.as_ref();
+        names.extend(pending.map(|_| "zoo.cfg.dynamic.next".to_owned()));
+        names
+    }
+
+    fn save(&mut self, membership: Membership) {
+        let version = membership.active.version;
+        if version != Zxid::ZERO && !self.dynamic.contains(&version) {
+            self.dynamic = self.dynamic.iter().copied().chain([version]).collect();
+        }
+        self.membership = membership;
+    }
+}
+
+impl World {
+    /// The member list that is in force: the newest that a reconfiguration has activated, or else that of the leader who was
+    /// established last. Single servers may hold other lists, see [`super::Host::ensemble`].
+    pub fn members(&self) -> &Members {
+        &self.members
+    }
+
+    /// The voters and observers of [`Self::members`].
+    pub fn ensemble(&self) -> &Ensemble {
+        &self.members.ensemble
+    }
+
+    /// Puts a spare machine into service, without starting it. By default its list is the one in force and itself.
+    pub(super) fn add_machine(
+        &mut self,
+        id: ServerId,
+        list: Option<&Ensemble>,
+    ) -> Result<(), Refusal> {
+        self.server_exists(id)?;
+        if !self.host(id).is_spare {
+            return Err(Refusal::NotSpare(id));
+        }
+        let ensemble = list.cloned().unwrap_or_else(|| self.joining_list(id));
+        self.check_list(&ensemble)?;
+        let host = self.host_mut(id);
+        host.is_spare = false;
+        host.member_files = MemberFiles::new(Membership::from_zoo_cfg(ensemble));
+        Ok(())
+    }
+
+    /// The list with which a new machine is started: the members in force, and itself.
+    pub fn joining_list(&self, id: ServerId) -> Ensemble {
+        Ensemble::of(
+            [Member::voter(id)]
+                .into_iter()
+                .chain(self.ensemble().members()),
+        )
+    }
+
+    /// Gives a stopped server another list. A pending list stays in its file, unless the new one is at least as new.
+    pub(super) fn edit_members(
+        &mut self,
+        id: ServerId,
+        members: &Arc<Members>,
+    ) -> Result<(), Refusal> {
+        self.needs_down(id)?;
+        self.needs_added(id)?;
+        self.check_list(&members.ensemble)?;
+        let files = &mut self.host_mut(id).member_files;
+        let pending = files.membership.pending.clone();
+        files.save(Membership {
+            active: Arc::clone(members),
+            pending: pending.filter(|it| it.version > members.version),
+        });
+        Ok(())
+    }
+
+    fn check_list(&self, list: &Ensemble) -> Result<(), Refusal> {
+        list.servers().try_for_each(|id| self.server_exists(id))?;
+        let is_valid = !list.voters.is_empty() && self.config.has_room_for(list);
+        is_valid.then_some(()).ok_or(Refusal::BadMemberList)
+    }
+
+    /// Refuses a `reconfig` that names a machine which the run does not have, because nothing could simulate that member.
+    pub(super) fn needs_machines_for(&self, request: &Request) -> Result<(), Refusal> {
+        let Request::ChangeMembers(change) = request else {
+            return Ok(());
+        };
+        match change.named().find(|it| self.server_exists(it.id).is_err()) {
+            Some(missing) if self.config.reconfig => Err(Refusal::NoMachine(missing.id)),
+            _ => Ok(()),
+        }
+    }
+
+    pub(super) fn needs_added(&self, id: ServerId) -> Result<(), Refusal> {
+        match self.host(id).is_spare {
+            true => Err(Refusal::Spare(id)),
+            false => Ok(()),
+        }
+    }
+
+    /// What a starting process reads from its files.
+    pub(super) fn read_members(&mut self, id: ServerId) -> Membership {
+        let is_dynamic = self.config.reconfig;
+        let files = &mut self.host_mut(id).member_files;
+        files.has_backup |= is_dynamic && files.membership.active.version == Zxid::ZERO;
+        files.membership.clone()
+    }
+
+    pub(super) fn save_members(&mut self, id: ServerId, membership: &Membership) {
+        if membership.active.version > self.members.version {
+            self.members = Arc::clone(&membership.active);
+        }
+        self.host_mut(id).member_files.save(membership.clone());
+    }
+
+    /// Without reconfiguration no list is newer than another, so the list of each new leader is the one in force.
+    pub(super) fn note_leader(&mut self, id: ServerId) {
+        if !self.config.reconfig {
+            self.members = Arc::clone(&self.host(id).member_files.membership.active);
+        }
+    }
+}
