@@ -5,6 +5,7 @@ mod decisions;
 mod defects;
 mod histories;
 mod main_job;
+mod membership;
 mod properties;
 mod recipes;
 mod replay;

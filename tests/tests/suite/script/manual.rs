@@ -1,5 +1,5 @@
-//! The manual of the script language, `docs/scripts.md`: its scripts run and pass, and no word of the language is
-//! missing.
+//! The manual of the script language, `docs/scripts.md` and `docs/membership.md`: its scripts run and pass, and no word of the
+//! language is missing.
 //!
 //! A script there that loads a directory starts from the disks that the script before it has left. The page says how a
 //! reader does the same with `zablab export`.
@@ -83,8 +83,13 @@ fn every_value_with_a_name_is_in_the_manual() {
 }
 
 fn page() -> String {
-    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/scripts.md");
-    fs::read_to_string(&file).unwrap_or_else(|e| panic!("{}: {e}", file.display()))
+    let read = |name| {
+        let file = Path::new(env!("CARGO_MANIFEST_DIR"))
+            .join("../docs")
+            .join(name);
+        fs::read_to_string(&file).unwrap_or_else(|e| panic!("{}: {e}", file.display()))
+    };
+    read("scripts.md") + &read("membership.md")
 }
 
 /// The blocks that are marked as scripts, in order.

@@ -46,6 +46,13 @@ impl Membership {
         self.lists().any(|list| list.is_voter(id))
     }
 
+    /// True if `id` votes in the pending list.
+    pub fn will_vote(&self, id: ServerId) -> bool {
+        self.pending
+            .as_ref()
+            .is_some_and(|list| list.ensemble.is_voter(id))
+    }
+
     /// The voters of both lists, each once.
     pub fn voters(&self) -> impl Iterator<Item = ServerId> {
         let active = &self.active.ensemble;

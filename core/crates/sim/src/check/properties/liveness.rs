@@ -12,8 +12,8 @@ use crate::check::breach_detail::BreachDetail;
 use crate::check::findings::Findings;
 use crate::check::ghost::Ghost;
 use crate::check::verdict::Property;
+use crate::protocol::Config;
 use crate::protocol::zab::state::{Phase, Role, Status};
-use crate::protocol::{Config, HaltReason};
 use crate::world::message::End;
 use crate::world::step::Step;
 use crate::world::{DownReason, Host, RequestOutcome, World};
@@ -197,7 +197,10 @@ impl Case<'_> {
 
     /// L6: every server that is able to serve does, and no member with an intact disk has exited.
     fn returns(&mut self, able: &[&Host]) {
-        let gave_up = |h: &&Host| matches!(&h.down, Some(DownReason::Halted(why)) if *why != HaltReason::NotAMember);
+        // A server that is not in its own list cannot start, whatever stopped it.
+        let gave_up = |h: &&Host| {
+            matches!(h.down, Some(DownReason::Halted(_))) && h.ensemble().contains(h.id)
+        };
         let halted = self.world.hosts().iter().filter(gave_up);
         let idle = able.iter().copied().filter(|h| !serves(h));
         let away: Vec<ServerId> = halted.chain(idle).map(|h| h.id).collect();

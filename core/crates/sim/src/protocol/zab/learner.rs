@@ -343,11 +343,14 @@ impl Peer {
 
     fn on_new_leader(&mut self, cx: &mut Cx<'_>, epoch: Epoch) {
         let switches = self.config.switches;
+        // An observer that votes in the pending list is counted for that list, so it must persist its history like a follower.
+        let will_vote = self.membership.will_vote(self.id);
         let Part::Learning(learning) = &mut self.part else {
             return;
         };
         learning.epoch = epoch;
-        learning.plan = new_leader_plan(switches, learning.dirty, learning.observer).into();
+        let observer = learning.observer && !will_vote;
+        learning.plan = new_leader_plan(switches, learning.dirty, observer).into();
         self.run_new_leader_plan(cx);
     }
 

@@ -167,6 +167,7 @@ impl Peer {
     /// A learner acknowledged NEWLEADER.
     pub(super) fn on_newleader_ack(&mut self, cx: &mut Cx<'_>, from: ServerId, zxid: Zxid) {
         let count_all = !self.config.switches.on(Switch::ObserversDoNotCount);
+        let will_vote = self.membership.will_vote(from);
         let Part::Leading(leading) = &mut self.part else {
             return;
         };
@@ -180,7 +181,7 @@ impl Peer {
             return;
         }
         learner.synced = true;
-        if learner.participant || count_all {
+        if learner.participant || will_vote || count_all {
             leading.newleader_acks.insert(from);
         }
         if leading.phase == Phase::Broadcast {
