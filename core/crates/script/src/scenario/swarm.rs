@@ -1,9 +1,10 @@
 //! Checks the run of a random scenario.
 //!
-//! - Class A: every safety property holds, every claim of the ending is reached, liveness holds. An even seed has a
-//!   second scenario, in which the member list changes.
+//! - Class A: every safety property holds, every claim of the ending is reached, liveness holds.
 //! - Class B: the run ends without a panic, a second run of its script is the same, and every breach
 //!   names the steps to look at and the assumption that was broken.
+//!
+//! An even seed has a second scenario, in which the members change.
 
 use std::panic::{self, UnwindSafe};
 use std::sync::Arc;
@@ -41,9 +42,14 @@ pub struct Tally {
 pub fn judge(seed: u64, class: Class, twice: bool) -> Result<Tally, Box<Failure>> {
     catching_panics(seed, class, || {
         let mut tally = check(seed, class, generate::play(seed, class), twice)?;
-        if class == Class::A && seed.is_multiple_of(2) {
-            let played = generate::play_with_reconfigurations(seed);
-            tally.steps += check(seed, class, played, twice)?.steps;
+        if seed.is_multiple_of(2) {
+            let played = match class {
+                Class::A => generate::play_with_reconfigurations(seed),
+                Class::B => generate::play_with_edited_lists(seed),
+            };
+            let more = check(seed, class, played, twice)?;
+            tally.steps += more.steps;
+            tally.violations += more.violations;
         }
         Ok(tally)
     })

@@ -6,10 +6,10 @@
 //! that explains it.
 //!
 //! The monitor sees only one run, so it can only name a suspect. It picks the first that applies: member lists
-//! that allow separate quorums; damage to the affected server's disk that can break the property; an old history that an operator brought back, for a property
-//! about histories; fsync turned off, for a durability property; any damage; or the corrections that are off, without
-//! choosing among them. A lying disk counts as damaged from the first fsync that it ignores. [`super::blame`] tests the
-//! suspect by replay.
+//! that allow separate quorums; damage to the affected server's disk that can break the property; an old history that an
+//! operator brought back, for a property about histories; fsync turned off, for a durability property; any damage; or the
+//! corrections that are off, without choosing among them. A lying disk counts as damaged from the first fsync that it
+//! ignores. [`super::blame`] tests the suspect by replay.
 
 use std::sync::Arc;
 
@@ -170,11 +170,8 @@ impl Assumptions {
         concerned: Option<ServerId>,
     ) -> Option<BrokenAssumption> {
         let unforced = || (!self.force_sync).then_some(BrokenAssumption::ForceSyncOff);
-        // Separate quorums make separate histories, but they cannot make a server acknowledge too early.
-        let lists = self
-            .lists
-            .clone()
-            .filter(|_| !matches!(property, Property::S2 | Property::S10));
+        // Separate quorums make separate histories, but they cannot make an epoch file go back.
+        let lists = self.lists.clone().filter(|_| property != Property::S2);
         lists
             .map(BrokenAssumption::ListsDiffer)
             .or_else(|| self.damage_of(property, concerned))

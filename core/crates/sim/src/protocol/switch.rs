@@ -162,7 +162,7 @@ pub enum Profile {
 }
 
 /// The corrections that no release has.
-const SHIPPED: &[Switch] = &[
+const IN_NO_RELEASE: &[Switch] = &[
     Switch::TruncDropsSnapshots,
     Switch::ForceTruncation,
     Switch::ReloadAfterDiskError,
@@ -219,14 +219,20 @@ impl Profile {
         self == Self::Zablab
     }
 
+    /// Whether `zoo.cfg.dynamic.next` survives a start. A release reads the file and deletes it, so a second restart makes the
+    /// server forget a change that it may have acknowledged. ZooKeeper: `QuorumPeer.setQuorumVerifier`.
+    pub fn keeps_pending_file(self) -> bool {
+        self == Self::Zablab
+    }
+
     /// The corrections that this release has.
     pub fn switches(self) -> Switches {
-        let (shipped, lacking): (&[Switch], &[Switch]) = match self {
+        let (unreleased, lacking): (&[Switch], &[Switch]) = match self {
             Self::Zablab => (&[], &[]),
-            Self::V3_8_0 => (SHIPPED, &LACKING_3_8_0),
-            Self::V3_9_4 => (SHIPPED, &[Switch::ReattachChild]),
+            Self::V3_8_0 => (IN_NO_RELEASE, &LACKING_3_8_0),
+            Self::V3_9_4 => (IN_NO_RELEASE, &[Switch::ReattachChild]),
         };
-        let off = shipped.iter().chain(lacking);
+        let off = unreleased.iter().chain(lacking);
         off.fold(Switches::all_on(), |s, w| s.with(*w, false))
     }
 }

@@ -136,10 +136,15 @@ impl World {
 
     /// What a starting process reads from its files.
     pub(super) fn read_members(&mut self, id: ServerId) -> Membership {
-        let is_dynamic = self.config.reconfig;
+        let (is_dynamic, profile) = (self.config.reconfig, self.config.profile);
         let files = &mut self.host_mut(id).member_files;
         files.has_backup |= is_dynamic && files.membership.active.version == Zxid::ZERO;
-        files.membership.clone()
+        let found = files.membership.clone();
+        files
+            .membership
+            .pending
+            .take_if(|_| !profile.keeps_pending_file());
+        found
     }
 
     pub(super) fn save_members(&mut self, id: ServerId, membership: &Membership) {

@@ -14,7 +14,7 @@ use zablab_store::storage::damage;
 impl Player {
     /// Performs one random fault or repair.
     pub(super) fn fault(&mut self) -> Result<(), ScriptError> {
-        if self.class == Class::B && self.dice.chance(1, 4) {
+        if self.damages_disks() && self.dice.chance(1, 4) {
             return self.damage();
         }
         match self.dice.below(20) {
@@ -36,6 +36,11 @@ impl Player {
             18 if self.dice.chance(1, 2) => self.pause_client(),
             _ => self.perform(Command::Heal(None)),
         }
+    }
+
+    /// Where member lists are edited by hand, they are the only fault of class B.
+    fn damages_disks(&self) -> bool {
+        self.class == Class::B && self.reconfigurer.is_none()
     }
 
     fn crash(&mut self) -> Result<(), ScriptError> {
@@ -217,7 +222,7 @@ impl Player {
     }
 
     fn operator(&mut self) -> Result<(), ScriptError> {
-        if self.class == Class::B && self.dice.chance(1, 2) {
+        if self.damages_disks() && self.dice.chance(1, 2) {
             return self.back_up();
         }
         let up = self.servers(|h| h.is_up());

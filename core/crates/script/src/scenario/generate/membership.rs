@@ -1,18 +1,19 @@
 //! The operator of a random scenario who adds machines and changes the member list by `reconfig`, in the midst of the faults.
 //!
-//! The operator follows the rules of ZooKeeper's manual, so the scenario is of class A. A machine joins only once. It starts
-//! with the present members and itself, and only after the list has a version.
+//! In class A the operator follows the rules of ZooKeeper's manual. A machine joins only once. It starts with the present
+//! members and itself, and only after the list has a version. In class B the operator also writes any list by hand.
 
 use std::sync::Arc;
 
 use super::super::ast::Action;
 use super::super::error::ScriptError;
-use super::Player;
+use super::{Class, Player};
+use zablab_sim::protocol::zab::Peer;
 use zablab_sim::world::Host;
 use zablab_sim::world::command::{Command, CrashKind};
 use zablab_sim::world::config::Config;
 use zablab_store::base::{Dice, Duration, ServerId};
-use zablab_store::model::{Member, MemberChange, Members, Request, Zxid};
+use zablab_store::model::{Ensemble, Member, MemberChange, Members, Request, Zxid};
 
 const PASSWORD: &str = "secret";
 const SPARE: u8 = 3;
@@ -26,8 +27,10 @@ pub(super) struct Reconfigurer {
 }
 
 impl Reconfigurer {
-    pub(super) fn new(dice: Dice, config: &mut Config) -> Self {
-        config.reconfig = true;
+    pub(super) fn new(mut dice: Dice, class: Class, config: &mut Config) -> Self {
+        config.reconfig = class == Class::A || dice.chance(1, 2);
+        config.read_only = dice.chance(1, 3);
+        config.local_sessions = config.read_only;
         config.spare = SPARE;
         config.super_password = Some(PASSWORD.to_owned());
         let joiners = Vec::new();
@@ -77,6 +80,10 @@ fn joined(entries: impl Iterator<Item = String>) -> Option<String> {
 impl Player {
     /// Perhaps adds a machine, and perhaps asks for a change, with a fault shortly after it.
     pub(super) fn reconfigure(&mut self) -> Result<(), ScriptError> {
+        self.read_without_leader()?;
+        if self.class == Class::B {
+            self.edit_by_hand()?;
+        }
         let present = self.world().members().clone();
         let spare = self
             .world()
@@ -114,6 +121,45 @@ impl Player {
         self.ask_for(change)?;
         self.play(Action::Step(steps))?;
         (0..faults).try_for_each(|_| self.fault())
+    }
+
+    /// If a server is in read-only mode, a client that accepts this connects to it.
+    fn read_without_leader(&mut self) -> Result<(), ScriptError> {
+        let is_read_only = |it: &Host| it.process.as_ref().is_some_and(Peer::is_read_only);
+        let Some(&server) = self.servers(is_read_only).first() else {
+            return Ok(());
+        };
+        self.new_client_at(server)?;
+        let client = format!("c{}", self.clients);
+        self.perform(Command::AcceptReadOnly { client })
+    }
+
+    /// Restarts some machines with a random list of voters, which names them all.
+    fn edit_by_hand(&mut self) -> Result<(), ScriptError> {
+        let machines = self.world().config().machines();
+        let Some(operator) = &mut self.reconfigurer else {
+            return Ok(());
+        };
+        let named: Vec<ServerId> = machines.filter(|_| operator.dice.chance(1, 2)).collect();
+        let is_due = operator.dice.chance(1, 3);
+        let edited = named
+            .iter()
+            .copied()
+            .filter(|_| is_due && operator.dice.chance(2, 3));
+        let ensemble = Ensemble::of(named.iter().copied().map(Member::voter));
+        for server in edited.collect::<Vec<_>>() {
+            let host = self.world().host(server);
+            if host.is_spare {
+                self.perform(Command::AddMachine { server, list: None })?;
+            } else if host.is_up() {
+                let kind = CrashKind::Process;
+                self.perform(Command::Crash { server, kind })?;
+            }
+            let (ensemble, version) = (ensemble.clone(), Zxid::ZERO);
+            self.give_list(server, Members { ensemble, version })?;
+            self.perform(Command::Start(server))?;
+        }
+        Ok(())
     }
 
     fn ask_for(&mut self, change: MemberChange) -> Result<(), ScriptError> {

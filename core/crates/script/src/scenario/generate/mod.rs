@@ -71,12 +71,22 @@ pub fn play(seed: u64, class: Class) -> (Runner, Option<ScriptError>) {
 /// Like [`play`] for class A, with an operator who adds machines and changes the member list. The operator draws from a
 /// stream of its own, so [`play`] gives the same scenarios as it always did.
 pub fn play_with_reconfigurations(seed: u64) -> (Runner, Option<ScriptError>) {
+    play_with_operator(seed, Class::A)
+}
+
+/// Like [`play_with_reconfigurations`], but the operator also writes lists by hand, which may make two ensembles. The other
+/// faults are those of class A, so these lists must explain every breach.
+pub fn play_with_edited_lists(seed: u64) -> (Runner, Option<ScriptError>) {
+    play_with_operator(seed, Class::B)
+}
+
+fn play_with_operator(seed: u64, class: Class) -> (Runner, Option<ScriptError>) {
     let mut dice = Dice::new(seed, Subject::Generator);
     let mut config = setup::config(seed, Class::A, &mut dice);
-    let operator = Reconfigurer::new(Dice::new(seed, Subject::Membership), &mut config);
+    let operator = Reconfigurer::new(Dice::new(seed, Subject::Membership), class, &mut config);
     let player = Player {
         reconfigurer: Some(operator),
-        ..Player::with(Class::A, dice, config)
+        ..Player::with(class, dice, config)
     };
     player.run()
 }
@@ -165,9 +175,13 @@ impl Player {
     }
 
     fn new_client(&mut self) -> Result<(), ScriptError> {
+        let server = self.any_server();
+        self.new_client_at(server)
+    }
+
+    fn new_client_at(&mut self, server: ServerId) -> Result<(), ScriptError> {
         self.clients += 1;
         let name = format!("c{}", self.clients);
-        let server = self.any_server();
         let timeout = Duration::from_ms(self.dice.between(2, 20) * 500);
         self.perform(Command::Client {
             name,

@@ -108,6 +108,8 @@ pub struct Election {
     wait: Duration,
     /// The count of votes that was last reported as too small.
     reported: usize,
+    /// The servers outside the member list that have been answered since the vote was last sent again.
+    answered: Vec<ServerId>,
 }
 
 impl Election {
@@ -147,6 +149,7 @@ impl Peer {
             finalizing: false,
             wait: FINALIZE_WAIT,
             reported: 0,
+            answered: Vec::new(),
         });
         cx.out.decide(Decision::StartedRound {
             round: self.round,
@@ -215,6 +218,7 @@ impl Peer {
         let Some(election) = &mut self.election else {
             return;
         };
+        election.answered.clear();
         election.wait = election.wait.times(2).min(NOTIFY_MAX);
         cx.out.arm(Timer::Notify, election.wait);
         let agreeing = election.agreeing(self.round);
@@ -238,12 +242,12 @@ impl Peer {
 
     /// Handles a notification: replies if the sender needs it, and counts the vote if this server is looking.
     ///
-    /// An observer, like any server without a vote in the lists here, is answered only while it is LOOKING. Otherwise the two would exchange notifications forever, because the
-    /// observer itself answers a LOOKING voter. It is told the last elected leader even during a new election, so it may
-    /// first try to connect to a dead one.
+    /// An observer, like any server without a vote in the lists here, is answered only while it is LOOKING. Otherwise the two
+    /// would exchange notifications forever, because the observer itself answers a LOOKING voter. It is told the last elected
+    /// leader even during a new election, so it may first try to connect to a dead one.
     pub(super) fn on_notification(&mut self, cx: &mut Cx<'_>, from: ServerId, heard: Heard) {
         if !self.membership.counts(from) {
-            if heard.state == Role::Looking {
+            if heard.state == Role::Looking && !self.has_answered_stranger(from) {
                 let vote = match self.election {
                     Some(_) => self.last_vote,
                     None => self.vote,
@@ -266,6 +270,19 @@ impl Peer {
             }
             self.notify(cx, from);
         }
+    }
+
+    /// Notes that a server outside the member list is answered during an election, and returns true if it was answered before.
+    /// Such a server replies at once if it is in a later round. Real servers then exchange notifications as fast as they can,
+    /// which changes nothing and would use up the steps of a run.
+    fn has_answered_stranger(&mut self, from: ServerId) -> bool {
+        let is_stranger = !self.ensemble().contains(from);
+        let Some(election) = self.election.as_mut().filter(|_| is_stranger) else {
+            return false;
+        };
+        let was_answered = election.answered.contains(&from);
+        election.answered.extend((!was_answered).then_some(from));
+        was_answered
     }
 
     fn hear(&mut self, cx: &mut Cx<'_>, from: ServerId, heard: Heard) {

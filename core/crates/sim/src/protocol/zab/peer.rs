@@ -492,6 +492,7 @@ impl Peer {
     pub(super) fn take_role(&mut self, cx: &mut Cx<'_>, vote: Vote) {
         self.vote = vote;
         self.election = None;
+        self.next_leader = None;
         self.early_votes.clear();
         self.reloaded = false;
         self.pipeline.take_up();

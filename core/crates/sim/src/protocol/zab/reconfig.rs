@@ -209,7 +209,7 @@ impl Peer {
         if self.keeps_role() {
             return self.on_leader_packet(cx, commit);
         }
-        // A real server shuts down before its other threads have sent the reply, so the caller does not learn the outcome.
+        // A real server usually shuts down before another thread has sent the reply, so the caller does not learn the outcome.
         self.close_clients(cx);
         self.on_leader_packet(cx, commit);
         self.next_leader = Some(leader);
