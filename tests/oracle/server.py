@@ -124,13 +124,13 @@ def four_letters(port, word):
 
 
 class Server:
-    """One server process on `home` (which holds version-2). With `peers` it is a member of an ensemble.
+    """One server process on `home` (which holds version-2). With `peers` it is a member of an ensemble. `flags` go to its JVM.
 
     Sessions end at multiples of the tick: with a long one those of a directory outlive our questions.
     """
 
-    def __init__(self, home, options=None, log_home=None, tick=600000, peers='', my_id=None, main=MAIN):
-        self.home, self.options, self.main = home, options, main
+    def __init__(self, home, options=None, log_home=None, tick=600000, peers='', my_id=None, main=MAIN, flags=()):
+        self.home, self.options, self.main, self.flags = home, options, main, flags
         self.port, = free_ports(1)
         self.process = None
         self.log_file, self.config = home + '.log', home + '.cfg'
@@ -148,7 +148,7 @@ class Server:
 
     def start(self, append=False):
         with open(self.log_file, 'ab' if append else 'wb') as log:
-            self.process = subprocess.Popen(jvm(self.options) + [self.main, self.config], stdout=log, stderr=log,
+            self.process = subprocess.Popen([*jvm(self.options), *self.flags, self.main, self.config], stdout=log, stderr=log,
                                             stdin=subprocess.DEVNULL, start_new_session=True)
         return self
 

@@ -10,6 +10,7 @@
 mod configs;
 mod differential;
 mod live;
+mod membership;
 
 use std::fs;
 use std::path::{Path, PathBuf};
