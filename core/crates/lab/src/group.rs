@@ -11,6 +11,8 @@ pub enum Group {
     Zab,
     /// The course on files, backups and recovery.
     Persistence,
+    /// The course on member lists, sites and read-only mode.
+    Operations,
     /// Common misconceptions about ZooKeeper, each simulated beside the real behaviour.
     Myths,
     /// Defects of releases, each beside its correction.
@@ -37,10 +39,11 @@ pub enum Group {
 
 impl Group {
     /// All groups, in display order.
-    pub const ALL: [Self; 14] = [
+    pub const ALL: [Self; 15] = [
         Self::Start,
         Self::Zab,
         Self::Persistence,
+        Self::Operations,
         Self::Myths,
         Self::Museum,
         Self::Commit,
@@ -56,7 +59,10 @@ impl Group {
 
     /// Whether the group's lessons are meant to be taken in order.
     pub const fn is_course(self) -> bool {
-        matches!(self, Self::Start | Self::Zab | Self::Persistence)
+        matches!(
+            self,
+            Self::Start | Self::Zab | Self::Persistence | Self::Operations
+        )
     }
 
     /// The value of `group` in a lesson's settings.
@@ -65,6 +71,7 @@ impl Group {
             Self::Start => "start",
             Self::Zab => "zab",
             Self::Persistence => "persistence",
+            Self::Operations => "operations",
             Self::Myths => "myths",
             Self::Museum => "museum",
             Self::Commit => "commit",
@@ -84,6 +91,7 @@ impl Group {
             Self::Start => text!("Start here", "从这里开始"),
             Self::Zab => text!("How ZAB works", "ZAB 的工作原理"),
             Self::Persistence => text!("Persistence, backup and recovery", "持久化、备份与恢复"),
+            Self::Operations => text!("Running an ensemble", "集群运维"),
             Self::Myths => text!("True or not?", "是真的吗？"),
             Self::Museum => text!("Defects and their cures", "缺陷与修复"),
             Self::Commit => text!("How a write is stored", "写入如何保存"),

@@ -1,4 +1,4 @@
-//! The three built-in courses: the order of their lessons, which lesson to recommend next, and each course as a unit (a Markdown
+//! The built-in courses: the order of their lessons, which lesson to recommend next, and each course as a unit (a Markdown
 //! file that lists lessons).
 //!
 //! The order of the lessons comes only from their `group` and `order` settings.
@@ -50,6 +50,7 @@ pub fn as_unit(cards: &[Card], group: Group) -> Option<LessonFiles> {
         Group::Start => introduction!("start"),
         Group::Zab => introduction!("zab"),
         Group::Persistence => introduction!("persistence"),
+        Group::Operations => introduction!("operations"),
         _ => return None,
     };
     let file = |introduction: &str, lang: Lang| {
@@ -94,7 +95,12 @@ mod tests {
             ("leader-dies", Some("ok-and-lost"), None),
             ("backup", Some("one-write"), Some(Group::Zab)),
             ("election", Some("new-epoch"), None),
-            ("replace-a-machine", None, None),
+            (
+                "replace-a-machine",
+                Some("grow-to-five"),
+                Some(Group::Operations),
+            ),
+            ("read-only", None, None),
             ("all-must-agree", Some("memory-is-enough"), None),
             ("restore-one", None, None),
             ("recipe-queue", Some("recipe-config"), None),
