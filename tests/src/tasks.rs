@@ -14,7 +14,7 @@ pub enum Press<'a> {
 
 /// Each lesson's id, and the presses that solve its task. `>` plays one move, and `>>` plays until the ensemble is idle.
 /// `OBJECT:ITEM` presses an item in an object's menu, and `OBJECT:SUBMENU/ITEM` presses one in a submenu.
-pub const WAYS_TO_WIN: [(&str, &str); 15] = [
+pub const WAYS_TO_WIN: [(&str, &str); 16] = [
     ("leader-dies", "client-a:offer-1 S3:crash-power >>"),
     (
         "ok-and-lost",
@@ -66,6 +66,7 @@ pub const WAYS_TO_WIN: [(&str, &str); 15] = [
         "replace-a-machine",
         "S3:restart S1:restart >> S2:restart >>",
     ),
+    ("one-to-three", "S1:restart S2:restart >> S3:restart >>"),
 ];
 
 /// Reads the presses of one entry of [`WAYS_TO_WIN`].
