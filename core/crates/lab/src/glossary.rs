@@ -35,8 +35,8 @@ terms! {
         "Observer：只同步数据、不参与投票的服务器。";
     "majority|majorities|quorum|quorums", "过半|已过半|法定人数|quorum|多数派" => "A majority, or quorum: more than half of the servers that vote, 2 of 3 or 3 of 5.",
         "过半（quorum）：超过一半的投票服务器，3 台中的 2 台，或 5 台中的 3 台。";
-    "split brain", "脑裂" => "Split brain: two leaders that both commit writes. ZooKeeper prevents it.",
-        "脑裂：两个 Leader 同时提交写入。ZooKeeper 能防止这种情况。";
+    "split brain", "脑裂" => "Split brain: two leaders that both commit writes. ZooKeeper prevents it if all servers have the same member list.",
+        "脑裂：两个 Leader 同时提交写入。只要各台的成员列表一致，ZooKeeper 就能防止。";
     "epoch|epochs", "epoch|纪元" => "Epoch: the term of one leader. Each new leader gets a higher number, and the highest one counts.",
         "epoch：Leader 的任期编号。每次换 Leader 都会增大，以最大的为准。";
     "acceptedEpoch", "acceptedEpoch" => "acceptedEpoch: the highest epoch that a server has promised to follow. It is on disk, so that no epoch gets two leaders.",
@@ -121,6 +121,10 @@ terms! {
         "COMMIT：Leader 已收到过半的 ACK，所以 Follower 可以应用这条事务。";
     "INFORM", "INFORM" => "INFORM: a committed write for an observer. One message is enough, because it has no vote.",
         "INFORM：发给 Observer 的已提交事务。它不投票，所以一条消息就够。";
+    "COMMITANDACTIVATE", "COMMITANDACTIVATE" => "COMMITANDACTIVATE: the COMMIT of a reconfig. From now on the new member list counts, and the message names its leader.",
+        "COMMITANDACTIVATE：reconfig 的 COMMIT。新的成员列表从此生效，消息里还指明了由谁当 Leader。";
+    "INFORMANDACTIVATE", "INFORMANDACTIVATE" => "INFORMANDACTIVATE: a committed reconfig for an observer, with the new member list and its leader.",
+        "INFORMANDACTIVATE：发给 Observer 的已提交的 reconfig，带着新的成员列表和 Leader。";
     "PING|PINGREPLY", "PING|PINGREPLY" => "PING: the leader's heartbeat. The answer, PINGREPLY, names the active sessions, so that they do not expire.",
         "PING：Leader 的心跳。回应（PINGREPLY）带着活跃的会话，使它们不会过期。";
     "REVALIDATE|REVALIDATED", "REVALIDATE|REVALIDATED" => "REVALIDATE: a server asks whether a returning client's session is still open, because only the leader knows. REVALIDATED is the answer.",
@@ -141,6 +145,23 @@ terms! {
     "barrier", "屏障" => "Barrier: clients wait until all of them are there.", "屏障：客户端互相等待，到齐后才继续。";
     "token", "令牌" => "Token: the number of a lock holder. A database can refuse writes with an old one.",
         "令牌：持锁者的编号，数据库可以据此拒绝旧持锁者的写入。";
+    // Members and sites.
+    "member list|member lists", "成员列表" => "Member list: the servers that one server counts for a majority. Each has its own copy, in or beside zoo.cfg.",
+        "成员列表：一台服务器判断过半时要数哪些服务器。每台各存一份，在 zoo.cfg 里或它旁边。";
+    "rolling restart", "滚动重启" => "Rolling restart: the servers restart one at a time, so that a majority is always running.",
+        "滚动重启：一次只重启一台，让过半的服务器始终在运行。";
+    "reconfig", "reconfig|动态重配置" => "reconfig: a request that changes the member list of a running ensemble. It needs a majority of the old list and of the new one.",
+        "reconfig（动态重配置）：在集群运行时修改成员列表的请求，新旧两份列表都要过半。";
+    "joiner|joiners", "待加入的服务器" => "Joiner: a new server that already copies the data, but has no vote until a reconfig adds it.",
+        "待加入的服务器：已经在同步数据的新服务器，被 reconfig 加入之后才有投票权。";
+    "standalone", "单机模式" => "Standalone: a single server without an ensemble. It holds no elections and has the only copy.",
+        "单机模式：只有一台服务器，不组成集群，没有选举，也没有副本。";
+    "site|sites|data centre|data centres", "机房|数据中心" => "Site: a data centre. Its machines can lose power, or their link to the outside, all at once.",
+        "机房：同一个机房里的机器可能同时断电，或同时与外界断开。";
+    "read-only mode", "只读模式" => "Read-only mode: a server without a leader answers reads from its own data, which may be old.",
+        "只读模式：没有 Leader 的服务器用自己的数据响应读请求，数据可能是旧的。";
+    "local session", "本地会话" => "Local session: a session that only one server knows. Opening it is not a write, so it needs no leader.",
+        "本地会话：只有一台服务器知道的会话。建立它不算写入，所以不需要 Leader。";
     // Backups.
     "backup|backups", "备份" => "Backup: a copy of a server's files, kept outside of it.", "备份：保存在服务器之外的文件副本。";
     "incremental", "增量" => "Incremental: only what came after the last backup.", "增量：只备份上次之后的新内容。";

@@ -30,6 +30,11 @@ write,写入;save,写
 read,读取;读
 purge,清理;cleanup,clean,prune,清除
 replace,更换;swap,替换,换
+grow,扩容;enlarge,extend,resize,加机器,加节点
+shrink,缩容;downsize,decommission,减机器,减节点
+reconfig,动态重配置;reconfigure,重新配置,重配
+site,机房;dc,idc,az
+readonly,只读;ro
 defect,缺陷;bug,漏洞
 difference,区别;differ,compare,versus,vs,不同,比较,异同";
 
