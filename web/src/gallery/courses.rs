@@ -1,4 +1,4 @@
-//! The three courses, and the reader's progress in each.
+//! The courses, and the reader's progress in each.
 
 use yew::prelude::*;
 use zablab_lab::course::{lessons_of, recommended};
@@ -94,13 +94,14 @@ pub(super) fn Courses(props: &Props) -> Html {
         }
     };
     let courses = Group::ALL.into_iter().filter(|it| it.is_course());
-    html! { <div class="list-columns">{ for courses.map(course) }</div> }
+    html! { <div class="list-columns list-courses">{ for courses.map(course) }</div> }
 }
 
 const fn about(course: Group) -> Word {
     match course {
         Group::Zab => Word::AboutZab,
         Group::Persistence => Word::AboutPersistence,
+        Group::Operations => Word::AboutOperations,
         _ => Word::AboutStart,
     }
 }

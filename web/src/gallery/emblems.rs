@@ -23,6 +23,11 @@ pub(super) fn emblem(lang: Lang, course: Group) -> Html {
             <text class="emblem-label" x="95" y="10">{ Word::Incremental.get(lang) }</text>
             <text class="emblem-label" x="95" y="36">{ Word::Full.get(lang) }</text>
         </>},
+        Group::Operations => html! {<>
+            { server(17, "S1", "") }{ server(55, "S2", "") }{ leader(93, "S3") }
+            <path class="emblem-wire" d="M116 36h12M122 30v12" />
+            { server(151, "S4", "") }
+        </>},
         _ => html! {<>
             { server(17, "S1", "") }{ leader(61, "S2") }{ server(105, "S3", "emblem-off") }
             <circle class="emblem-fault" cx="119" cy="22" r="8" />

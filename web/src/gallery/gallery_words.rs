@@ -14,6 +14,7 @@ crate::words::words! {
     AboutStart: "What ZooKeeper promises. No knowledge needed.", "ZooKeeper 保证了什么。不需要任何基础。";
     AboutZab: "The protocol, message by message.", "一条消息一条消息地看协议。";
     AboutPersistence: "Where data lives, and how you get it back.", "数据存在哪里，丢了怎样找回来。";
+    AboutOperations: "Add, replace and place servers without losing data.", "扩容、换机器、选机房，怎样才不丢数据。";
     AsUnit: "Open as a unit, with a score", "作为单元打开（计分）";
     Full: "full", "全量";
     Incremental: "incremental", "增量";

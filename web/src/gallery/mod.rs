@@ -1,4 +1,4 @@
-//! The lesson list, a dialog over the page: three courses, then myths, themes and defects, then the sandbox and the
+//! The lesson list, a dialog over the page: the courses, then myths, themes and defects, then the sandbox and the
 //! reader's own lessons.
 //!
 //! Typing searches, Enter opens the first result, the arrow keys move through the list, and Escape closes it.
@@ -36,7 +36,7 @@ use gallery_words::Word;
 use sandbox::Sandbox;
 use shelves::Shelves;
 
-/// From this width the three courses stand side by side. `static/styles/features/list.css` has the same number.
+/// From this width the courses and the shelves stand side by side. `static/styles/features/list.css` has the same number.
 const THREE_COLUMNS: u32 = 1000;
 
 /// Where the reader wants to go.

@@ -87,7 +87,7 @@ fn the_gallery_fits_every_window_in_both_languages_and_themes() {
                 let wide = "[...document.querySelectorAll('.gallery .shin, .list-body, .shead, .gown, .course, .shelf')]\
                     .filter(e => e.scrollWidth > e.clientWidth + 1).map(e => e.className).join()";
                 assert_eq!(page.value(wide).await, "", "{width}x{height} {lang}");
-                let unfolded = if width == 1440 { 3 } else { 1 };
+                let unfolded = if width == 1440 { 4 } else { 1 };
                 assert_eq!(page.count(".course ol").await, unfolded);
                 assert_sound(&page, &site).await;
             }
@@ -131,7 +131,7 @@ fn results_replace_the_list_mark_the_matches_and_name_unknown_words() {
             let names_it = "document.querySelector('.list-status').textContent.includes('“xyzzy”')";
             page.keys("xyzzy").await;
             page.wait_until(names_it).await;
-            assert_eq!(page.count(".course").await, 3);
+            assert_eq!(page.count(".course").await, 4);
             page.value("document.activeElement.select()").await;
             page.keys(&in_chapter).await;
             page.wait_until(&is_first_result("replace-a-machine")).await;

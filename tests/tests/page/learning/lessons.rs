@@ -1,4 +1,4 @@
-//! Plays the lessons of the three courses in order, as a reader does, by pressing the button at the end of each.
+//! Plays the lessons of the courses in order, as a reader does, by pressing the button at the end of each.
 
 use serde_json::json;
 use zablab_core::lab::scenarios::Scenario;
@@ -107,10 +107,10 @@ fn all_lessons_are_completed_in_both_languages() {
 }
 
 #[test]
-fn the_courses_on_zab_and_on_backups_are_completed_in_both_languages() {
-    let is_of_course = |it: &Card| matches!(it.group, Group::Zab | Group::Persistence);
+fn the_later_courses_are_completed_in_both_languages() {
+    let is_of_course = |it: &Card| it.group.is_course() && it.group != Group::Start;
     let cards: Vec<Card> = Lab::gallery().into_iter().filter(is_of_course).collect();
-    assert_eq!(cards.len(), 16);
+    assert_eq!(cards.len(), 23);
     in_browser(async |site, browser| {
         let mut wrong = Vec::new();
         for (lang, theme, (width, height)) in [

@@ -104,9 +104,13 @@ impl StageInput<'_> {
                 && self.reader.group() != Some(Group::Zab)
             || texts.contains("checksum");
         focus.preparations = group == Some(Group::Reads);
-        // A lesson on files or backups shows protocol messages only for the writes that it highlights, and for the phases that
-        // its texts mention.
-        if lesson.is_none() && (is_of_backups || self.reader.group() == Some(Group::Persistence)) {
+        // A lesson on files, backups or operations shows protocol messages only for the writes that it highlights, and for the
+        // phases that its texts mention.
+        let is_for_operators = matches!(
+            self.reader.group(),
+            Some(Group::Persistence | Group::Operations)
+        );
+        if lesson.is_none() && (is_of_backups || is_for_operators) {
             focus.writes = Some(zxids);
             focus.elections &= texts.contains("vote");
             let mut words = texts.split(|it: char| !it.is_ascii_alphabetic());
