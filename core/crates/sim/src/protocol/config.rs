@@ -64,7 +64,7 @@ pub struct Config {
     /// The seed of all random number streams.
     pub seed: u64,
     pub profile: Profile,
-    /// The corrections that are on: those of the profile, minus any that were turned off.
+    /// The corrections (bug fixes, see [`Switch`]) that are on: those of the release `profile`, minus any that were turned off.
     pub switches: Switches,
     /// ZooKeeper's `tickTime`.
     pub tick: Duration,
@@ -108,7 +108,7 @@ pub struct Config {
     /// Support TTL nodes. Real releases have this off by default, and then mistake a TTL node for the ephemeral of an
     /// unknown session. ZooKeeper: `zookeeper.extendedTypesEnabled`.
     pub extended_types: bool,
-    /// Bytes of the longest record or value that a server reads from its files: twice its `jute.maxbuffer`.
+    /// The size in bytes of the longest record or value that a server reads from its files: twice its `jute.maxbuffer`.
     pub longest_record: i32,
     /// Wall clock of every server at instant 0, in milliseconds since 1970.
     pub clock_ms: i64,

@@ -1,8 +1,8 @@
 //! The decisions of the protocol that are worth explaining, as data.
 //!
-//! The protocol records *why* it takes a branch by calling `out.decide(..)`. That value becomes a caption,
-//! a line of golden output and a coverage mark: a test requires that some script reaches every variant.
-//! *What* happened is not recorded here, because it is derived from the effects.
+//! The protocol records *why* it takes a branch by calling `out.decide(..)`. The value is shown as a caption, printed in the
+//! expected output of test scripts, and counted for coverage: a test requires that some script reaches every variant. *What*
+//! happened is not recorded here, because it is derived from the effects.
 
 use std::sync::Arc;
 
@@ -14,40 +14,40 @@ use zablab_store::model::{Epoch, ErrorCode, Members, Zxid};
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Decision {
     // --- election ---
-    /// Looks for a leader in a new round and votes for itself.
+    /// The server starts a new election round and votes for itself.
     StartedRound {
         round: u64,
         /// The first vote of the round.
         vote: Vote,
     },
-    /// It received a better vote and changes its own.
+    /// The server received a better vote and adopts it.
     AdoptedVote { from: ServerId, vote: Vote },
-    /// It received a vote that is not better, and keeps its own.
+    /// The server received a vote that is not better, and keeps its own.
     KeptVote {
         from: ServerId,
         /// The weaker vote that it received.
         vote: Vote,
     },
-    /// Another server is in a later round: it joins that round.
+    /// The server received a vote from a later round, and joins that round.
     JoinedRound { from: ServerId, round: u64 },
     /// A vote of an earlier round is ignored.
     IgnoredOldRound { from: ServerId, round: u64 },
-    /// A quorum agrees on a vote. It waits briefly in case a better one arrives.
+    /// A quorum agrees on a vote. The server waits briefly in case a better vote arrives.
     QuorumOfVotes { vote: Vote },
-    /// A better vote came while it waited.
+    /// A better vote arrived during the final wait, so the election continues.
     BetterVoteCame { from: ServerId },
-    /// The election is over for it.
+    /// The server ends its election with this leader.
     Elected { leader: ServerId, round: u64 },
-    /// It joins an ensemble that already has a leader.
+    /// The server joins an ensemble that already has a leader.
     JoinedEstablished {
         leader: ServerId,
-        /// The round of the others.
+        /// The election round that the other servers report.
         round: u64,
     },
     /// No server answered, so it sends its vote again.
     RepeatedVote,
-    /// It repeats its vote with too few matching votes for a quorum. This is reported only when the count
-    /// is new.
+    /// The server repeats its vote, because too few votes match it to form a quorum. This is reported only when the count has
+    /// changed.
     TooFewVotes {
         /// The candidate that it votes for.
         leader: ServerId,
@@ -56,8 +56,7 @@ pub enum Decision {
         /// The number of voters.
         voters: usize,
     },
-    /// It is still shutting down its old role, so it replies with its old leader and discards the vote that
-    /// it received.
+    /// The server is still shutting down its old role, so it replies with its old leader and discards the vote that it received.
     NamedOldLeader {
         to: ServerId,
         /// The leader that it had.
@@ -103,7 +102,7 @@ pub enum Decision {
         /// The last zxid that is kept.
         to: Zxid,
     },
-    /// As learner: TRUNC left no snapshot to load, so it asks again with an empty disk.
+    /// As learner: truncating the log would leave no snapshot to load, so it reconnects and asks for a SNAP.
     NeedsSnap,
     /// As learner: the whole tree was received.
     LoadedSnap {
@@ -127,7 +126,7 @@ pub enum Decision {
         /// The servers that have acknowledged so far.
         acks: Vec<ServerId>,
     },
-    /// As leader: the ack comes too late to matter.
+    /// As leader: an ack arrived for a proposal that is already committed.
     LateAck { from: ServerId, zxid: Zxid },
     /// A request that fails still becomes a transaction.
     FailedRequest { zxid: Zxid, error: ErrorCode },
@@ -142,19 +141,19 @@ pub enum Decision {
     /// As leader: the zxid counter is exhausted, so a new epoch is needed.
     CounterUsedUp,
     // --- membership ---
-    /// It learns of a proposed member list. From now on it needs a quorum of that list too.
+    /// The server learns of a proposed member list. From now on, a quorum must also be a quorum of that list.
     NotedMembers { members: Arc<Members> },
-    /// Its new leader does not know the list that was pending here, so that change is forgotten.
+    /// The server's new leader does not know the list that was pending on this server, so the server drops that list.
     DroppedMembers { members: Arc<Members> },
-    /// A member list becomes its active one.
+    /// The server makes this member list its active one.
     ActivatedMembers {
         members: Arc<Members>,
         /// The server whose vote carried the list, or `None` if it comes from the leader.
         from_vote: Option<ServerId>,
     },
-    /// As leader: it has no vote in the new list, so it names the next leader and commits nothing more.
+    /// As leader: it is not a voter in the new list, so it names the next leader and commits nothing more.
     NamedSuccessor { successor: ServerId },
-    /// After a reconfiguration it takes its new role under this leader, without an election.
+    /// After a reconfiguration, the server takes its new role under this leader without an election.
     SkippedElection { leader: ServerId },
     /// As leader: a learner has activated a newer list than its own, and is turned away.
     LearnerHasNewerMembers {
@@ -163,7 +162,7 @@ pub enum Decision {
         version: Zxid,
     },
     // --- read-only mode ---
-    /// It has found no leader for a while, and begins to serve reads from its own tree.
+    /// The server has found no leader for a while, and begins to serve reads from its own tree.
     ServesReadOnly,
     /// In read-only mode: a client gets no session.
     RefusedReadOnly {
@@ -171,16 +170,16 @@ pub enum Decision {
         why: ReadOnlyRefusal,
     },
     // --- leaving ---
-    /// It gives up its role and looks for a leader.
+    /// The server gives up its role and looks for a leader.
     WentLooking { why: LeaveReason },
     /// As leader: a learner did not answer and is dropped.
     DroppedLearner { learner: ServerId, why: LeaveReason },
     // --- sessions ---
-    /// A client knows a later zxid than this server: it is refused.
+    /// The server refuses a client that has seen a later zxid than the server has.
     RefusedStaleServer {
-        /// What the client has seen.
+        /// The highest zxid that the client has seen.
         seen: Zxid,
-        /// What this server has.
+        /// This server's last zxid.
         have: Zxid,
     },
     /// As leader: a session was silent too long; closing it is a transaction.
@@ -215,7 +214,7 @@ pub enum Decision {
         /// at once.
         walk: bool,
     },
-    /// A snapshot is complete; effects up to `fuzzy_to` may be in it.
+    /// A snapshot is complete. It may contain the effects of transactions up to `fuzzy_to`.
     SnapshotDone {
         /// The zxid in the snapshot's file name.
         zxid: Zxid,
@@ -228,11 +227,11 @@ pub enum Decision {
     Purged { files: u32 },
     /// The disk refused a write.
     DiskRefused,
-    /// An operator's restore replaced its tree.
+    /// An operator replaced the server's tree with the admin command `restore`.
     Restored {
         /// Last zxid in that tree.
         zxid: Zxid,
-        /// Its position in this server's history: the last zxid that the restore does not undo.
+        /// The last zxid of this server's own history that the restore does not undo.
         at: Zxid,
         /// Whether the tree is persisted before the server serves again. Otherwise it exists only in
         /// memory.
@@ -252,7 +251,7 @@ pub enum LeaveReason {
     NoQuorum,
     /// Discovery or synchronisation exceeded initLimit.
     InitLimit,
-    /// As leader: a voter has promised a higher epoch than this leader's.
+    /// As leader: a voter has already accepted a higher epoch than this leader's.
     HigherPromise,
     /// The offered epoch is too old.
     OldEpoch,
@@ -262,7 +261,7 @@ pub enum LeaveReason {
     DiskError,
     /// A truncation would leave no snapshot, so it reconnects and asks for a SNAP.
     NeedsTree,
-    /// A commit came for a proposal that it no longer knew.
+    /// A COMMIT arrived for a proposal that the learner no longer holds.
     UnknownCommit,
     /// The history that the leader sent skips a write of the same epoch.
     GapInDiff,
@@ -270,7 +269,7 @@ pub enum LeaveReason {
     SlowAck,
     /// An operator restored another tree, which it must persist first.
     Restored,
-    /// A new member list gives it another leader or another role.
+    /// A new member list gives the server another leader or another role.
     Reconfigured,
 }
 
@@ -279,7 +278,7 @@ pub enum LeaveReason {
 pub enum ReadOnlyRefusal {
     /// The client has not said that it accepts a read-only server.
     NotAsked,
-    /// The client brings a session of the ensemble, which only a leader can confirm.
+    /// The client wants to resume an ensemble-wide session, which only a leader can revalidate.
     EnsembleSession,
     /// Local sessions are off, so a new session would need a transaction.
     NoLocalSessions,

@@ -17,7 +17,7 @@ use zablab_store::tree::Database;
 pub enum Input {
     /// The process starts with empty memory and its existing disk.
     Boot,
-    /// The election channel to a peer works from now on.
+    /// The election channel to this peer is now usable.
     LinkUp(ServerId),
     /// A quorum connection was opened.
     Opened {
@@ -72,7 +72,7 @@ pub enum ClientPacket {
         last_zxid: Zxid,
         /// Session to resume, or `SessionId(0)` for a new one.
         session: SessionId,
-        /// Its password; of no effect for a new one.
+        /// The session's password. It is ignored for a new session.
         password: Password,
         /// Timeout asked for, in milliseconds.
         timeout_ms: i32,
@@ -89,7 +89,7 @@ pub enum ClientPacket {
 /// What a server sends to a client.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ServerPacket {
-    /// Answer to `Connect`; session 0 means the session is over.
+    /// The answer to `Connect`. Session id 0 means that the session has expired.
     Connected {
         session: SessionId,
         /// The password for resuming the session.
@@ -118,7 +118,7 @@ pub enum Effect {
     Connect(ServerId),
     /// Closes the quorum connection with a peer, which is notified.
     Close(ServerId),
-    /// Sends a packet: notifications by the election channel, the rest by the quorum connection.
+    /// Sends a packet. Election notifications use the election channel, and all other packets use the quorum connection.
     Send {
         to: ServerId,
         packet: Packet,
@@ -133,14 +133,14 @@ pub enum Effect {
     /// Appends a transaction to the log: the bytes are in `ops`.
     Append {
         record: Arc<Record>,
-        /// What it does to the files.
+        /// The file operations that write the record.
         ops: Vec<FileOp>,
     },
     /// Any other change of a file.
     Write(FileOp),
-    /// Writes the member lists to the files beside `zoo.cfg`. The server waits for that, so they are durable at once.
+    /// Writes the member lists to the files beside `zoo.cfg`. The server blocks on this write, so it is durable at once.
     SaveMembers(Membership),
-    /// Asks for an fsync; [`Input::Synced`] answers.
+    /// Requests an fsync. The server receives [`Input::Synced`] when the fsync has finished.
     Sync {
         /// Identifies this fsync in [`Input::Synced`].
         id: WriteId,
@@ -171,22 +171,23 @@ pub enum Effect {
 
 /// A server's timers. At most one of each runs.
 ///
-/// A timer's position selects its stream of random numbers, which is part of script format 1. New timers go at the end.
+/// A timer's position in this enum selects its stream of random numbers. Add new timers at the end, so that stored scripts (format
+/// 1) replay unchanged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
     /// Election: no notification arrived, so resend the vote.
     Notify,
-    /// Election: no better vote came, decide.
+    /// Election: no better vote arrived during the final wait, so the election ends.
     Finalize,
     /// Learner: try to reach the leader again.
     Reconnect,
     /// Learner: the leader has been silent too long.
     ReadTimeout,
-    /// Leader: half a tick.
+    /// Leader: half a tick has passed, so it is time to ping the learners.
     HalfTick,
     /// Leader: discovery or synchronisation took too long.
     InitLimit,
-    /// The next piece of a running snapshot.
+    /// Copy the next few nodes into the snapshot that is being written.
     SnapshotWalk,
     /// Leader: look for unused containers and expired TTL nodes.
     Reaper,
@@ -224,11 +225,11 @@ pub enum HaltReason {
     Refused(Refusal),
     /// The epoch files contradict the log or each other.
     Epochs(EpochRefusal),
-    /// A COMMIT that is not the head of the pending proposals. ZooKeeper: exit code 12.
+    /// A COMMIT did not match the oldest pending proposal. ZooKeeper: exit code 12.
     UnmatchedCommit {
         /// The zxid of the COMMIT.
         commit: Zxid,
-        /// The oldest pending proposal, which it should have matched.
+        /// The oldest pending proposal, which the COMMIT should have matched.
         pending: Option<Zxid>,
     },
     /// The log could not be truncated. ZooKeeper: exit code 13.
@@ -237,7 +238,7 @@ pub enum HaltReason {
     Poison(Zxid),
     /// The disk rejects a write that is needed to start. ZooKeeper: exit code 10.
     DiskRefuses,
-    /// Its own id is not in its member list. ZooKeeper: "My id is not in the peer list".
+    /// The server's id is not in its own member list. ZooKeeper: "My id is not in the peer list".
     NotAMember,
 }
 

@@ -34,8 +34,8 @@ impl Membership {
         lists.into_iter().flatten().map(|list| &list.ensemble)
     }
 
-    /// The pending list, unless it has the same members as the active one. The first leader proposes such a list, only to
-    /// give it a version.
+    /// The pending list, unless it has the same members as the active one. That case occurs when the first leader proposes the list
+    /// from `zoo.cfg` unchanged, only to give it a version.
     pub fn change(&self) -> Option<&Members> {
         let pending = self.pending.as_deref();
         pending.filter(|list| list.ensemble != self.active.ensemble)

@@ -1,11 +1,12 @@
 //! Common misconceptions about how ZooKeeper replicates, implemented as alternative protocols for the same servers.
 //!
-//! ```text
-//!   ZooKeeper       a write is committed when a majority of the disks has it
-//!   wait-for-all    … when the logs of all servers are equal
-//!   by-timestamp    … when its turn has come by the clocks; there is no leader
-//!   gossip          … at once, by the server that took it; the others hear of it
-//! ```
+//! | Protocol | A write is committed |
+//! | --- | --- |
+//! | `zab` (ZooKeeper) | when a majority of the disks has it |
+//! | `wait-for-all` | when the logs of all voters have it |
+//! | `by-timestamp` | by each server on its own, in timestamp order and after a short wait; there is no leader |
+//! | `gossip` | at once, by the server that received it; the other servers learn of it later |
+//!
 //! Only the commit rule differs: logs, disks, network and clients are those of [`super::zab`]. The same checks run too,
 //! for the properties that the protocol guarantees.
 //!

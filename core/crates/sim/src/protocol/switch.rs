@@ -1,4 +1,4 @@
-//! Switches that turn individual corrections off, and release profiles, which are sets of them.
+//! Switches that turn individual corrections (bug fixes) off, and release profiles, which are sets of switches.
 //!
 //! A switch is *on* for the correct behaviour. Turning it off reproduces one bug from ZooKeeper's history or one
 //! textbook mistake. The code checks the switch at run time, at the point where it makes the choice. Switches are part
@@ -37,7 +37,7 @@ pub struct Card {
     /// The ZooKeeper issue that it fixes, "own" if no release has the fix, or "classic" for a mistake that no release
     /// had.
     pub issue: &'static str,
-    /// The property that breaks without it.
+    /// The id of the checked property that can be violated while the switch is off, such as `S10`.
     pub property: &'static str,
     /// What it does, in one sentence.
     pub lesson: &'static str,
@@ -177,7 +177,8 @@ const IN_NO_RELEASE: &[Switch] = &[
     Switch::RefuseGap,
 ];
 
-/// The corrections that 3.8.0 also lacks. They order a learner's writes, and let those finish before it votes.
+/// The corrections that 3.8.0 also lacks. They put a learner's disk writes in a safe order, and make the learner wait for these
+/// writes before it votes.
 const LACKING_3_8_0: [Switch; 4] = [
     Switch::EpochAfterLog,
     Switch::FsyncBeforeNewleaderAck,
@@ -207,14 +208,14 @@ impl Profile {
         self == Self::Zablab
     }
 
-    /// Whether an observer pauses before it looks for a new leader, as in the releases. `zablab` behaves as a server with
-    /// `observer.election.DelayMs=0`, because stored scripts count on its timing.
+    /// Whether an observer pauses before it looks for a new leader, as it does in real releases. The profile `zablab` does not
+    /// pause (like `observer.election.DelayMs=0`), because stored scripts depend on that timing.
     pub fn delays_observers(self) -> bool {
         self != Self::Zablab
     }
 
-    /// Whether a server joins an existing leader although too few voters of its own pending list follow that leader. A release
-    /// does not, so a change that only this server has seen can keep it out until the next election.
+    /// Whether a server joins an established leader even if that leader's followers are no quorum of the server's pending member
+    /// list. Real releases do not, so a server that alone has seen a proposed change can be locked out until the next election.
     pub fn joins_despite_pending_list(self) -> bool {
         self == Self::Zablab
     }

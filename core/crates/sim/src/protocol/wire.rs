@@ -368,7 +368,7 @@ impl Body<'_> {
         }
     }
 
-    /// In a multi the flags decide what kind of create it is.
+    /// Decodes a create inside a multi, where the flags decide which kind of create it is.
     fn create_in_multi(&mut self, op: i32) -> Result<Request, Fault> {
         let no_acl = self.is_acl_null();
         let mut request = self.with_path(op)?;
@@ -448,7 +448,7 @@ impl Body<'_> {
         texts.filter(|_| !is_null).ok_or(Fault::Null)
     }
 
-    /// A vector of strings that must not be null, but may hold null.
+    /// Decodes a vector of paths. The vector must not be null, and a null element becomes `NOWHERE`.
     fn texts_or_nowhere(&mut self) -> Result<Vec<String>, Fault> {
         if self.reader.clone().int()? < 0 {
             return Err(Fault::Null);

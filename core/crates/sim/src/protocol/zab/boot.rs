@@ -100,7 +100,7 @@ impl Peer {
     }
 }
 
-/// fsyncs for everything on a disk that is not durable yet.
+/// The fsync steps that make everything on `disk` durable. The list is empty if everything already is.
 pub(super) fn settle_steps(disk: &Disk) -> Vec<DiskStep> {
     let dirty: Vec<_> = disk
         .names()

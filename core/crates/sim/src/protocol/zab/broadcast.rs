@@ -34,7 +34,8 @@ pub struct Outstanding {
     pub record: Arc<Record>,
     /// The servers that hold it durably.
     pub acks: BTreeSet<ServerId>,
-    /// Both member lists, if a change was pending when it was proposed. It then needs a quorum of each.
+    /// The old and the new member list, if a reconfiguration was pending when this was proposed. The proposal then needs a quorum
+    /// of each list.
     pub joint: Option<Membership>,
 }
 
@@ -226,7 +227,7 @@ impl Peer {
     /// Commits outstanding proposals in order, up to the first that lacks a quorum.
     fn try_to_commit(&mut self, cx: &mut Cx<'_>) {
         loop {
-            // A leader that has named a successor leaves the remaining proposals to it.
+            // A leader that has handed over to a successor in a reconfiguration commits nothing more.
             let (Part::Leading(leading), None) = (&self.part, self.next_leader) else {
                 return;
             };
@@ -342,7 +343,8 @@ impl Peer {
         let learners = leading.learners.iter();
         let voters = learners.filter(|(_, l)| l.participant && there(l));
         let present: Vec<ServerId> = voters.map(|(id, _)| *id).chain([id]).collect();
-        // A proposal from the time of a change still needs the old quorum, and would wait for ever without it.
+        // A proposal made during a reconfiguration still needs a quorum of the old list too. Without that quorum it would never
+        // commit, so the leader must step down.
         let joint = leading
             .outstanding
             .first()
@@ -350,7 +352,7 @@ impl Peer {
         let can_commit =
             |joint: Membership| joint.lists().all(|it| self.is_quorum_of(it, &present));
         if !self.is_quorum(&present) || !joint.is_none_or(can_commit) {
-            // The followers of a leader that has named a successor leave on purpose.
+            // If this leader has named a successor, its followers left because of the reconfiguration and did not fail.
             let why = self
                 .next_leader
                 .map_or(LeaveReason::NoQuorum, |_| LeaveReason::Reconfigured);

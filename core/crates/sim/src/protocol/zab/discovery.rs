@@ -64,7 +64,7 @@ impl Peer {
         }
     }
 
-    /// Fixes the new epoch once a quorum has announced itself.
+    /// Chooses the new epoch once a quorum has reported its acceptedEpoch.
     pub(super) fn maybe_fix_epoch(&mut self, cx: &mut Cx<'_>) {
         let Part::Leading(leading) = &self.part else {
             return;
@@ -104,7 +104,7 @@ impl Peer {
         self.maybe_agree_epoch(cx);
     }
 
-    /// A learner accepted the epoch.
+    /// Handles ACKEPOCH, with which a learner accepts the new epoch.
     pub(super) fn on_ack_epoch(
         &mut self,
         cx: &mut Cx<'_>,
@@ -218,7 +218,8 @@ impl Peer {
         }
     }
 
-    /// Answers LEADERINFO; `counts` is false when the epoch was accepted before.
+    /// Answers LEADERINFO with ACKEPOCH. `counts` is false if this server had already accepted the epoch, in which case its answer
+    /// does not count towards the leader's quorum.
     pub(super) fn ack_epoch(&mut self, cx: &mut Cx<'_>, counts: bool) {
         // This zxid is lower than that of any history, even an empty one, so the leader must send a
         // SNAP.
@@ -237,7 +238,8 @@ impl Peer {
             .send(learning.leader, Packet::AckEpoch { current, last_zxid });
     }
 
-    /// True if the leader takes the answers of `set` as a quorum of `list`. It honours the switches that weaken the test.
+    /// True if the leader treats the servers in `set` as a quorum of `list`. The test is deliberately wrong when a switch such as
+    /// `Switch::ObserversDoNotCount` is off.
     pub(super) fn counts_as_quorum(&self, list: &Ensemble, set: &[ServerId]) -> bool {
         if self.config.switches.on(Switch::ObserversDoNotCount) {
             return self.is_quorum_of(list, set);

@@ -3,13 +3,13 @@
 //! Votes are compared by epoch, then zxid, then server id. No randomness or clock is involved. Round numbers separate
 //! the votes of different attempts. A server that is not looking answers a looking one with its current leader.
 //!
-//! ```text
-//!   LOOKING ──notification──► every voter            clock = round
-//!     better vote  → adopt, tell everybody
-//!     later round  → join it, start from my own vote
-//!     a quorum votes as I do → wait 200 ms for a better one → decide
-//!     a quorum follows a leader who says it leads → join it at once
-//! ```
+//! A looking server sends its vote to every voter, and reacts to their notifications as follows:
+//!
+//! - It adopts a better vote, and sends that to every voter.
+//! - It joins a later round, and compares the received vote with its own initial vote.
+//! - When a quorum votes as it does, it waits 200 ms for a better vote and then decides.
+//! - When a quorum already follows a leader, and that leader confirms that it leads, it joins that leader at once.
+//!
 //! A voter whose disk is unexpectedly empty (zxid -1) does not take part. It ignores looking servers and only joins an
 //! existing leader.
 //!
@@ -26,7 +26,7 @@ use crate::protocol::switch::{Switch, Switches};
 use zablab_store::base::{Duration, ServerId};
 use zablab_store::model::{Ensemble, Epoch, Zxid};
 
-/// How long a decided server waits for a better vote. ZooKeeper: `finalizeWait`.
+/// How long a server waits for a better vote after a quorum has agreed. ZooKeeper: `finalizeWait`.
 const FINALIZE_WAIT: Duration = Duration::from_ms(200);
 /// The longest wait before votes are repeated. ZooKeeper: `maxNotificationInterval`.
 const NOTIFY_MAX: Duration = Duration::from_s(60);
@@ -50,7 +50,7 @@ impl Vote {
         peer_epoch: Epoch(i64::MIN),
     };
 
-    /// The first criterion in which two votes differ, which decides between them; the last one if they are equal.
+    /// The first criterion in which two votes differ, which decides between them. For equal votes it is `Criterion::Id`.
     pub fn differs_by(self, other: Self, switches: Switches) -> Criterion {
         let differs = |it: &Criterion| self.rank(*it) != other.rank(*it);
         let mut order = Criterion::order(switches).into_iter();
@@ -73,7 +73,7 @@ pub enum Criterion {
     Epoch,
     /// The candidate's last zxid.
     Zxid,
-    /// Its id, which only breaks a tie.
+    /// The candidate's server id, which only breaks a tie.
     Id,
 }
 
@@ -106,14 +106,14 @@ pub struct Election {
     /// True once a quorum agrees, while the server waits for a possible better vote.
     pub finalizing: bool,
     wait: Duration,
-    /// The count of votes that was last reported as too small.
+    /// The number of votes in the last `Decision::TooFewVotes`, so that the same number is not reported twice in a row.
     reported: usize,
     /// The servers outside the member list that have been answered since the vote was last sent again.
     answered: Vec<ServerId>,
 }
 
 impl Election {
-    /// The servers that vote as this one does in that round.
+    /// The servers whose vote in `round` equals this server's vote.
     fn agreeing(&self, round: u64) -> Vec<ServerId> {
         let received = self.received.iter();
         let same = received.filter(|(_, h)| h.vote == self.vote && h.round == round);
@@ -182,7 +182,8 @@ impl Peer {
         }
     }
 
-    /// ZooKeeper sets its state to LOOKING only when the old role has been shut down.
+    /// The role that this server reports in notifications. Like ZooKeeper, it reports LOOKING only after its old role has been shut
+    /// down.
     pub(super) fn announced_role(&self) -> Role {
         self.leaving.unwrap_or_else(|| self.role())
     }
@@ -289,8 +290,9 @@ impl Peer {
         let Some(election) = &mut self.election else {
             return;
         };
-        // A voter of the pending list alone is no candidate and begins without a vote. Its round must still be joined, or it
-        // would ignore every vote from here and the pending list would never have a quorum.
+        // A server that votes only in the pending list cannot be elected, so its first vote is `Vote::NOBODY`. This server must
+        // still join the sender's round. Otherwise the sender would ignore this server's votes as outdated, and the pending list
+        // would never have a quorum.
         let is_joiner =
             heard.vote == Vote::NOBODY && !self.membership.active.ensemble.is_voter(from);
         if from != self.id && !self.membership.counts(heard.vote.leader) && !is_joiner {
@@ -397,7 +399,7 @@ impl Peer {
         }
     }
 
-    /// The wait for a better vote is over.
+    /// Ends the election, because no better vote arrived during the final wait.
     pub(super) fn on_finalize_timer(&mut self, cx: &mut Cx<'_>) {
         let Some(vote) = self
             .election

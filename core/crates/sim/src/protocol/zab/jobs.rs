@@ -18,7 +18,7 @@ use zablab_store::storage::{DiskStep, SyncTarget};
 pub enum Then {
     /// Recovered bytes are durable: look for a leader.
     Booted,
-    /// A failed start has written the epoch files that it would write, so the process exits.
+    /// Start-up has failed, and its writes to the epoch files have finished, so the process exits.
     Refuse(EpochRefusal),
     /// As leader: the new epoch is in acceptedEpoch.
     LeaderAccepted(Epoch),
@@ -29,17 +29,17 @@ pub enum Then {
     LearnerAccepted(Epoch),
     /// As learner: the log is truncated.
     Truncated(Zxid),
-    /// As learner: the history is durable up to here, and the plan goes on.
+    /// As learner: the history is durable up to this zxid, so the next step of the response to NEWLEADER can run.
     HistorySynced(Zxid),
-    /// As learner: one step of the NEWLEADER plan is done.
+    /// As learner: one step of the response to NEWLEADER is done.
     NewLeaderStep,
-    /// As learner: the new epoch is in currentEpoch, and the plan continues.
+    /// As learner: the new epoch is in currentEpoch, so the next step of the response to NEWLEADER can run.
     LearnerCurrent(Epoch),
-    /// A snapshot is complete and durable as far as the profile asks.
+    /// A snapshot is completely written, and also synced if the configuration requires that.
     SnapshotDone {
         /// The zxid in the snapshot's file name.
         zxid: Zxid,
-        /// Last zxid applied when its walk ended.
+        /// The last zxid that had been applied when the last node was copied.
         fuzzy_to: Zxid,
     },
     /// A restored tree is on disk, and the epoch files hold at least this epoch.
@@ -55,7 +55,7 @@ pub struct Job {
     then: Then,
 }
 
-/// Jobs that wait, by the fsync they wait for.
+/// The suspended jobs, keyed by the fsync that each is waiting for.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Jobs {
     waiting: BTreeMap<WriteId, Job>,
@@ -69,7 +69,7 @@ impl Jobs {
         self.waiting.values().all(background)
     }
 
-    /// True while the snapshot of that name is being made durable.
+    /// True while the snapshot named after the zxid `name` is being made durable.
     pub(super) fn is_sealing(&self, name: Zxid) -> bool {
         let seals = |job: &Job| match job.then {
             Then::SnapshotDone { zxid, .. } => zxid == name,
@@ -86,7 +86,7 @@ impl Jobs {
         self.waiting.retain(|_, job| !routine(job));
     }
 
-    /// True when the process only finishes a write before it refuses to start.
+    /// True if start-up has failed, and the process will exit as soon as a pending write finishes.
     pub(super) fn ends_in_refusal(&self) -> bool {
         let refuses = |job: &Job| matches!(job.then, Then::Refuse(_));
         self.waiting.values().any(refuses)
@@ -98,7 +98,7 @@ impl Jobs {
 }
 
 impl Peer {
-    /// True while an fsync it asked for has not finished, or records wait for one.
+    /// True while an fsync of this server is running, or records are waiting in the log queue.
     pub fn waits_for_disk(&self) -> bool {
         !self.pipeline.is_idle() || !self.jobs.waiting.is_empty()
     }

@@ -4,11 +4,10 @@
 //! written, and NEWLEADER is acknowledged. Four of ZooKeeper's worst bugs were mistakes in this sequence, so it is
 //! represented as data: [`new_leader_plan`].
 //!
-//! ```text
-//!   DIFF ────────────────────────────► PROPOSAL, COMMIT … ─► NEWLEADER ─► plan ─► ack ─► UPTODATE
-//!   TRUNC ─► cut the log, load it ───►        │ dirty: applied at once, a snapshot comes first
-//!   SNAP ──► take over the tree ─────►        ┘
-//! ```
+//! The history starts with DIFF, TRUNC or SNAP, and continues with PROPOSAL and COMMIT packets. After TRUNC the learner truncates
+//! its log and reloads it, and after SNAP it adopts the leader's tree. In both cases it applies the committed transactions at once,
+//! and its response to NEWLEADER begins with a snapshot.
+//!
 //! A learner is *dirty* while its memory holds state that is in no file. If it leaves then, it discards that state and
 //! reloads from disk.
 //!
@@ -52,7 +51,7 @@ pub enum Durably {
     Snapshot,
     /// Append the committed history.
     WriteHistory,
-    /// Hand the history to the log queue, which gets to it later and acknowledges each transaction.
+    /// Pass the history to the log queue, which writes it later and acknowledges each transaction.
     QueueHistory,
     /// Force the log to disk.
     Fsync,
@@ -62,9 +61,9 @@ pub enum Durably {
     Ack,
 }
 
-/// The steps that a learner takes on NEWLEADER, in order. The default arm is correct; each defect is another order or a
-/// missing step. A history that is only queued comes last, because nothing waits for it. An observer is in no quorum, so it
-/// logs its history when it starts to serve.
+/// The steps that a learner takes on NEWLEADER, in order. With all switches on, the order is correct. Turning one off reorders or
+/// omits a step, which reproduces a ZooKeeper bug. `QueueHistory` comes last, because no other step waits for it. An observer
+/// counts in no quorum, so it skips the history steps and logs its history when it starts to serve.
 pub fn new_leader_plan(switches: Switches, snapshot_needed: bool, observer: bool) -> Vec<Durably> {
     let mut history = Vec::new();
     if switches.on(Switch::LogBeforeNewleaderAck) && !observer {
@@ -93,7 +92,7 @@ pub fn new_leader_plan(switches: Switches, snapshot_needed: bool, observer: bool
     plan
 }
 
-/// A server as learner.
+/// The state of a server while it is a learner (a follower or an observer).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Learning {
     pub leader: ServerId,
@@ -105,7 +104,7 @@ pub struct Learning {
     pub epoch: Epoch,
     /// The number of attempts to connect so far.
     pub tries: u32,
-    /// The main thread waits for a disk; packets are stalled.
+    /// True while the main thread waits for the disk. Arriving packets are then queued in `stalled`.
     pub busy: bool,
     /// Packets that have arrived but are not handled yet.
     pub stalled: Queue<Packet>,
@@ -115,7 +114,7 @@ pub struct Learning {
     pub last_received: Option<Zxid>,
     /// The sync mode that the leader chose.
     pub mode: Option<SyncMode>,
-    /// Received and not logged yet.
+    /// The proposals that were received during synchronisation and are not logged yet.
     pub not_logged: Queue<Arc<Record>>,
     /// The zxids that the leader committed during synchronisation and that are not applied yet.
     pub committed: Queue<Zxid>,
@@ -123,7 +122,7 @@ pub struct Learning {
     pub plan: VecDeque<Durably>,
     /// True while memory holds state that is in no file: after SNAP or TRUNC, until the snapshot is written.
     pub dirty: bool,
-    /// Logged or being logged, not committed yet, oldest first.
+    /// The proposals that are logged or being logged but not committed yet, oldest first.
     pub pending: Queue<Arc<Record>>,
     /// The last zxid that it knows to be committed.
     pub last_committed: Zxid,
@@ -156,8 +155,8 @@ impl Learning {
     }
 }
 
-/// Files are deleted newest first, and durably, before the remaining file is truncated. A crash in between then leaves a
-/// longer log, but never one with a gap or a snapshot without its log.
+/// The disk steps of a log truncation. Files are deleted newest first, and durably, before the remaining file is shortened. A crash
+/// in between then leaves a longer log, but never a log with a gap or a snapshot without its log.
 fn truncation_steps(newer: Vec<FileOp>, cut: Vec<FileOp>, switches: Switches) -> Vec<DiskStep> {
     let (lens, unlinks): (Vec<FileOp>, Vec<FileOp>) = cut
         .into_iter()
@@ -177,7 +176,7 @@ fn truncation_steps(newer: Vec<FileOp>, cut: Vec<FileOp>, switches: Switches) ->
 }
 
 impl Peer {
-    /// A packet of the synchronisation stream.
+    /// Handles a packet that the leader sends during synchronisation.
     pub(super) fn on_sync_packet(&mut self, cx: &mut Cx<'_>, packet: Packet) {
         match packet {
             Packet::Diff { .. } => self.set_mode(SyncMode::Diff),
@@ -317,8 +316,8 @@ impl Peer {
         self.config.profile != Profile::V3_8_0 && learning.last_received.is_some_and(skips)
     }
 
-    /// True if a COMMIT cannot be matched. A release that hands its history to the log queue forgets, at NEWLEADER,
-    /// what was proposed before, and fails on the commit (ZOOKEEPER-4394).
+    /// True if no received proposal is left for a COMMIT to match. Releases that pass the history to the log queue at NEWLEADER
+    /// forget the proposals received until then, and fail when a COMMIT for one of them arrives (ZOOKEEPER-4394).
     fn has_passed_on_all(&self) -> bool {
         let queues = !self.config.switches.on(Switch::WriteBeforeNewleaderAck);
         let empty = |l: &Learning| l.stage == LearnStage::Synced && l.not_logged.is_empty();

@@ -47,7 +47,7 @@
 //! - A committed transaction is applied at once: there is no separate CommitProcessor queue.
 //! - The election channel is one virtual link per pair, on which only the newest notification matters.
 //!   The handshake of `QuorumCnxManager` and its rule that the larger id connects are not modelled.
-//! - Observer masters do not exist here, and local sessions only in read-only mode.
+//! - Observer masters are not modelled. Local sessions exist only in read-only mode.
 
 mod boot;
 pub mod broadcast;

@@ -40,7 +40,7 @@ impl Caller {
 pub enum Packet {
     /// A vote, and the sender's state.
     Notification {
-        /// What it votes for, or whom it follows.
+        /// The candidate that the sender votes for, or the leader that it follows.
         vote: Vote,
         /// Its election round (ZooKeeper: `electionEpoch`).
         round: u64,
@@ -66,7 +66,8 @@ pub enum Packet {
     LeaderInfo { epoch: Epoch },
     /// Learner to leader: the epoch is accepted.
     AckEpoch {
-        /// Its currentEpoch; `None` when it had accepted that epoch before and so does not count.
+        /// The sender's currentEpoch. It is `None` if the sender had already accepted the new epoch, and so does not count towards
+        /// the quorum.
         current: Option<Epoch>,
         /// Its last logged zxid.
         last_zxid: Zxid,
@@ -88,7 +89,7 @@ pub enum Packet {
         /// The serialised sessions and tree.
         image: Arc<[u8]>,
     },
-    /// End of the history.
+    /// Leader to learner: the whole history has been sent, and the learner must persist and acknowledge it.
     NewLeader {
         epoch: Epoch,
         /// The leader's member lists, if reconfiguration is on.
@@ -106,7 +107,8 @@ pub enum Packet {
         /// For a reconfiguration, the leader of the new list. The packet is then called COMMITANDACTIVATE.
         next_leader: Option<ServerId>,
     },
-    /// Proposal and commit in one, for observers. With the leader of a new list, it is called INFORMANDACTIVATE.
+    /// A proposal and its commit in one packet, for observers. For a reconfiguration the second field names the next leader, and
+    /// the packet is called INFORMANDACTIVATE.
     Inform(Arc<Record>, Option<ServerId>),
     /// Leader to learner: a heartbeat.
     Ping {
@@ -187,7 +189,7 @@ impl Packet {
         }
     }
 
-    /// All packet names, for scripts. The two of a reconfiguration come last.
+    /// All packet names, for scripts. The last two are used only in a reconfiguration.
     pub const WORDS: [&'static str; 24] = [
         "notification",
         "followerinfo",

@@ -60,7 +60,7 @@ pub struct Peer {
     pub(super) membership: Membership,
     /// The leader that a reconfiguration has named. When the server has left its role, it joins this leader without an election.
     pub(super) next_leader: Option<ServerId>,
-    /// It is looking for a leader, and serves reads meanwhile.
+    /// True while the server is in read-only mode: it has no leader, but serves reads.
     pub(super) read_only: bool,
     pub(super) accepted: Epoch,
     pub(super) current: Epoch,
@@ -86,7 +86,7 @@ pub struct Peer {
     pub(super) needs_snap: bool,
     /// Discard the in-memory state and reload from disk once the pending writes finish.
     reload: bool,
-    /// A disk error made it load the disk again, and it has not found a leader since.
+    /// True if the server reloaded its database after a disk error, and has not found a leader since.
     reloaded: bool,
     pub(super) part: Part,
     pub(super) leaderless: Leaderless,
@@ -161,7 +161,7 @@ impl Peer {
         &self.db
     }
 
-    /// Its current vote; when it is not looking, the leader it answers with.
+    /// The server's current vote. Outside an election, this names its leader, and is sent in reply to looking servers.
     pub fn vote(&self) -> Vote {
         self.vote
     }
@@ -502,7 +502,7 @@ impl Peer {
         if vote.leader == self.id {
             self.lead(cx);
         } else {
-            // A server that is not in its own list follows like a voter, but nobody counts it.
+            // A server that is missing from its own member list acts as a follower, but counts in no quorum.
             let observer = self.ensemble().observers.contains(&self.id);
             let last = self.db.last_zxid;
             self.part = Part::Learning(Box::new(Learning::new(vote.leader, observer, last)));

@@ -1,10 +1,8 @@
 //! The log queue: appends records, syncs them as a group, and then acknowledges them.
 //!
-//! ```text
-//!   log(record) ─► waiting ──(no fsync running)──► append all ─► fsync ─► acks in order ─┐
-//!                     ▲                                                                  │
-//!                     └────────────── what came meanwhile: one group ◄───────────────────┘
-//! ```
+//! When no fsync is running, all waiting records are appended and one fsync is started. When it finishes, they are acknowledged in
+//! order. Records that arrive in the meantime form the next group.
+//!
 //! An ack is sent only after the record is durable. `forceSync=no` and the switch
 //! `fsync-before-ack` break that rule on purpose. In ZooKeeper: `SyncRequestProcessor`,
 //! `SendAckRequestProcessor`, `AckRequestProcessor`.
@@ -57,7 +55,7 @@ impl Pipeline {
         }
     }
 
-    /// True when an election need not wait for it.
+    /// True if the server can start an election without waiting for this queue.
     pub(super) fn is_settled(&self) -> bool {
         self.is_idle() || self.abandoned
     }
@@ -162,7 +160,7 @@ impl Peer {
         }
     }
 
-    /// An fsync of the log queue finished. Returns false when `id` is not one of its own.
+    /// Handles a finished fsync of the log queue. Returns false if `id` belongs to some other fsync.
     pub(super) fn on_log_synced(&mut self, cx: &mut Cx<'_>, id: WriteId) -> bool {
         match self.pipeline.in_flight.take() {
             Some((expected, batch)) if expected == id => {

@@ -24,7 +24,7 @@ impl Peer {
         }
     }
 
-    /// The thread stops reading until [`Self::unblock`].
+    /// Marks the learner's thread as waiting for the disk, so that it reads no packets until [`Self::unblock`].
     pub(super) fn block(&mut self, cx: &mut Cx<'_>) {
         if let Part::Learning(learning) = &mut self.part {
             learning.busy = true;

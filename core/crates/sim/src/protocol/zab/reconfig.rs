@@ -7,9 +7,9 @@
 //!      │   a quorum of each list: it becomes active  │
 //!      │ ────────── COMMITANDACTIVATE next leader ─► │   it becomes active
 //! ```
-//! A server that gets another leader or another role takes it without an election. If the leader fails in between, the next
-//! one completes a change that it has seen, and needs both quorums for that. A server that missed a change learns the list
-//! from the votes of the others.
+//! If the change gives a server another leader or another role, the server switches without an election. If the leader fails before
+//! the commit and the next leader has seen the proposal, that leader completes the change, which needs a quorum of both lists. A
+//! server that missed a change learns the new list from the election notifications of the others.
 //!
 //! One deliberate difference: a learner that joins an established leader while a change is pending keeps that change pending.
 //! ZooKeeper activates it at UPTODATE, although it is not committed yet.
@@ -60,7 +60,7 @@ impl Peer {
         cx.out.decide(decision);
     }
 
-    /// Makes a list the active one, unless the active one is as new.
+    /// Makes `members` the active list, unless the active list has the same or a higher version.
     fn activate(&mut self, cx: &mut Cx<'_>, members: Arc<Members>, from_vote: Option<ServerId>) {
         if members.version <= self.membership.active.version {
             return;
@@ -82,8 +82,8 @@ impl Peer {
         }
     }
 
-    /// Handles the list that came with a vote. A looking server adopts a newer one. If the members differ, the votes that it
-    /// has counted mean nothing any more, so it starts again and returns true.
+    /// Handles the member list in an election notification. A looking server adopts the list if it is newer than its own. If that
+    /// changes the members, the votes counted so far are invalid, so the server restarts the election and returns true.
     pub(super) fn restarts_election_with(
         &mut self,
         cx: &mut Cx<'_>,
@@ -103,7 +103,7 @@ impl Peer {
         restarts
     }
 
-    /// Takes the role that follows from the leader which a reconfiguration has named.
+    /// Leads or follows without an election, because a reconfiguration has named `leader` as the next leader.
     pub(super) fn skip_election(&mut self, cx: &mut Cx<'_>, leader: ServerId) {
         cx.out.decide(Decision::SkippedElection { leader });
         let vote = Vote {
@@ -118,13 +118,14 @@ impl Peer {
 // --- leader ---
 
 impl Peer {
-    /// The list that a request asks for, or why it is refused. Returns `None` if the request is no `reconfig`, or if
-    /// reconfiguration is off.
+    /// The member list that a `reconfig` request asks for, or the error that rejects it. Returns `None` for any other request, or
+    /// if reconfiguration is off.
     pub(super) fn check_reconfig(&self, request: &Request) -> Option<Result<Ensemble, ErrorCode>> {
         (request.is_reconfig() && self.config.reconfig).then(|| self.new_list(request))
     }
 
-    /// The checks are in ZooKeeper's order, which decides the error if several fail.
+    /// Validates a `reconfig` and computes the new list. The checks run in ZooKeeper's order, so that the error is the same if
+    /// several fail.
     fn new_list(&self, request: &Request) -> Result<Ensemble, ErrorCode> {
         let active = &self.membership.active;
         let change = match request {
@@ -151,8 +152,8 @@ impl Peer {
         }
     }
 
-    /// Gives a list from `zoo.cfg` its first version, which is agreed together with NEWLEADER. From then on it wins against
-    /// the list of any joiner, which has version zero (ZOOKEEPER-1783).
+    /// Gives the list from `zoo.cfg` its first version, which the learners acknowledge together with NEWLEADER. The list then takes
+    /// precedence over that of a server that is waiting to be added, whose list has version zero (ZOOKEEPER-1783).
     pub(super) fn propose_first_version(&mut self, cx: &mut Cx<'_>, epoch: Epoch) {
         let Membership { active, pending } = &self.membership;
         if self.config.reconfig && active.version == Zxid::ZERO && pending.is_none() {
@@ -164,7 +165,8 @@ impl Peer {
         }
     }
 
-    /// Activates the pending list, which `acks` have acknowledged, and returns its leader. Returns `None` if no list is pending.
+    /// Activates the pending list, which the servers in `acks` have acknowledged, and returns the server that leads from now on.
+    /// Returns `None` if no list is pending.
     pub(super) fn activate_as_leader(
         &mut self,
         cx: &mut Cx<'_>,
@@ -181,8 +183,8 @@ impl Peer {
         Some(successor)
     }
 
-    /// The new voter that has acknowledged the most of the later proposals, so that few of them are lost. Among equals it is
-    /// the lowest id. ZooKeeper: `Leader.getDesignatedLeader`.
+    /// Chooses the next leader: the voter of the new list that has acknowledged the most outstanding proposals, so that few of them
+    /// are lost. The lowest id wins a tie. ZooKeeper: `Leader.getDesignatedLeader`.
     fn successor_among(&self, acks: &[ServerId]) -> Option<ServerId> {
         let Part::Leading(leading) = &self.part else {
             return None;
@@ -241,7 +243,7 @@ impl Peer {
         }
     }
 
-    /// True if the active list lets it go on as the same kind of learner under the same leader.
+    /// True if, in the active list, this learner's leader is still a voter and the learner keeps its role (follower or observer).
     fn keeps_role(&self) -> bool {
         let list = self.ensemble();
         let is_observer = list.observers.contains(&self.id);

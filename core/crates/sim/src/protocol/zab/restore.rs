@@ -5,11 +5,6 @@
 //! exist. A restart loads the old files and replays on top of them the later transactions, which were
 //! prepared for the restored tree.
 //!
-//! ```text
-//!   shipped    memory := tree                     ──► serves on; the next zxid as if nothing had happened
-//!   corrected  leave ─► epochs ─► snapshot at the ──► election: a new epoch, beyond every number
-//!              (memory := tree)   last number, forced
-//! ```
 //! With the switch `restore-is-durable`, the server stops serving, as it does for a SNAP. The restored
 //! tree gets the highest zxid that this server or the tree has seen, so that no log on the disk extends
 //! past its snapshot, and the epoch files are raised to match. A crash at any point leaves either the

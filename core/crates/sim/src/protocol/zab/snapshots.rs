@@ -4,12 +4,11 @@
 //! time while writes continue, so the file holds every effect up to that zxid and an arbitrary subset of
 //! later ones. Replaying the log from that zxid makes it consistent.
 //!
-//! ```text
-//!   begin (name = applied) ─► some nodes ─► some nodes ─► ... ─► wait until the log is durable up to
-//!                                 ▲ writes are applied meanwhile    what the walk may contain ─► seal
-//! ```
-//! The wait before the seal and the fsync after it are controlled by the switch `fsync-snapshot`. Real
-//! releases do neither. In ZooKeeper: `SyncRequestProcessor` (the thread it starts), `FileSnap`,
+//! This copying is called the *walk*. With the switch `fsync-snapshot`, a finished walk waits until the log is durable up to the
+//! last transaction that the snapshot may contain. Only then is the file *sealed* (its end is written) and synced. Real releases
+//! neither wait nor sync.
+//!
+//! In ZooKeeper: `SyncRequestProcessor` (the thread it starts), `FileSnap`,
 //! `ZooKeeperServer.takeSnapshot`, `PurgeTxnLog`.
 
 use super::jobs::Then;
@@ -27,7 +26,7 @@ use zablab_store::storage::{
     DiskStep, FileName, FileOp, ReadFiles, SnapshotPolicy, SnapshotWriter, SyncTarget,
 };
 
-/// Time between two pieces of a walk.
+/// The pause between two batches of nodes while a snapshot is written.
 const PIECE_AFTER: Duration = Duration::from_ms(1);
 /// A snapshot is written in about this many pieces, each of at least [`NODES_MIN`] nodes.
 const PIECES: usize = 64;
@@ -51,7 +50,7 @@ impl Walk {
 }
 
 impl Peer {
-    /// Starts a routine snapshot, unless one runs.
+    /// Starts a routine snapshot, unless one is already being written.
     pub(super) fn begin_walk(&mut self, cx: &mut Cx<'_>) {
         let zxid = self.db.last_zxid;
         if self.walk.is_some() || self.jobs.is_sealing(zxid) {

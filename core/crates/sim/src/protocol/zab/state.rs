@@ -5,7 +5,7 @@ use serde::Serialize;
 use zablab_store::base::ServerId;
 use zablab_store::model::{Epoch, Zxid};
 
-/// ZooKeeper: `QuorumPeer.ServerState`; the order is that of the wire.
+/// A server's role. The variants are in the order of their values on the wire. ZooKeeper: `QuorumPeer.ServerState`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Role {
@@ -32,7 +32,7 @@ pub enum Phase {
 }
 
 impl Role {
-    /// The word in scripts.
+    /// The role's name in scripts.
     pub const fn word(self) -> &'static str {
         match self {
             Self::Looking => "looking",
@@ -44,7 +44,7 @@ impl Role {
 }
 
 impl Phase {
-    /// The word in scripts.
+    /// The phase's name in scripts.
     pub const fn word(self) -> &'static str {
         match self {
             Self::Election => "election",

@@ -1,18 +1,18 @@
 //! DIFF, TRUNC or SNAP? The leader's choice for one learner, as a pure function.
 //!
-//! ```text
-//!   committed log in memory:      min ─────────────── max = last
-//!   learner's last zxid:
-//!     = last ................................ DIFF, nothing to send
-//!     negative: it has nothing .............. SNAP
-//!     > max, not an epoch start ............. TRUNC to max
-//!     > max, an epoch start ................. SNAP (nothing to cut, nothing to compare)
-//!     min ..= max, in the log ............... DIFF with the rest
-//!     min ..= max, not in the log ........... TRUNC to the entry before, then the rest (same epoch)
-//!                                             SNAP (another epoch: a cut across epochs is never sent)
-//!     < min ................................. the on-disk log, if it is short enough and whole
-//!                                             else SNAP
-//! ```
+//! The choice depends on the learner's last zxid. Below, `min` and `max` are the oldest and the newest zxid in the leader's
+//! in-memory log of committed transactions.
+//!
+//! | The learner's last zxid is | The leader sends |
+//! | --- | --- |
+//! | the leader's last zxid | an empty DIFF |
+//! | negative (it has no history) | SNAP |
+//! | above `max`, and not the start of an epoch | TRUNC to `max` |
+//! | above `max`, and the start of an epoch | SNAP, because there is no transaction to truncate or compare |
+//! | from `min` to `max`, and in the log | DIFF with the later transactions |
+//! | from `min` to `max`, but not in the log | TRUNC to the previous entry and then the rest, or SNAP if that crosses epochs |
+//! | below `min` | transactions from the log on disk if that is short enough and has no gap, otherwise SNAP |
+//!
 //! In ZooKeeper: `LearnerHandler.syncFollower` and `queueCommittedProposals`.
 
 use std::sync::Arc;
@@ -71,9 +71,9 @@ pub enum SyncReason {
         /// The last zxid that both have.
         prev: Zxid,
     },
-    /// The learner has transactions of an epoch the leader continued differently.
+    /// The learner's last transactions are not in the leader's log, which continues in a different epoch at that point.
     OtherEpoch {
-        /// First entry of the leader after the learner's last.
+        /// The first zxid in the leader's log that is higher than the learner's last zxid.
         entry: Zxid,
     },
     /// The learner's last zxid begins an epoch that the leader knows nothing of.
@@ -156,8 +156,8 @@ pub fn plan(
     }
     match disk_log() {
         Ok(mut records) if records.iter().any(|r| r.zxid() == min) => {
-            // The record `min` comes from the disk: a leader that started from a snapshot of its last write has
-            // nothing in memory.
+            // Take the record `min` from the disk, because the committed log in memory is empty if the leader started from a
+            // snapshot that includes its last write.
             records.retain(|r| r.zxid() <= min);
             records.extend(committed.iter().skip(1).cloned());
             walk(peer, &records, last, max, SyncReason::InDiskLog { min })
@@ -169,7 +169,7 @@ pub fn plan(
     }
 }
 
-/// Walks a log that reaches from at or before `peer` to `max`. ZooKeeper: `queueCommittedProposals`.
+/// Plans the synchronisation from `log`, which starts at or before `peer` and ends at `max`. ZooKeeper: `queueCommittedProposals`.
 fn walk(peer: Zxid, log: &[Arc<Record>], last: Zxid, max: Zxid, in_log: SyncReason) -> PlannedSync {
     let split = log.partition_point(|r| r.zxid() < peer);
     let rest = &log[split..];

@@ -28,7 +28,7 @@ pub struct LearnerState {
     pub participant: bool,
     /// Its last zxid, once it has sent ACKEPOCH.
     pub last_zxid: Option<Zxid>,
-    /// Live proposals (or INFORMs) go to it.
+    /// True once the leader sends it each new proposal (or INFORM, for an observer).
     pub forwarding: bool,
     /// Whether it has acknowledged NEWLEADER.
     pub synced: bool,
@@ -59,7 +59,7 @@ impl LearnerState {
 }
 
 impl Peer {
-    /// currentEpoch is on disk: synchronise everybody who has acknowledged the epoch.
+    /// Synchronises every learner that has acknowledged the epoch. This is called once the leader's currentEpoch is on disk.
     pub(super) fn begin_synchronization(&mut self, cx: &mut Cx<'_>) {
         let id = self.id;
         let Part::Leading(leading) = &mut self.part else {
@@ -141,7 +141,7 @@ impl Peer {
         }
     }
 
-    /// Registers a learner for live traffic; a participant gets everything outstanding first.
+    /// Starts sending new proposals to a learner. A voter first gets all outstanding proposals.
     fn start_forwarding(&mut self, cx: &mut Cx<'_>, id: ServerId, participant: bool) {
         let Part::Leading(leading) = &mut self.part else {
             return;

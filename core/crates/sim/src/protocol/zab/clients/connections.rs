@@ -25,11 +25,11 @@ use zablab_store::tree::{AuthId, Watches};
 pub struct Connection {
     pub conn: ConnId,
     pub session: SessionId,
-    /// Its timeout in milliseconds.
+    /// The session's timeout in milliseconds.
     pub timeout_ms: i32,
-    /// The session is confirmed.
+    /// True once the session has been created or revalidated, so that requests are accepted.
     pub open: bool,
-    /// Its authenticated identities.
+    /// The identities that the client has authenticated on this connection.
     pub ids: Arc<[AuthId]>,
     /// Requests not answered yet, in order.
     pub queue: Queue<Waiting>,
@@ -49,7 +49,7 @@ impl Service {
         self.conns.iter().map(|(id, c)| (*id, c))
     }
 
-    /// The watches of those connections.
+    /// The watches that were set on this server's connections.
     pub const fn watches(&self) -> &Watches {
         &self.watches
     }

@@ -1,7 +1,7 @@
 //! Read-only mode: a server that finds no leader serves reads from its own tree, and goes on voting.
 //!
-//! That tree includes the unconfirmed end of its log, and no session expires in it. A new session cannot be committed, so it
-//! must be a local one, which only this server knows and which ends with its connection.
+//! That tree includes logged transactions that may never have been committed, and no session expires in it. Without a leader a new
+//! session cannot be committed, so it must be a local session, which only this server knows and which ends with its connection.
 //!
 //! In ZooKeeper: `QuorumPeer.run`, `ReadOnlyZooKeeperServer`, `ReadOnlyRequestProcessor`.
 
@@ -18,7 +18,7 @@ use zablab_store::model::{ErrorCode, Reply, ReplyBody, Request, Zxid};
 const GRACE: Duration = Duration::from_s(2);
 
 impl Peer {
-    /// Starts the grace period, when an election begins.
+    /// Starts the timer after which read-only mode begins. This is called when an election starts.
     pub(in crate::protocol::zab) fn await_read_only(&self, cx: &mut Cx<'_>) {
         if self.config.read_only {
             cx.out.arm(Timer::ReadOnly, GRACE.max(self.config.tick));
@@ -43,7 +43,8 @@ impl Peer {
         }
     }
 
-    /// Why this server, in read-only mode, would give such a client no session.
+    /// The reason why this server, in read-only mode, would refuse a client, if any. `has_asked` says that the client accepts a
+    /// read-only server, and `has_session` that it wants to resume a session.
     pub fn read_only_refusal(&self, has_asked: bool, has_session: bool) -> Option<ReadOnlyRefusal> {
         match (has_asked, has_session) {
             (false, _) => Some(ReadOnlyRefusal::NotAsked),
@@ -62,7 +63,8 @@ impl Peer {
     ) {
         cx.out.decide(Decision::RefusedReadOnly { client, why });
         if why == ReadOnlyRefusal::NoLocalSessions {
-            // The server treats the creation of the session like any other write, so the error takes the greeting's place.
+            // The server rejects the creation of the session like any other write, so the client gets an error reply instead of a
+            // connect response.
             let reply = Arc::new(Reply {
                 zxid: Zxid::ZERO,
                 error: ErrorCode::NotReadOnly,
@@ -82,7 +84,7 @@ impl Peer {
         cx.out.push(Effect::CloseClient { client, conn });
     }
 
-    /// Answers a write or a sync, which would need a leader. Only the end of the local session succeeds.
+    /// Rejects a write or a sync in read-only mode, because it would need a leader. Only closing the local session succeeds.
     pub(super) fn answer_without_leader(
         &mut self,
         cx: &mut Cx<'_>,

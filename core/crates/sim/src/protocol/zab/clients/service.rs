@@ -19,7 +19,7 @@ use zablab_store::model::{ErrorCode, Record, Reply, ReplyBody, Request, TxnBody,
 use zablab_store::tree::read::Reader;
 use zablab_store::tree::{Applied, AuthId, auth};
 
-/// A request that waits for its turn.
+/// A request in a connection's queue that has not been answered yet.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Waiting {
     /// The client's request number.
@@ -47,7 +47,7 @@ impl Peer {
                 self.authenticate(cx, client, waiting.cxid, scheme, auth);
                 return;
             }
-            // A real server since 3.9 does not know a check outside of a multi (ZOOKEEPER-2623).
+            // Since 3.9, a real server treats a `check` outside a multi as an unknown request type (ZOOKEEPER-2623).
             Request::Check { .. } if self.rules.refuse_bare_check => {
                 self.refuse_type(cx, (client, conn), waiting.cxid);
                 return;

@@ -18,7 +18,7 @@ use crate::protocol::zab::peer::{Cx, Part, Peer};
 use zablab_store::base::{Duration, Gather, Instant, ServerId, SessionId};
 use zablab_store::model::{ErrorCode, Request};
 
-/// A session at the leader.
+/// The leader's record of one session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Tracked {
     /// Its timeout in milliseconds.
@@ -55,7 +55,8 @@ impl Tracked {
     }
 }
 
-/// The next multiple of a tick after the timeout. ZooKeeper: `ExpiryQueue.roundToNextInterval`.
+/// The expiry time of a session last active at `now`: `now + timeout_ms`, rounded up to the next whole tick. ZooKeeper:
+/// `ExpiryQueue.roundToNextInterval`.
 fn bucket(now: Instant, timeout_ms: i32, tick: Duration) -> Instant {
     let due = now + Duration::from_ms(u64::try_from(timeout_ms).unwrap_or(0));
     let tick = tick.0.max(1);
@@ -192,7 +193,7 @@ impl Peer {
         }
     }
 
-    /// After a change of leader every session gets its full timeout again.
+    /// Builds a new leader's session table, in which every session has its full timeout again.
     pub(in crate::protocol::zab) fn tracked_sessions(
         &self,
         now: Instant,
@@ -209,7 +210,7 @@ impl Peer {
         cx.out.arm(Timer::SessionBucket, end.since(cx.now));
     }
 
-    /// As leader: closes the sessions whose bucket is over. A close is a transaction like any other.
+    /// As leader: proposes a closeSession transaction for each session whose expiry time has passed.
     pub(in crate::protocol::zab) fn expire_sessions(&mut self, cx: &mut Cx<'_>) {
         let Part::Leading(leading) = &self.part else {
             return;

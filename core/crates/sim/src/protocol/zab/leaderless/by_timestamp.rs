@@ -1,9 +1,8 @@
-//! "Writes are sorted by their timestamps."
+//! A leaderless protocol that implements the misconception "writes are sorted by their timestamps".
 //!
-//! ```text
-//!   client ──write──► S1 ──write, 12:00:00.000──► S2, S3
-//!                     each server: wait 100 ms for older ones, then carry out the oldest, and so on
-//! ```
+//! The server that receives a write timestamps it and sends it to all the others. Each server holds a write back for 100 ms in case
+//! an older one arrives, and then applies the writes in timestamp order.
+//!
 //! If all clocks agree and every message arrives within the wait, all servers apply the same order. Clock skew or a
 //! late message breaks this, because an applied write cannot be reordered. A server that was disconnected receives the
 //! writes that it missed and applies them last.
@@ -25,7 +24,7 @@ type Stamp = (i64, SessionId, i32);
 /// A client's write, with the timestamp from the server that accepted it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stamped {
-    /// Milliseconds since 1970, by that clock.
+    /// The timestamp in milliseconds since 1970, from the clock of the server that accepted the write.
     pub wall_ms: i64,
     pub caller: Caller,
     pub request: Request,
@@ -33,7 +32,7 @@ pub struct Stamped {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Memory {
-    /// Every write that it knows. For those recovered after a restart, only the stamp is kept.
+    /// Every write that this server knows. For writes recovered after a restart, only the sort key is kept.
     heard: Ordered<Stamp, Option<Arc<Stamped>>>,
     /// The writes that are waiting to be applied.
     waiting: Ordered<Stamp, Arc<Stamped>>,

@@ -1,10 +1,8 @@
-//! "The servers gossip until they are equal."
+//! A leaderless protocol that implements the misconception "the servers gossip until they are equal".
 //!
-//! ```text
-//!   client ──write──► S1: on my disk, done ──OK──► client
-//!                     S1 ──what is new──► a neighbour ──► the next …
-//!                                         newer than mine? then it replaces mine
-//! ```
+//! A server confirms a write as soon as its own disk has it. Later it sends its new writes to a neighbour, which keeps those that
+//! are newer than its own values and passes them on.
+//!
 //! The last writer wins, by the clock of the server that accepted the write. So of two successful writes to one node
 //! only one survives, and the other client is never told. Deleted nodes and closed sessions are kept as tombstones, so
 //! that an old message cannot bring them back. A server gossips only its last `commitLogCount` writes, and remembers
@@ -21,7 +19,7 @@ use zablab_store::model::txn::Data;
 use zablab_store::model::{Record, Request, Txn, TxnBody, TxnHeader, Zxid};
 use zablab_store::tree::AuthId;
 
-/// Time between two rounds.
+/// The shortest and the longest time between two gossip rounds.
 const ROUND: [Duration; 2] = [Duration::from_ms(60), Duration::from_ms(140)];
 
 /// The gossip state of a server.
