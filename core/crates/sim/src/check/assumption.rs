@@ -42,7 +42,7 @@ pub enum BrokenAssumption {
     Several(Vec<Self>),
 }
 
-/// Two leaders that counted by different member lists, each with its list.
+/// Two leaders that used different member lists to count their quorums, each with its list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ListsDiffer {
     /// The step in which the later leader was established.
@@ -83,9 +83,10 @@ pub(super) struct Assumptions {
     damages: Arc<Vec<Damage>>,
     /// Every damaging command, including those for a lying disk that has not ignored an fsync yet.
     commanded: Arc<Vec<Damage>>,
-    /// The first step in which a server lost power. That breaks no assumption, but only then does an fsync matter.
+    /// The first step in which a server lost power. A power loss breaks no assumption, but a missing fsync has no effect without
+    /// one.
     power_lost: Option<StepId>,
-    /// Disks that lie now.
+    /// The servers whose disks currently ignore fsyncs.
     lying: ServerSet,
     lists_were_edited: bool,
     /// The first two leaders whose lists allowed separate quorums.
@@ -142,7 +143,8 @@ impl Assumptions {
         }
     }
 
-    /// True once an operator has written a member list. Before that, a quorum that misses another one is a bug.
+    /// True once an operator has edited a member list by hand. Until then, two quorums with no server in common would be a bug in
+    /// the protocol.
     pub(super) fn lists_were_edited(&self) -> bool {
         self.lists_were_edited
     }
@@ -192,7 +194,7 @@ impl Assumptions {
         &self.commanded
     }
 
-    /// True if only class A faults have occurred.
+    /// True if the run has had only faults that ZooKeeper promises to survive (class A), and no correction is off.
     pub(super) fn all_hold(&self) -> bool {
         self.force_sync
             && self.damages.is_empty()
@@ -248,7 +250,7 @@ impl Assumptions {
     }
 }
 
-/// The damage that a command does, and to whose disk.
+/// The server whose disk a command damages, and the kind of damage.
 pub(super) fn damage(command: &Command) -> Option<(ServerId, DamageKind)> {
     let kind = command.class().damage()?;
     Some((command.server()?, kind))

@@ -1,4 +1,4 @@
-//! Finds the cause of a breach by replaying the run with one factor removed.
+//! Finds the cause of a breach (a violated property) by replaying the run with one factor removed.
 //!
 //! A factor is named as the cause only if the property holds without it. Disk damage is tried first, because ZooKeeper
 //! promises nothing after it. If only removing all damage helps, the likeliest damage is named. Next come `forceSync`,
@@ -19,8 +19,8 @@ use crate::protocol::{Config, Profile, Switch};
 use crate::world::{Command, World};
 use zablab_store::base::ServerId;
 
-/// The limit on the steps up to a breach times the number of possible causes. Above it, the replays would take too
-/// long, and the suspect is reported untested.
+/// The budget for finding a cause, measured as the steps up to the breach times the number of possible causes. Above it, the
+/// replays would take too long, and the monitor's first guess is reported untested.
 pub const STEPS_MAX: u64 = 1_000_000;
 /// A replay may take twice the steps up to the breach, plus this many.
 const STEPS_BEYOND: u64 = 10_000;
@@ -44,7 +44,7 @@ pub struct Trial {
     /// How many of the damaging commands before the breach are still to come. Later ones are skipped, because they
     /// might break the property again.
     damages_left: usize,
-    /// The digest after each step, which shows where two replays diverge.
+    /// The run's digest (a hash of all steps so far) after each step, which shows where two replays diverge.
     digests: Vec<u64>,
     is_broken: bool,
 }
@@ -67,7 +67,7 @@ impl Trial {
         Arc::new(config)
     }
 
-    /// Whether the next command of the run is performed. Ask once for each command, in order.
+    /// Whether the replay should perform this command. Call this once for each command of the run, in order.
     pub fn admits(&mut self, command: &Command) -> bool {
         let Some((server, kind)) = assumption::damage(command) else {
             return true;
@@ -100,7 +100,7 @@ impl Monitor {
         !self.findings.untested.is_empty()
     }
 
-    /// Replaces the suspect of each new breach by its cause.
+    /// For each new breach, replaces the suspected cause by the cause that replays confirm.
     pub fn find_causes(&mut self, config: &Config, replay: Replay<'_>) {
         for property in std::mem::take(&mut self.findings.untested) {
             let verdict = self.verdicts().of(property);
@@ -149,7 +149,7 @@ impl Search<'_> {
         let suspect = self.violation.assumption.clone();
         let all = self.factors();
         let is_clear = matches!(all[..], [] | [Factor::Damage(..) | Factor::ForceSyncOff]);
-        // A replay without the edited lists would be another story, so that suspect cannot be tested.
+        // A replay without the edited member lists would be an entirely different run, so this suspect cannot be tested.
         let is_of_lists = matches!(suspect, Some(BrokenAssumption::ListsDiffer(_)));
         if is_clear || is_of_lists || self.violation.at.0 * all.len() as u64 > STEPS_MAX {
             return suspect;
@@ -166,8 +166,8 @@ impl Search<'_> {
         let is_switch = |it: &&Factor| matches!(it, Factor::SwitchOff(_));
         let switches: Vec<Factor> = all.iter().filter(is_switch).copied().collect();
         let (direct, related, unrelated) = (round(0), round(1), round(3));
-        // Several direct factors, such as two wiped disks, may each break the property alone. Then removing one of them
-        // cures nothing, and the first is blamed if removing all of them does.
+        // Several direct factors, such as two wiped disks, may each be enough to break the property, so that removing one alone
+        // does not help. If removing all of them prevents the breach, the first one is blamed.
         let likeliest = || (direct.len() > 1 && self.cures(&direct)).then(|| vec![direct[0]]);
         let cause = self
             .first_cure(&direct)
@@ -182,7 +182,8 @@ impl Search<'_> {
         Some(self.named(&cause))
     }
 
-    /// Lists every factor outside class A. Damage comes first: the suspect, and then the rest from newest to oldest.
+    /// Lists the possible causes, which exclude the faults that ZooKeeper must survive. Damage comes first: the suspected damage,
+    /// and then the rest from newest to oldest.
     fn factors(&self) -> Vec<Factor> {
         let suspect = match &self.violation.assumption {
             Some(BrokenAssumption::Damaged(damage)) => Some(damage),

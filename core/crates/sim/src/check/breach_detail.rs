@@ -1,6 +1,7 @@
 //! Every way in which a property can be broken, with typed details.
 //!
-//! Each variant corresponds to one caption sentence.
+//! Each variant corresponds to one caption sentence. The ids S1-S20 and L1-L6 are those of the properties listed in [`super`]. A
+//! server *delivers* a transaction when it applies it while serving clients.
 
 use std::sync::Arc;
 
@@ -41,7 +42,7 @@ pub enum BreachDetail {
     /// S2: an epoch file holds a smaller number than before.
     EpochFell {
         server: ServerId,
-        /// Which of the two epoch files fell.
+        /// The epoch file whose value decreased.
         file: EpochFile,
         from: Epoch,
         to: Epoch,
@@ -65,7 +66,7 @@ pub enum BreachDetail {
         /// Where the second one was seen.
         server: ServerId,
     },
-    /// S4: delivered, but no leader proposed it.
+    /// S4: a server delivered a transaction that no leader proposed.
     NeverProposed { server: ServerId, zxid: Zxid },
     /// S5: a server delivered a different transaction than another server did at the same position.
     Diverged {
@@ -75,7 +76,7 @@ pub enum BreachDetail {
         /// The transaction that was first delivered at this position, or `None` if the position should be empty.
         instead_of: Option<Zxid>,
     },
-    /// S5: serves a state that is not the committed one at its zxid.
+    /// S5: a server serves a state that differs from the committed state at its zxid.
     ServesOtherState { server: ServerId, zxid: Zxid },
     /// S6: a server delivered a transaction but skipped the proposal before it.
     SkippedProposal {
@@ -93,7 +94,7 @@ pub enum BreachDetail {
         /// What it had delivered before.
         after: Zxid,
     },
-    /// S8: a leader proposes without holding what an earlier epoch delivered.
+    /// S8: a leader makes a proposal although it lacks a transaction that was delivered in an earlier epoch.
     LeaderLacks {
         leader: ServerId,
         epoch: Epoch,
@@ -103,7 +104,7 @@ pub enum BreachDetail {
     /// S8: a transaction from an earlier epoch is delivered after a later leader has started.
     LateDelivery {
         zxid: Zxid,
-        /// The epoch that has begun without it.
+        /// The later epoch, which began without this transaction.
         epoch: Epoch,
     },
     /// S9: a new leader's history lacks what was committed.
@@ -117,7 +118,7 @@ pub enum BreachDetail {
         /// True when a client had been told that one of them succeeded.
         confirmed: bool,
     },
-    /// S9: some quorum has no disk that still holds a committed transaction.
+    /// S9: there is a quorum in which no disk holds a committed transaction, so an election could lose it.
     OnTooFewDisks {
         /// The first such transaction.
         zxid: Zxid,
@@ -125,7 +126,7 @@ pub enum BreachDetail {
         /// True when a client had been told that it succeeded.
         confirmed: bool,
     },
-    /// S10: acknowledged before it was durable.
+    /// S10: a server acknowledged a transaction before it was durable.
     AckBeforeDurable {
         server: ServerId,
         /// The transaction that it acknowledged.
@@ -133,7 +134,7 @@ pub enum BreachDetail {
         /// The first transaction that is not durable there.
         pending: Zxid,
     },
-    /// S11: acknowledged NEWLEADER without a part of the leader's history.
+    /// S11: a server acknowledged NEWLEADER although it lacks part of the leader's history.
     NewLeaderLacks {
         server: ServerId,
         /// The epoch of the new leader.
@@ -141,7 +142,7 @@ pub enum BreachDetail {
         /// The first missing transaction.
         missing: Zxid,
     },
-    /// S11: acknowledged NEWLEADER with something that the leader does not have.
+    /// S11: a server acknowledged NEWLEADER although it holds a transaction that the leader does not have.
     NewLeaderExtra {
         server: ServerId,
         /// The epoch of the new leader.
@@ -149,12 +150,12 @@ pub enum BreachDetail {
         /// The first transaction that the leader does not have.
         extra: Zxid,
     },
-    /// S11: acknowledged NEWLEADER while currentEpoch held another epoch.
+    /// S11: a server acknowledged NEWLEADER while its currentEpoch file held another epoch.
     NewLeaderEpoch {
         server: ServerId,
         /// The epoch of the new leader.
         epoch: Epoch,
-        /// What the file holds.
+        /// The epoch in the currentEpoch file.
         file: Option<Epoch>,
     },
     /// S12: a leader committed out of order.
@@ -165,7 +166,7 @@ pub enum BreachDetail {
         /// The transaction that was next in order.
         expected: Zxid,
     },
-    /// S12: committed without a quorum of durable acknowledgements.
+    /// S12: a leader committed a transaction without a quorum of durable acknowledgements.
     CommitWithoutQuorum {
         leader: ServerId,
         zxid: Zxid,
@@ -198,33 +199,33 @@ pub enum BreachDetail {
         /// The digest of the server's tree.
         actual: i64,
     },
-    /// S16: an ephemeral node is there and its session is closed.
+    /// S16: an ephemeral node still exists although its session is closed.
     EphemeralOutlives {
         server: ServerId,
         session: SessionId,
         path: String,
     },
-    /// S17: an answer came before the answer to an earlier request.
+    /// S17: the reply to a request arrived after the reply to a later request.
     RepliesReordered {
         client: ClientId,
         /// The request that was answered, as an index in the client's history.
         entry: u32,
-        /// The later one that was answered before it.
+        /// The later request, which was answered first.
         before: u32,
     },
     /// S17: a session saw an older state than before.
     WentBack {
         client: ClientId,
-        /// What it had seen.
+        /// The highest zxid that the session had seen before.
         seen: Zxid,
-        /// What it sees now.
+        /// The zxid of the state that the session sees now.
         now: Zxid,
     },
     /// S17: a session does not see its own write.
     OwnWriteUnseen {
         client: ClientId,
         write: Zxid,
-        /// The state it sees.
+        /// The zxid of the state that the session sees.
         now: Zxid,
     },
     /// S20: a tree that an operator restored did not survive a restart.
@@ -235,7 +236,8 @@ pub enum BreachDetail {
         /// The server's last zxid now.
         now: Zxid,
     },
-    /// S20: a joint restore gave a server an epoch that was already used, or that differs from the declared one.
+    /// S20: a joint restore (of several servers from one backup) gave a server an epoch that was already used, or that differs from
+    /// the epoch that the restore declared.
     RestoreEpoch {
         server: ServerId,
         /// The epoch that the restore declared.
@@ -245,7 +247,7 @@ pub enum BreachDetail {
     },
     /// S18, S19: no single sequential history explains the replies that clients received.
     Contradiction(Arc<Contradiction>),
-    /// L1: no leader in time.
+    /// L1: no leader was established within the fault-free period.
     NoLeader,
     /// L2: a request is not answered.
     Unanswered {
@@ -264,6 +266,6 @@ pub enum BreachDetail {
     Flaps { server: ServerId, times: u32 },
     /// L5: a session without a client is still open.
     SessionLingers { session: SessionId },
-    /// L6: a server with an intact disk is not back.
+    /// L6: a server with an intact disk has not resumed serving.
     NotBack { server: ServerId },
 }

@@ -79,8 +79,8 @@ impl Monitor {
         }
     }
 
-    /// Checks a database that was loaded from disk. The comparison is postponed if packets that
-    /// arrived after a truncation have already changed it.
+    /// Checks a database that was loaded from disk. If the load followed a log truncation and later packets have already changed
+    /// the database, the comparison is postponed until the server serves.
     fn loaded<S: Observable>(&mut self, server: ServerId, world: &S, cut_to: Option<Zxid>) {
         let Some(database) = world.database(server) else {
             return;

@@ -1,10 +1,8 @@
 //! Measures the cost of a disaster: the confirmed writes that were lost, and the downtime.
 //!
-//! ```text
-//!      kept ✓   ✓ ✗ ✗ ✗                            ✓ first after
-//!   ────────────┴─┴─┴─┴────────────────────────────┴──────► time
-//!               │◄─ RPO ─►│◄────────── RTO ─────────►│
-//! ```
+//! A write is *confirmed* once a client has been told that it succeeded. A *joint restore* restores several servers from one
+//! backup, and *declares* which confirmed writes it discards.
+//!
 //! The recovery point is the last confirmed write that survived. The data loss (RPO) is the time from it to the last
 //! lost write. The downtime (RTO) is the time from the last write confirmed before the recovery to the first one after
 //! it. Both are measured results, not the objectives that an operator promises.
@@ -18,7 +16,7 @@ use zablab_store::model::Zxid;
 pub struct DisasterCost {
     /// Confirmed writes that are gone, oldest first.
     pub lost: Vec<Zxid>,
-    /// How many of the lost writes no restore declared.
+    /// How many of the lost writes were not declared as lost by a restore.
     pub undeclared: usize,
     /// How many confirmed writes survived.
     pub left: usize,
@@ -46,14 +44,14 @@ impl DisasterCost {
 
 impl Monitor {
     /// The cost of losing confirmed writes, or of a joint restore even if it lost nothing. Returns `None` if neither
-    /// happened. Scans the whole ledger.
+    /// happened. Scans every transaction of the run.
     pub fn disaster_cost(&self) -> Option<DisasterCost> {
         self.disaster_cost_at(u64::MAX, &self.lost(), None)
     }
 
-    /// The cost of the disaster after `steps` steps. The checks only know the present, so the caller supplies the past:
-    /// `gone` lists, in order, the writes that were unrecoverable then, and `by_hand` is when an operator's files had
-    /// brought all of them back.
+    /// The cost of the disaster as it stood after `steps` steps. The monitor knows only the current state, so the caller supplies
+    /// two facts about that time. `gone` lists, in order, the writes that were unrecoverable then. `by_hand` is the time at which
+    /// files that an operator put on the disks had brought all lost writes back.
     pub fn disaster_cost_at(
         &self,
         steps: u64,
@@ -83,7 +81,7 @@ impl Monitor {
             .find(|(z, _, lost)| !lost && before(z));
         let turn = restored.or(last_lost).unwrap_or_default();
         let times = || confirmed.iter().map(|(_, at, _)| *at);
-        // A session that ended between the last write and the disaster is no sign of a recovery.
+        // Outside a restore, a session's creation or expiry does not count as the first write after the recovery.
         let recovers = |zxid: Zxid| {
             let known = self.transaction(zxid);
             restored.is_some() || known.is_none_or(|it| !it.record.txn.body.is_of_session())

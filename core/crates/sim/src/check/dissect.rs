@@ -1,10 +1,8 @@
 //! Breaks a step down into the events that the properties check.
 //!
-//! ```text
-//!   Step ──► cause, outcomes, status before and after ──► ghost state ──► properties ──► findings
-//!                                                              ▲
-//!   World ──(only where bytes or a tree must be looked at)─────┘
-//! ```
+//! The step's cause, its outcomes and the server's status before and after it update the ghost state, which is the monitor's own
+//! record of the run. The properties are checked against that record. The world itself is read only when a check needs the content
+//! of a file (a *survey* of the disk) or a tree.
 //!
 //! A step is processed in this order: its cause, its outcomes as they happened, and then its overall effect on the
 //! state (loads, disk surveys, digests). A step that affects no property, such as a PING or a timer, costs only a scan
@@ -31,7 +29,7 @@ use zablab_store::base::ServerId;
 use zablab_store::model::{Epoch, Record, Zxid};
 use zablab_store::storage::FileOp;
 
-/// The epoch of a server that was never elected; the first leader of an ensemble opens epoch 1.
+/// The epoch of a standalone server, which is never elected. The first leader of an ensemble opens epoch 1.
 const STANDALONE: Epoch = Epoch(0);
 
 impl Monitor {
@@ -209,7 +207,8 @@ impl Monitor {
     /// Checks a leader's commit. A learner's commit only reflects the leader's decision, so it is ignored.
     fn commits(&mut self, step: &Step, server: ServerId, zxid: Zxid) {
         let leading = |s: &Option<Status>| s.filter(|s| s.role == Role::Leading);
-        // A follower that is named as the next leader commits and takes over in one step, but it does not serve yet.
+        // A follower that a reconfiguration names as the next leader commits and becomes leader in the same step. It is not
+        // established yet, so that commit is not a leader's commit.
         let is_established = |s: &Status| s.phase == Phase::Broadcast;
         let Some(status) = leading(&step.after)
             .filter(is_established)
@@ -273,7 +272,7 @@ impl Monitor {
                 self.ghost.model_mut(server).applied = *zxid;
                 self.ghost.model_mut(server).unproven = true;
             }
-            // A learner that loses its leader before the image of a SNAP is on disk goes back to its own files.
+            // A learner that loses its leader before it has written a received SNAP to disk reloads its own older files.
             Decision::Recovered { .. } | Decision::FreshDisk { .. } => {
                 let model = self.ghost.model(server);
                 if model.base < model.replaced {

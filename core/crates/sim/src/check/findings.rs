@@ -11,7 +11,7 @@ use zablab_store::base::{Order, ServerId, StepId};
 pub(super) struct Findings {
     pub verdicts: Verdicts,
     pub assumptions: Assumptions,
-    /// Broken properties whose assumption is only a suspect so far.
+    /// The broken properties whose suspected cause has not been tested by replay yet.
     pub untested: Vec<Property>,
     protocol: Protocol,
     /// The step under examination.
@@ -91,8 +91,8 @@ impl Findings {
     }
 }
 
-/// Whether a protocol guarantees a property. A leaderless protocol has no epochs, proposals or shared zxids, so only
-/// the client's view can be checked. With timestamps, the order itself can be checked too.
+/// Whether a protocol guarantees a property. A leaderless protocol has no epochs or proposals, so only the order of a client's
+/// replies (S17) is checked. `by-timestamp` also promises that all servers apply the same write at each zxid (S3).
 const fn promises(protocol: Protocol, property: Property) -> bool {
     match protocol {
         Protocol::Zab | Protocol::WaitForAll => true,

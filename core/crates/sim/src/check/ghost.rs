@@ -1,12 +1,12 @@
 //! Ghost state: the monitor's record of what has happened in the run. The world never reads it.
 //!
-//! ```text
-//!   ledger     zxid ─► record, who proposed it, on whose disks it is (logged, durable), who acked
-//!   committed  the one sequence that everybody must deliver, in order of first commit or delivery
-//!   open       zxids in the ledger that are not committed (or never will be)
-//!   models      per server: how far its disk and its tree have come
-//!   established  per epoch: who was established, with which history
-//! ```
+//! Its main parts are:
+//!
+//! - `ledger`: an entry for every zxid seen, with the record, its proposer, the disks that have it, and the ACKs.
+//! - `committed`: the one sequence that all servers must deliver (apply), in order of first commit or delivery.
+//! - `open`: the zxids in the ledger that are not committed, including those that never will be.
+//! - `models`: for each server, how far its disk and its tree have advanced.
+//! - `established`: for each epoch, its leader and the history that this leader started with.
 //!
 //! A server *holds* a transaction if recovery from its disk would restore it: it is in the log, or is covered by the
 //! snapshot that recovery would choose. `logged` includes the page cache, which survives a process crash. `durable`
@@ -25,7 +25,7 @@ use super::survey::Survey;
 use zablab_store::base::{Instant, Ordered, ServerId, StepId};
 use zablab_store::model::{Ensemble, Epoch, Members, Record, Zxid};
 
-/// The ledger entry for one zxid.
+/// Everything that the monitor knows about one zxid.
 #[derive(Clone, Debug)]
 pub(super) struct LedgerEntry {
     /// The transaction that the fields about disks, ACKs and the commit refer to. See [`LedgerEntry::give_way`].
@@ -36,7 +36,7 @@ pub(super) struct LedgerEntry {
     pub seen: StepId,
     /// The leader that proposed it; `None` for one that was only ever found on a disk.
     pub proposer: Option<ServerId>,
-    /// What that leader had proposed just before, in the same epoch.
+    /// The previous proposal of that leader in the same epoch.
     pub after: Option<Zxid>,
     /// True if it was on a disk at that server's first start, and so predates the run.
     pub inherited: bool,
@@ -55,11 +55,11 @@ pub(super) struct LedgerEntry {
     pub confirmed: Option<StepId>,
     /// When a client was told that it succeeded.
     pub confirmed_at: Option<Instant>,
-    /// The step of the joint restore that declared it lost.
+    /// The step in which a joint restore (of several servers from one backup) declared this transaction lost.
     pub declared: Option<StepId>,
 }
 
-/// A transaction whose zxid had been given to another one before.
+/// A transaction that reuses the zxid of an earlier one.
 #[derive(Clone, Debug)]
 pub(super) struct Rival {
     pub record: Arc<Record>,
@@ -67,26 +67,26 @@ pub(super) struct Rival {
     pub seen: StepId,
 }
 
-/// What is known of one server.
+/// The monitor's model of one server's disk and tree.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ServerModel {
-    /// It has started at least once.
+    /// True if the server has started at least once.
     pub started: bool,
-    /// Its files hold a proposed member list.
+    /// True if the server's files hold a member list that is proposed but not active yet.
     pub has_pending_list: bool,
-    /// Recovery accepts its disk.
+    /// True if recovery would accept the server's disk.
     pub startable: bool,
     /// Last zxid of its log, or of its snapshot when the log has nothing newer.
     pub logged: Zxid,
     /// The logged zxids that are not durable yet, oldest first.
     pub pending: Ordered<Zxid, ()>,
-    /// Its newest snapshot covers everything up to here.
+    /// The zxid of the server's newest snapshot, which covers everything up to that zxid.
     pub base: Zxid,
     /// Like `base`, for snapshots that survive a power loss.
     pub base_durable: Zxid,
-    /// Length of the prefix of the committed sequence that it holds.
+    /// The length of the prefix of the committed sequence that the server holds on disk.
     pub kept: usize,
-    /// The same length, counting only durable records.
+    /// Like `kept`, but counting only durable records.
     pub solid: usize,
     /// True while it delivers transactions, as leader or follower in the broadcast phase.
     pub serving: bool,
@@ -100,25 +100,26 @@ pub(super) struct ServerModel {
     pub proposed: Zxid,
     /// As leader: last zxid committed in its epoch.
     pub committing: Zxid,
-    /// Its snapshots may contain effects up to here.
+    /// The highest zxid whose effects may be in the server's fuzzy snapshots.
     pub fuzzy_to: Zxid,
     /// A SNAP replaced its history up to this zxid, so older records in its log are obsolete.
     pub replaced: Zxid,
-    /// The uncommitted transactions that this SNAP contained.
+    /// The uncommitted transactions that the SNAP of `replaced` contained.
     pub received: Vec<Zxid>,
     /// It was loaded from a log with a gap between these two zxids, so its later snapshots lack the transactions in the
     /// gap.
     pub hole: Option<(Zxid, Zxid)>,
-    /// An operator restored an older tree. It ends at the first zxid and takes the position of the second in this server's
-    /// history, so the transactions between them are not in it.
+    /// Set to `(zxid, at)` after an operator restored an older tree. The tree ends at `zxid`, but replaces the server's history up
+    /// to `at`, so the transactions between the two are undone.
     pub undone: Option<(Zxid, Zxid)>,
-    /// Its tree was received whole or is still ahead of its log, so it must be compared when the server begins to
-    /// serve.
+    /// True if the server's tree could not be checked yet, because it came in a SNAP or is ahead of the log. It is compared when
+    /// the server begins to serve.
     pub unproven: bool,
 }
 
 impl ServerModel {
-    /// The server leads now. It assigns zxids after `zxid`, and has delivered `places` entries of the committed sequence.
+    /// Records that the server now leads. It assigns zxids after `zxid`, and has delivered `places` entries of the committed
+    /// sequence.
     pub(super) fn leads_from(&mut self, zxid: Zxid, places: usize) {
         self.proposed = zxid;
         self.committing = zxid;
@@ -167,7 +168,7 @@ pub(super) struct Ghost {
 }
 
 impl Ghost {
-    /// The record of a run with this many machines, which all begin with the list `ensemble`.
+    /// The initial ghost state for `servers` machines, which all begin with the member list `ensemble`.
     pub(super) fn new(ensemble: &Ensemble, servers: usize) -> Self {
         let members = Arc::new(Members {
             ensemble: ensemble.clone(),
@@ -317,9 +318,8 @@ impl Ghost {
         self.committed[place].zxid()
     }
 
-    /// True if the server's snapshot at `base` contains the effects of the transaction. Being below `base` is not
-    /// enough: the snapshot holds a prefix of the history of its epoch's leader, who may have lacked transactions of
-    /// earlier epochs.
+    /// True if the server's snapshot at `base` contains the effects of the transaction. A zxid below `base` is not enough: the
+    /// snapshot reflects the history of the leader of its epoch, and that leader may have lacked transactions of earlier epochs.
     fn covers(&self, server: ServerId, base: Zxid, zxid: Zxid) -> bool {
         let model = self.model(server);
         let hole = |(after, next)| zxid > after && zxid < next && next <= base;
@@ -413,8 +413,8 @@ impl Ghost {
         model.logged = zxid;
     }
 
-    /// An operator replaced the whole history of a server by a tree, which ends at `zxid` and takes the position `at`. The
-    /// disk changes only with the next snapshot.
+    /// Records that an operator replaced a server's history up to `at` with a restored tree that ends at `zxid`. The disk changes
+    /// only with the next snapshot.
     pub(super) fn undo_history(&mut self, server: ServerId, zxid: Zxid, at: Zxid) {
         self.replace_history(server, None, at);
         let model = self.model_mut(server);
@@ -483,8 +483,8 @@ impl Ghost {
         };
     }
 
-    /// Updates the model of a disk from a survey. Uncommitted transactions that were in its log still count as held if
-    /// a snapshot now covers them.
+    /// Updates the model of a disk from a survey, which is the result of parsing its files. Uncommitted transactions that were in
+    /// the log still count as held if a snapshot now covers them.
     pub(super) fn take_survey(
         &mut self,
         server: ServerId,

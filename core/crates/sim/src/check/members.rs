@@ -1,8 +1,8 @@
 //! Follows the member lists of a run, so that the checks know which servers form a quorum.
 //!
-//! The guarantees hold for the whole run, whatever list a single server counts by. Lists that an operator edits by hand are
-//! safe only if every quorum of each leader's list meets every quorum of the previous leader's list. Where they do not, that
-//! is recorded as a broken assumption.
+//! The guarantees must hold for the whole run, whichever list each server uses. Lists that an operator edits by hand are safe only
+//! if every quorum of a leader's list overlaps every quorum of the previous leader's list. If that is not so, it is recorded as a
+//! broken assumption.
 
 use std::sync::Arc;
 
@@ -12,7 +12,7 @@ use zablab_store::base::ServerId;
 use zablab_store::model::{Members, Zxid};
 
 impl Monitor {
-    /// A server has written a list as its active one. The newest such list is in force.
+    /// Records that a server saved `members` as its active list. The checks use the highest version that any server has activated.
     pub(super) fn activates(&mut self, server: ServerId, members: &Arc<Members>) {
         self.ghost.set_list(server, members);
         if members.version > self.ghost.members.version {
@@ -20,7 +20,7 @@ impl Monitor {
         }
     }
 
-    /// A leader is established. If its list was written by hand, that list is in force from now on.
+    /// Handles a newly established leader. If its member list was edited by hand, the checks use that list from now on.
     pub(super) fn leads_with_own_list(&mut self, leader: ServerId) {
         let ghost = &mut self.ghost;
         let own = Arc::clone(ghost.list_of(leader));
@@ -28,7 +28,8 @@ impl Monitor {
         if !assumptions.lists_were_edited() || own.ensemble == ghost.members.ensemble {
             return;
         }
-        // A leader that completes a reconfiguration still has the old list, and has asked both quorums.
+        // A leader that is completing a reconfiguration still has the old list. That is safe, because it has a quorum of both
+        // lists.
         let is_by_hand = own.version == Zxid::ZERO || own.version > ghost.members.version;
         let before = ghost.established.last().map(|(_, it)| it.leader);
         if let Some(earlier) = before

@@ -5,13 +5,16 @@
 //! with the protocol, and inspects bytes, messages and states where it can instead of trusting what a server
 //! reports. It has no side effects, so a run is the same with and without checks.
 //!
+//! A write is *confirmed* once a client has been told that it succeeded. A server *delivers* a transaction when it applies it while
+//! serving clients. A *breach* is a violation of a property. The page shows six of the properties as the invariants I1 to I6:
+//!
 //! ```text
 //!   id    property                 checks
-//!   I1    S9  LeaderCompleteness   is a confirmed write in every later history, on a disk of every quorum?
+//!   I1    S9  LeaderCompleteness   is each confirmed write in every later history, and on some disk in every quorum?
 //!   I2    S5  PrefixConsistency    do all servers deliver one sequence?
 //!   I3    S1  LeaderUnique         was at most one leader established per epoch?
-//!   I4    S17 ClientOrder          does a session never read backwards?
-//!   I5    S14 RecoverEquiv         do snapshot and log give the tree, children and ACLs included?
+//!   I4    S17 ClientOrder          does a session never see an older state than before?
+//!   I5    S14 RecoverEquiv         do snapshot and log restore the exact tree, including children and ACLs?
 //!   I6    S16 Session              does no ephemeral outlive its session?
 //! ```
 //!
@@ -41,9 +44,9 @@
 //!
 //! # Joint restores
 //!
-//! A joint restore declares where history ends. The committed sequence is replaced by the history up to that
-//! point, which from then on every server must deliver and every disk must hold. Confirmed writes that the
-//! restore lists are declared losses and violate nothing. A confirmed write that it does not list must still be
+//! A *joint restore* restores several servers from one backup, and declares the zxid at which history ends. The committed sequence
+//! is replaced by the history up to that point, which from then on every server must deliver and every disk must hold. Confirmed
+//! writes that the restore lists are declared losses and violate nothing. A confirmed write that it does not list must still be
 //! preserved. [`Monitor::disaster_cost`] reports the data loss and downtime.
 //!
 //! # Verdicts

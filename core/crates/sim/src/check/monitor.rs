@@ -2,6 +2,8 @@
 //!
 //! It receives each step with the resulting world. It is as cheap to clone as the world, so a checkpoint stores both.
 //! `dissect.rs` maps steps to checks.
+//!
+//! The monitor's own record of the run is the *ghost state*. Its *ledger* has an entry for every zxid seen so far.
 
 use std::sync::Arc;
 
@@ -34,9 +36,9 @@ pub struct Monitor {
     pub(super) liveness: Liveness,
     pub(super) restores: Restores,
     pub(super) findings: Findings,
-    /// The last joint restore.
+    /// The step and time of the last joint restore, in which several servers were restored from one backup.
     pub(super) restored_at: Option<(StepId, Instant)>,
-    /// A disk was given files from outside of the run.
+    /// True once a disk has been loaded with files from outside the run.
     pub(super) has_loaded: bool,
     pub(super) unjudged: Option<Unjudged>,
 }
@@ -96,7 +98,7 @@ impl Monitor {
         self.liveness.judge(&self.ghost, &mut self.findings, world);
     }
 
-    /// The released name of [`Monitor::invariants`].
+    /// An alias of [`Monitor::invariants`], kept because a release published this name.
     pub fn lamps(&self) -> [Invariant; 6] {
         self.invariants()
     }
@@ -114,7 +116,8 @@ impl Monitor {
         &self.findings.verdicts
     }
 
-    /// True if only class A faults, such as crashes, cuts and pauses, have occurred, and every correction is on.
+    /// True if every correction is on, and the only faults were ones that ZooKeeper must survive, such as crashes, network cuts and
+    /// pauses.
     pub fn assumptions_hold(&self) -> bool {
         self.findings.assumptions.all_hold()
     }
@@ -198,8 +201,8 @@ impl Monitor {
         declared.is_some_and(|step| step.0 < steps)
     }
 
-    /// The newest leader that was established in the first `steps` steps, if it began without that
-    /// transaction of an earlier epoch.
+    /// The newest leader established in the first `steps` steps, with its epoch, if `zxid` belongs to an earlier epoch and is
+    /// missing from the history that this leader began with.
     pub fn overruled(&self, zxid: Zxid, steps: u64) -> Option<(Epoch, ServerId)> {
         let leaders = self.ghost.established.iter().rev();
         let mut past = leaders.filter(|(_, established)| established.at.0 < steps);

@@ -16,7 +16,7 @@ use zablab_store::tree::Database;
 pub(super) trait Observable {
     /// The database of a running server.
     fn database(&self, server: ServerId) -> Option<&Database>;
-    /// What the server's disk holds; parses its files.
+    /// Parses the server's files to find out what recovery would get from them.
     fn survey(&self, server: ServerId) -> Survey;
     /// The numbers in `acceptedEpoch` and `currentEpoch`.
     fn epochs(&self, server: ServerId) -> [Option<Epoch>; 2];

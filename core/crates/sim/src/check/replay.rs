@@ -17,12 +17,12 @@ use zablab_store::base::ServerId;
 use zablab_store::model::{Record, Zxid};
 use zablab_store::tree::{Database, TreeRules};
 
-/// Distance of the marks, in transactions.
+/// The number of transactions between two checkpoints.
 const MARK_EVERY: usize = 1024;
-/// How far the head may fall behind before it catches up on its own.
+/// How many transactions the head may lag behind the committed sequence before `keep_up` advances it.
 const LAG_MAX: usize = 256;
 
-/// Databases along the committed sequence.
+/// The expected databases at the positions of the committed sequence.
 #[derive(Clone, Debug)]
 pub(super) struct Replay {
     /// The database after `places` transactions of the sequence.
@@ -30,7 +30,7 @@ pub(super) struct Replay {
     places: usize,
     /// The database after every multiple of [`MARK_EVERY`].
     marks: VectorSync<Arc<Database>>,
-    /// The positions at which joint restores replaced the rest of the sequence.
+    /// The positions at which a restore from a backup replaced the rest of the sequence.
     turns: VectorSync<Turn>,
 }
 

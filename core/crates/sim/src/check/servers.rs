@@ -21,8 +21,7 @@ impl ServerSet {
 
     /// Its members in id order.
     pub(super) fn iter(self) -> impl Iterator<Item = ServerId> {
-        // Stop at the highest set bit, because most sets are empty and every step iterates over
-        // three.
+        // Stop at the highest set bit for speed: every step iterates over three of these sets, and most are empty.
         let end = (u32::BITS - self.0.leading_zeros()) as u8;
         (0..end).map(ServerId).filter(move |s| self.contains(*s))
     }

@@ -24,7 +24,7 @@ pub(super) struct Survey {
     pub base_durable: Zxid,
     /// The log beyond the older of the two snapshots, in order.
     pub log: Vec<Found>,
-    /// The database that recovery makes, when it accepts the disk.
+    /// The database that recovery produces, if it accepts the disk.
     pub database: Option<Database>,
 }
 

@@ -1,7 +1,7 @@
 //! The results of the checks: whether each property holds, and if not, why and at which steps.
 //!
-//! A verdict contains no text. `BreachDetail` describes a breach with typed data, which captions and golden
-//! output turn into sentences.
+//! A verdict contains no text. `BreachDetail` describes a breach (a violation) with typed data, which captions and the output of
+//! test scripts turn into sentences.
 
 use std::sync::Arc;
 
@@ -13,7 +13,7 @@ use zablab_store::base::StepId;
 
 macro_rules! properties {
     ($($variant:ident, $title:literal, $doc:literal;)*) => {
-        /// A property of a run; the table is in the documentation of this folder.
+        /// A checked property of a run. [`crate::check`] has a table of all of them.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
         pub enum Property { $(#[doc = $doc] $variant,)* }
 
@@ -21,7 +21,7 @@ macro_rules! properties {
             /// Every property, in the order of the reports.
             pub const ALL: &'static [Self] = &[$(Self::$variant,)*];
 
-            /// Its short name, for scripts and JSON. Sentences use the long one, since `S3` is also a server.
+            /// The short name, such as `S3`, for scripts and JSON. Sentences use the long name, because `S3` also names a server.
             pub const fn name(self) -> &'static str {
                 match self { $(Self::$variant => stringify!($variant),)* }
             }
@@ -137,8 +137,7 @@ pub struct Violation {
     /// The steps to look at, in order; the last one is `at`.
     pub witness: Vec<StepId>,
     pub what: BreachDetail,
-    /// The assumption that did not hold in this run and explains it; `None` means that the
-    /// engine itself is wrong.
+    /// The broken assumption that explains the violation. `None` means that the engine itself has a bug.
     pub assumption: Option<BrokenAssumption>,
 }
 
@@ -152,9 +151,9 @@ pub struct Invariant {
     pub verdict: Verdict,
 }
 
-/// The released name of [`Invariant`].
+/// An alias of [`Invariant`], kept because a release published this name.
 pub type Lamp = Invariant;
-/// The released name of [`INVARIANTS`].
+/// An alias of [`INVARIANTS`], kept because a release published this name.
 pub const LAMPS: [(&str, Property); 6] = INVARIANTS;
 
 /// The invariants that the page shows, each with its property.
@@ -193,7 +192,7 @@ impl Verdicts {
         }
     }
 
-    /// The released name of [`Verdicts::invariants`].
+    /// An alias of [`Verdicts::invariants`], kept because a release published this name.
     pub fn lamps(&self) -> [Invariant; 6] {
         self.invariants()
     }
@@ -263,7 +262,7 @@ impl Verdicts {
         self.broken = broken.into();
     }
 
-    /// True once the property holds or is broken.
+    /// True if the property has been evaluated in this run, whatever the result.
     pub fn is_judged(&self, property: Property) -> bool {
         self.applies(property) || self.is_broken(property)
     }

@@ -20,8 +20,7 @@ pub struct Named {
 /// How two operations contradict each other.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Kind {
-    /// The first was answered before the second was sent, but the second does not have a higher
-    /// zxid.
+    /// The first operation was answered before the second was sent, but the second does not have a higher zxid.
     RealTime,
     /// A session's writes were not executed in request order.
     WriteOrder,
@@ -39,13 +38,13 @@ pub enum Kind {
     WrongResult,
     /// A read's reply differs from the model's at that zxid.
     WrongRead,
-    /// A confirmed write is not there in the end.
+    /// A confirmed write is missing when the tree is read back at the end.
     Lost,
     /// A node of the model was not read back in the end.
     NotReadBack,
     /// A write was answered and is not in the committed order.
     Uncommitted,
-    /// A write's reply has a zxid that belongs to another request.
+    /// The zxid in a write's reply belongs to another request in the committed order.
     Misplaced,
     /// The committed order has a write that no client requested.
     Unasked,

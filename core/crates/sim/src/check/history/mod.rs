@@ -4,11 +4,9 @@
 //! watch events, with their times. It applies the writes to a sequential model of the tree ([`model`]) in zxid order,
 //! using the zxids as linearization points, and checks every reply against that model.
 //!
-//! ```text
-//!   histories ─► clients   order in real time, in a session, after a sync
-//!             ─► sequence  each write's result, each read's content, at its place in the order
-//!             ─► watches   each event had a watch, and arrived before a read showed the change
-//! ```
+//! The checks are in three modules: `clients` checks the order of the replies, `sequence` checks their content against the model,
+//! and `watches` checks the watch events.
+//!
 //! It does not search over possible orders, because a reply's zxid fixes its position. Some transactions appear in no
 //! reply: writes with an unknown outcome, session expirations and container deletions. Only for these is the recording
 //! consulted ([`Order`]), to learn whether and where they happened. Their effects are still computed from the request,
@@ -58,7 +56,7 @@ pub struct Story {
     pub asked: Vec<Invocation>,
     /// The watch events that it received, in order.
     pub heard: Vec<Notice>,
-    /// True if it reads every node back at the end.
+    /// True if this client reads every node back at the end of the run.
     pub last: bool,
 }
 
@@ -82,7 +80,7 @@ struct Answered<'a> {
 }
 
 impl Histories {
-    /// The histories of a world; clients whose name begins with `last` read everything back.
+    /// The histories of a world. A client whose name starts with the prefix `last` is expected to read every node back.
     pub fn of(world: &World, order: Option<Order>, last: &str) -> Self {
         let mut histories = Self::told_in(world, order);
         for story in &mut histories.stories {
@@ -172,8 +170,8 @@ impl<'a> Answered<'a> {
     }
 }
 
-/// The released name of [`OrderedWrite`].
+/// An alias of [`OrderedWrite`], kept because a release published this name.
 pub use OrderedWrite as Entry;
 
-/// The released name of [`Contradiction`].
+/// An alias of [`Contradiction`], kept because a release published this name.
 pub use Contradiction as Fault;

@@ -324,5 +324,5 @@ pub fn timeless(body: &ReplyBody) -> ReplyBody {
     body
 }
 
-/// The released name of [`OrderPosition`].
+/// An alias of [`OrderPosition`], kept because a release published this name.
 pub use OrderPosition as Place;

@@ -2,12 +2,9 @@
 //! outcome happened, and which transactions leaders issued themselves.
 //!
 //! A recording contains every proposal and, for each established leader, the zxid after which its
-//! epoch starts. Following these back from the final zxid gives the committed order:
+//! epoch starts. Following these back from the final zxid gives the committed order. For example, if epoch 2 began after zxid 1.3,
+//! then 1.1 to 1.3 are committed, and a proposal 1.4 is not.
 //!
-//! ```text
-//!   1.1 1.2 1.3 │ 2.1 2.2 │ 4.1 4.2      4 began behind 2.2, 2 began behind 1.3
-//!           1.4   cut off
-//! ```
 //! Only a proposal's origin, its kind and whether it failed are kept. The effect of a client's write
 //! is never taken from here.
 
@@ -24,9 +21,9 @@ pub struct OrderedWrite {
     pub session: SessionId,
     /// The client's request number, or 0 if the leader issued the transaction.
     pub cxid: i32,
-    /// It ends a session.
+    /// True if the transaction closes a session.
     pub closes: bool,
-    /// It begins a session.
+    /// True if the transaction creates a session.
     pub opens: bool,
     /// The path, if it deletes a container or a TTL node.
     pub reaps: Option<String>,
@@ -60,7 +57,7 @@ impl OrderedWrite {
 }
 
 impl Order {
-    /// The order of a sequence that is known to be the committed one.
+    /// Builds the order from a sequence of records that are known to be committed.
     pub fn of<'a>(committed: impl Iterator<Item = &'a Record>) -> Self {
         let mut order = Self::default();
         for record in committed {

@@ -1,9 +1,5 @@
 //! Applies the writes to the model in zxid order, and checks each reply at its position.
 //!
-//! ```text
-//!   order:   1.3 ─────────► 1.4 ─────────► 1.5
-//!   answers:     reads at 1.3   reads at 1.4
-//! ```
 //! The state changes only at a transaction, so a read is checked against the model after the last transaction at
 //! or below the zxid of its reply.
 
@@ -24,7 +20,7 @@ enum Write<'a> {
     InDoubt(&'a Story, usize, &'a OrderedWrite),
     /// The leader ended a session.
     Closed(SessionId),
-    /// The leader reaped a node, or found that it could not.
+    /// The leader tried to delete an unused container or an expired TTL node. The flag says whether it succeeded.
     Reaped(&'a str, bool),
 }
 
@@ -105,7 +101,7 @@ fn writes<'a>(
 
 type Askers<'a> = BTreeMap<(SessionId, i32), (&'a Story, usize)>;
 
-/// Finds the client and the request for each session and request number.
+/// Builds an index from session and request number to the client and its request.
 fn askers(histories: &Histories) -> Askers<'_> {
     let mut askers = BTreeMap::new();
     for story in &histories.stories {
@@ -131,7 +127,7 @@ fn untold<'a>(entry: &'a OrderedWrite, askers: &Askers<'a>) -> Option<Write<'a>>
     entry.closes.then_some(Write::Closed(entry.session))
 }
 
-/// True for a session creation or a failed request of the leader's own. Neither changes a node.
+/// True for a session creation, or for a failed request that the leader issued itself. Neither changes a node.
 fn is_nothing(entry: &OrderedWrite) -> bool {
     entry.opens || entry.session == SessionId(0)
 }

@@ -79,7 +79,7 @@ fn look(answer: Answered<'_>) -> Option<Look<'_>> {
     })
 }
 
-/// Whether an event uses up the watches of a list.
+/// Whether an event consumes the watches in this watch table.
 fn uses_up(notice: &Notice, list: List) -> bool {
     match notice.event.kind {
         EventKind::Created | EventKind::DataChanged => list == List::Data,

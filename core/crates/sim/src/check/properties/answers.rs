@@ -18,16 +18,16 @@ pub const REQUESTS_MAX: usize = 20_000;
 pub enum Unjudged {
     /// The run has more than [`REQUESTS_MAX`] requests and notifications.
     TooLong,
-    /// The tree was on disks before the run, so no client's history explains it.
+    /// The run started from loaded disks, so the clients' requests do not explain the whole tree.
     Loaded,
-    /// A joint restore has undone writes on purpose.
+    /// A restore of several servers from a backup has undone writes on purpose.
     Restored,
     /// A client has used a server in read-only mode, which may show writes that are never committed.
     ReadOnly,
 }
 
 impl Monitor {
-    /// Why S18 and S19 were not judged when the run was finished, if the protocol promises them.
+    /// Why S18 and S19 were skipped at the end of the run. `None` if they were checked, or if the protocol does not promise them.
     pub fn unjudged(&self) -> Option<Unjudged> {
         self.unjudged
     }
@@ -71,7 +71,7 @@ impl Monitor {
         }
     }
 
-    /// The steps in which clients were told of the writes that a fault names.
+    /// The steps in which clients received the confirmation of the writes involved in a contradiction.
     fn confirmations(&self, fault: &Contradiction) -> Vec<StepId> {
         let named = fault.first.iter().chain(&fault.second);
         let entries = named.filter_map(|it| self.ghost.entry(it.zxid?));
@@ -79,7 +79,8 @@ impl Monitor {
     }
 }
 
-/// The property that a fault breaks. The order within a session is S17, which is checked at every step.
+/// The property that a kind of contradiction breaks. `None` for the order within a session, which S17 already checks at every step,
+/// and for a node that was merely not read back.
 const fn property(kind: Kind) -> Option<Property> {
     match kind {
         Kind::ReplyOrder | Kind::WentBack | Kind::OwnWriteUnseen | Kind::NotReadBack => None,

@@ -122,8 +122,8 @@ pub(in crate::check) fn still_on_enough_disks(ghost: &mut Ghost, findings: &mut 
     }
 }
 
-/// Each server holds a prefix of the committed sequence, so the first transaction at risk is at the end of some server's
-/// prefix.
+/// The position of the first committed transaction that some quorum lacks. Each server holds a prefix of the committed sequence, so
+/// only the positions at which these prefixes end need to be tested.
 fn first_at_risk(ghost: &mut Ghost) -> Option<usize> {
     let voters = ghost.members.ensemble.voters.clone();
     let mut ends: Vec<usize> = voters.iter().map(|v| ghost.advance_kept(*v)).collect();
@@ -146,7 +146,8 @@ pub(in crate::check) fn acked(
     zxid: Zxid,
 ) {
     let first_pending = ghost.model(server).pending.first().map(|(z, ())| *z);
-    // Two ensembles may give one zxid to two writes, and the ledger follows only the first onto the disks.
+    // Two disjoint quorums may assign the same zxid to different writes. The monitor tracks the disks of only the first write, so
+    // it cannot check this ACK.
     let is_shared = || {
         findings.assumptions.lists_differ()
             && ghost.entry(zxid).is_some_and(|it| !it.rivals.is_empty())
@@ -248,8 +249,8 @@ pub(in crate::check) fn appended(
     }
 }
 
-/// Checks S13 after a survey: the log must have no gap after the snapshot. If a server starts with a gap, all its later
-/// snapshots lack those transactions too.
+/// Checks S13 after a disk was parsed (surveyed): the log must have no gap after the snapshot. If a server starts with a gap, all
+/// its later snapshots lack those transactions too.
 pub(in crate::check) fn surveyed(
     ghost: &mut Ghost,
     findings: &mut Findings,

@@ -23,8 +23,8 @@ struct Known {
     acted: [(Epoch, StepId); 2],
     /// What the files hold.
     files: [Option<Epoch>; 2],
-    /// What it had acted on before its last start, for as long as it has not voted since. Until then it has told nobody the
-    /// epochs that it read, and they need not be durable yet.
+    /// The epochs that the server had acted on before its last start, kept until it votes again. Before it votes, it has told no
+    /// other server the epochs that it read at the start, so these need not be durable yet.
     before_start: Option<[Epoch; 2]>,
 }
 
@@ -79,7 +79,8 @@ impl Leadership {
         ghost.established.insert_mut(epoch, established);
     }
 
-    /// A process starts. If the previous one never voted, the epochs that it read from its files bind nobody.
+    /// Handles the start of a process. If the previous process never voted, no other server saw the epochs that it had read, so
+    /// they no longer count as acted on.
     pub(in crate::check) fn starts(&mut self, server: ServerId) {
         let known = &mut self.known[usize::from(server.0) - 1];
         let now = known.acted.map(|(epoch, _)| epoch);
@@ -148,7 +149,7 @@ impl Leadership {
         }
     }
 
-    /// A server begins to serve: its history may not be of a later epoch than its currentEpoch.
+    /// Checks S2 when a server begins to serve: its history must not be from a later epoch than its currentEpoch.
     pub(in crate::check) fn serves(
         &self,
         ghost: &Ghost,
@@ -174,7 +175,7 @@ impl Leadership {
         acted.map(|(epoch, _)| epoch).max().unwrap_or_default()
     }
 
-    /// What currentEpoch of a server holds.
+    /// The epoch in a server's currentEpoch file.
     pub(in crate::check) fn current(&self, server: ServerId) -> Option<Epoch> {
         self.known[usize::from(server.0) - 1].files[1]
     }

@@ -20,7 +20,7 @@ use crate::world::{DownReason, Host, RequestOutcome, World};
 use zablab_store::base::{Duration, Gather, ServerId, SessionId, StepId};
 use zablab_store::model::{TxnBody, Zxid};
 
-/// How often a server may leave an established leader in a calm time.
+/// How often a server may leave an established leader during the fault-free (calm) period.
 const FLAPS_MAX: u32 = 3;
 
 /// The length of the calm period. It allows for an election at the maximum back-off, an initLimit each for
@@ -37,7 +37,7 @@ pub fn calm(config: &Config) -> Duration {
 /// The state of the liveness checks.
 #[derive(Clone, Debug)]
 pub(in crate::check) struct Liveness {
-    /// The first step of the calm time.
+    /// The first step of the fault-free (calm) period.
     began: Option<StepId>,
     flaps: Vec<u32>,
 }
@@ -157,7 +157,7 @@ impl Case<'_> {
         }
     }
 
-    /// Checks L4.
+    /// L4: no server has left an established leader more than `FLAPS_MAX` times.
     fn flaps(&mut self, flaps: &[u32]) {
         for (index, times) in flaps.iter().copied().enumerate() {
             if times > FLAPS_MAX {
@@ -185,7 +185,7 @@ impl Case<'_> {
         }
     }
 
-    /// Sessions that were created in the calm time.
+    /// The sessions that were created during the fault-free (calm) period.
     fn young_sessions(&self) -> BTreeSet<SessionId> {
         let ledger = self.ghost.ledger.values();
         ledger
@@ -197,7 +197,7 @@ impl Case<'_> {
 
     /// L6: every server that is able to serve does, and no member with an intact disk has exited.
     fn returns(&mut self, able: &[&Host]) {
-        // A server that is not in its own list cannot start, whatever stopped it.
+        // A server that is missing from its own member list refuses to start, so it is not expected to return.
         let gave_up = |h: &&Host| {
             matches!(h.down, Some(DownReason::Halted(_))) && h.ensemble().contains(h.id)
         };

@@ -14,7 +14,7 @@ use crate::check::verdict::Property;
 use zablab_store::base::{ServerId, StepId};
 use zablab_store::model::{Epoch, Members, Record, TxnBody, Zxid};
 
-/// S3: a second transaction claims a zxid.
+/// Reports a breach of S3: a second transaction has the same zxid as an earlier one.
 pub(in crate::check) fn conflict(
     findings: &mut Findings,
     server: ServerId,
@@ -165,7 +165,7 @@ pub(in crate::check) fn delivered(
     ghost.model_mut(server).applied = zxid;
 }
 
-/// Checks S4.
+/// Checks S4: some leader proposed the delivered transaction.
 fn was_proposed(ghost: &Ghost, findings: &mut Findings, server: ServerId, zxid: Zxid) {
     let entry = ghost.entry(zxid).expect("sighted by the caller");
     if entry.proposer.is_none() && !entry.inherited {
@@ -175,7 +175,7 @@ fn was_proposed(ghost: &Ghost, findings: &mut Findings, server: ServerId, zxid: 
     }
 }
 
-/// Checks S6 and S7.
+/// Checks S6 and S7: the preceding proposal was delivered first, and the epoch does not decrease.
 fn after_all_before(ghost: &Ghost, findings: &mut Findings, server: ServerId, zxid: Zxid) {
     let entry = ghost.entry(zxid).expect("sighted by the caller");
     let last = ghost.model(server).applied;
@@ -200,7 +200,7 @@ fn after_all_before(ghost: &Ghost, findings: &mut Findings, server: ServerId, zx
     }
 }
 
-/// Checks S5.
+/// Checks S5: the transaction is the one at the server's position in the committed sequence.
 fn at_its_place(ghost: &mut Ghost, findings: &mut Findings, server: ServerId, zxid: Zxid) {
     let place = ghost.model(server).place;
     let here = (place < ghost.committed.len()).then(|| ghost.committed_at(place));

@@ -7,9 +7,9 @@
 //!
 //! S5 and S14 separately check whether the tree matches what the ensemble has committed.
 //!
-//! A joint restore is different: it declares where history ends, and the history up to there becomes the committed
-//! sequence ([`crate::check::ghost::Ghost::replace_committed`]). S9 still requires any confirmed write that the restore
-//! discarded without listing it. S20 checks on each server that the tree matches the history at that point, that no
+//! A joint restore, which restores several servers from one backup, is different. It declares where history ends, and the history
+//! up to there becomes the committed sequence ([`crate::check::ghost::Ghost::replace_committed`]). If it discards a confirmed write
+//! without listing it, that still breaks S9. S20 checks on each server that the tree matches the history at that point, that no
 //! later records exist, and that the epoch is above every epoch used before.
 
 use std::collections::BTreeMap;
@@ -34,7 +34,7 @@ use zablab_store::tree::Database;
 #[derive(Clone, Debug)]
 struct Restored {
     database: Database,
-    /// Its own last transaction.
+    /// The zxid of the last transaction in the restored tree.
     zxid: Zxid,
     /// Its position in the server's history. Later transactions are applied on top of it.
     at: Zxid,
@@ -110,7 +110,7 @@ impl Restored {
 }
 
 impl Monitor {
-    /// A server adopted a restored tree, which ends at `zxid` and takes the position `at`.
+    /// Records that a server adopted a restored tree, which ends at `zxid` and replaces the server's history up to `at`.
     pub(in crate::check) fn restored<S: Observable>(
         &mut self,
         server: ServerId,
@@ -141,7 +141,7 @@ impl Monitor {
         self.compare_serving(server, database);
     }
 
-    /// Handles an event of the backup vault. Only a joint restore affects the checks.
+    /// Handles an event of the vault, where backups are kept. Only a joint restore affects the checks.
     pub(in crate::check) fn vault_event<S: Observable>(
         &mut self,
         (event, at): (&VaultEvent, Instant),
@@ -240,9 +240,9 @@ impl Monitor {
         }
     }
 
-    /// Chooses where to replay the new sequence from: a position, the database there, and the position at which
-    /// sessions were last dropped. An earlier restore may have dropped them, and the backup may be from before or after
-    /// that, so this picks the candidate that reproduces `found`.
+    /// Chooses the starting point for replaying the new committed sequence. Returns a position, the database at that position, and
+    /// the position at which all sessions were last dropped. An earlier restore may have dropped the sessions, and the backup may
+    /// be older or newer than that restore, so this picks the candidate that reproduces the database `found` on disk.
     fn start(
         &self,
         same: usize,
@@ -252,7 +252,7 @@ impl Monitor {
         found: Option<&Database>,
     ) -> (usize, Database, usize) {
         let place_of = |end: Zxid| sequence.partition_point(|record| record.zxid() <= end);
-        // The last restore may have dropped sessions after this position, and an earlier one at or before it.
+        // Find the latest restore that dropped the sessions at or before `same`. This need not be the most recent restore.
         let ends = self
             .restores
             .sessionless
@@ -284,7 +284,7 @@ impl Monitor {
         right.clone()
     }
 
-    /// The highest epoch that was led, or that a server acted on.
+    /// The highest epoch that had an established leader, or that a server acted on.
     fn highest_epoch(&self) -> Epoch {
         let established = self.ghost.established.last().map(|(epoch, _)| *epoch);
         established

@@ -106,7 +106,7 @@ pub(in crate::check) fn applied(
     expected.is_some_and(|it| compare_digest(findings, server, last.zxid(), it, database))
 }
 
-/// S16 after a step in which a server applied the close of a session.
+/// Checks S16 after a server applied a closeSession: none of the session's ephemeral nodes may remain.
 pub(in crate::check) fn session_closed(
     findings: &mut Findings,
     server: ServerId,
@@ -123,7 +123,7 @@ pub(in crate::check) fn session_closed(
     }
 }
 
-/// S16 at a load or at the end: every owner of ephemerals is an open session.
+/// Checks S16 after a load or at the end of the run: every ephemeral node must belong to an open session.
 pub(in crate::check) fn owners_are_open(
     findings: &mut Findings,
     server: ServerId,
@@ -141,7 +141,7 @@ pub(in crate::check) fn closes(record: &Record) -> Option<SessionId> {
     matches!(record.txn.body, TxnBody::CloseSession { .. }).then_some(record.txn.header.session)
 }
 
-/// The session that a transaction makes the owner of an ephemeral node.
+/// The session that owns the ephemeral node which this transaction creates, if it creates one.
 pub(in crate::check) fn binds(record: &Record) -> Option<SessionId> {
     fn creates(body: &TxnBody) -> bool {
         match body {

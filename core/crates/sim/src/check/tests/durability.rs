@@ -215,7 +215,7 @@ fn wipe(stage: &mut Stage, server: ServerId) {
     stage.command(Command::Wipe(server));
 }
 
-/// What recovery makes of a server's log.
+/// The database that results from replaying a server's log.
 fn replayed(stage: &Stage, server: ServerId) -> zablab_store::tree::Database {
     let mut database = zablab_store::tree::Database::new();
     for (record, _) in &stage.figures[&server].log {

@@ -153,7 +153,7 @@ impl Stage {
         }
     }
 
-    /// Proposed, logged, forced and acknowledged by these servers, the leader among them.
+    /// Makes the leader propose a record, and makes `servers` (which include the leader) log, fsync and acknowledge it.
     pub(super) fn replicate(
         &mut self,
         leader: ServerId,
@@ -308,7 +308,7 @@ impl Stage {
         self.effect(server, Effect::Decide(decision));
     }
 
-    /// A session is told the outcome of a request, as entry `entry` of client 0.
+    /// Delivers a reply to client 0, for the request at index `entry` of its history.
     pub(super) fn told(
         &mut self,
         entry: u32,
@@ -421,7 +421,7 @@ impl Stage {
     }
 }
 
-/// The part of the stage that the checks look at.
+/// The harness's servers and replies, in the form that the checks read.
 struct Set<'a>(&'a BTreeMap<ServerId, Figure>, &'a [Answer]);
 
 impl Observable for Set<'_> {
