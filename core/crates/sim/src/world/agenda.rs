@@ -23,7 +23,7 @@ pub enum Event {
     Signal(ServerId, Signal),
     /// A client's timer expires.
     ClientWake(ClientId),
-    /// The timer of a client's recipe expires.
+    /// A timer of a client's recipe (a program such as a lock or a leader election) expires.
     ProgramWake(ClientId),
     /// A client learns that its connection is gone.
     ClientClosed(ClientId, ConnId),
@@ -36,13 +36,13 @@ pub enum Event {
 /// A scheduled part of a backup or restore. The `u64` is a job number, by which outdated tasks are recognised.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum VaultTask {
-    /// The next stage of a joint restore.
+    /// The next stage of a joint restore, which restores several servers from one backup.
     Restore,
     /// The next piece of the named backup.
     Piece(Arc<str>, u64),
-    /// The next incremental backup of a shipped log.
+    /// The next incremental backup that the named log shipping takes.
     Ship(Arc<str>, u64),
-    /// The next backup of the policy.
+    /// The next scheduled backup of the backup policy.
     Policy(u64),
 }
 

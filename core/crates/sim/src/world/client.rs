@@ -53,13 +53,13 @@ pub const CLIENTS_MAX: usize = 64;
 /// The state of a client's connection and session.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub enum ClientState {
-    /// It is trying to reach a server.
+    /// The client is trying to reach a server.
     Connecting,
-    /// Its session is confirmed.
+    /// A server has confirmed the client's session.
     Connected,
-    /// It ended its session.
+    /// The client has closed its session.
     Closed,
-    /// The ensemble expired its session, or it reached no server for too long.
+    /// The ensemble expired the session, or the client could not reach any server for too long.
     Expired,
 }
 
@@ -71,7 +71,7 @@ impl ClientState {
         Self::Expired,
     ];
 
-    /// The word in scripts.
+    /// The state's name in scripts.
     pub const fn word(self) -> &'static str {
         match self {
             Self::Connecting => "connecting",
@@ -97,7 +97,7 @@ pub enum RequestOutcome {
     },
     /// The connection broke first, or none could be made. ZooKeeper: `CONNECTIONLOSS`.
     Unknown { at: Instant },
-    /// It was never sent: the session was over. ZooKeeper: `SESSIONEXPIRED`.
+    /// The request was never sent, because the session had expired. ZooKeeper: `SESSIONEXPIRED`.
     Expired { at: Instant },
 }
 
@@ -131,9 +131,10 @@ pub struct Connection {
     pub server: ServerId,
     /// The connection is broken, but neither end has noticed yet.
     pub dead: bool,
-    /// The latest arrival time at the server and at the client. They keep each direction FIFO.
+    /// The arrival times of the last packet sent to the server and of the last one sent to the client. Later packets never arrive
+    /// earlier, which keeps each direction FIFO.
     pub last_arrival: [Instant; 2],
-    /// Why this attempt will not give a session, if that is known.
+    /// Why this connection attempt will not get a session, if that is already known.
     pub obstacle: Option<Obstacle>,
 }
 
@@ -158,7 +159,7 @@ pub struct Client {
     /// The server that it is connected or connecting to.
     pub server: Option<ServerId>,
     pub state: ClientState,
-    /// Its session; 0 before the first.
+    /// The client's session, or 0 if it has not had one yet.
     pub session: SessionId,
     /// The negotiated session timeout in milliseconds, or the requested one until it has a session.
     pub timeout_ms: i32,
@@ -169,18 +170,18 @@ pub struct Client {
     /// All watch events that it received.
     pub events: VectorSync<Arc<Notice>>,
     pub watches: ClientWatches,
-    /// Whether it accepts a server in read-only mode.
+    /// Whether the client accepts a server in read-only mode.
     pub accepts_read_only: bool,
-    /// True while it is connected to such a server. Its session is then a local one, which ends with the connection.
+    /// True while the client is connected to a read-only server. Its session is then a local one, which ends with the connection.
     pub is_read_only: bool,
-    /// Whether it has ever had such a session.
+    /// Whether the client has ever had a session on a read-only server.
     pub was_read_only: bool,
-    /// Its process is frozen.
+    /// True while the client's process is frozen.
     pub paused: bool,
     /// The events that arrived while it was frozen.
     pub(super) held: Queue<Event>,
     pub(super) running: Option<Box<Running>>,
-    /// The number of recipes that it has started.
+    /// The number of recipes (programs such as a lock or a leader election) that the client has started.
     pub(super) runs: u32,
     /// Its accepted credentials, as scheme and secret. It sends them again on each new connection.
     pub(super) auth: Vec<(String, Vec<u8>)>,
@@ -206,7 +207,7 @@ pub struct Client {
 }
 
 impl Client {
-    /// Whether it still holds a broken connection without having noticed, for example because the server has stopped.
+    /// Whether the client's connection is broken and the client has not noticed yet, for example because the server has stopped.
     pub fn holds_dead_connection(&self) -> bool {
         self.line.is_some_and(|line| line.dead)
     }

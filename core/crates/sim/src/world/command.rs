@@ -46,7 +46,7 @@ pub enum Command {
     Close { client: String },
     /// A client's socket breaks; it connects again.
     Drop { client: String },
-    /// A client starts a recipe.
+    /// A client starts a recipe: a standard ZooKeeper client program, such as a lock or a leader election.
     Recipe {
         client: String,
         recipe: Recipe,
@@ -68,30 +68,31 @@ pub enum Command {
         server: ServerId,
         kind: CrashKind,
         point: CrashPoint,
-        /// Waits for this transaction. Without it, the next occurrence of the point counts.
+        /// The transaction to wait for. With `None`, the server crashes the next time it reaches the point.
         zxid: Option<Zxid>,
     },
     /// A power loss for which the script, not the RNG, decides what happens to the unsynced bytes.
     PowerLoss {
         server: ServerId,
-        /// What stays on its disk.
+        /// Which of the unsynced bytes stay on the disk.
         keep: Unsynced,
-        /// The point and the transaction that it waits for, as in [`Self::CrashAt`]; without them it happens now.
+        /// The crash point and transaction to wait for, as in [`Self::CrashAt`]. With `None`, the power fails immediately.
         at: Option<(CrashPoint, Option<Zxid>)>,
     },
     /// Fills a server's disk from a real data directory, before the server's first start.
     Load { server: ServerId, image: Arc<Image> },
     /// A dead server starts again.
     Restart(ServerId),
-    /// A server that is down starts. It differs from [`Self::Restart`] only in its wording.
+    /// Starts a server that is down. It differs from [`Self::Restart`] only in its script verb and its caption.
     Start(ServerId),
-    /// A spare machine gets a member list, and can then be started.
+    /// Gives a spare machine (one that is not in service yet) a member list, so that it can be started.
     AddMachine {
         server: ServerId,
-        /// The list in its `zoo.cfg`. `None` stands for the members in force and the machine itself.
+        /// The member list in its `zoo.cfg`. `None` means the ensemble's current members plus the machine itself.
         list: Option<Ensemble>,
     },
-    /// An operator gives a stopped server another member list: in `zoo.cfg`, or with a version as a copied dynamic file.
+    /// An operator replaces a stopped server's member list. A list without a version goes into `zoo.cfg`, and one with a version is
+    /// treated as a copied `zoo.cfg.dynamic` file.
     EditMembers {
         server: ServerId,
         members: Arc<Members>,
@@ -145,14 +146,15 @@ pub enum Command {
     },
     /// An operator replaces the files of a server by those of a backup; the server must be down.
     Copy { name: String, to: ServerId },
-    /// An operator hands a streamed snapshot to a serving server.
+    /// An operator restores a streamed snapshot on a serving server, with the admin command `restore`.
     AdminRestore { name: String, to: ServerId },
-    /// Any other order to the vault, such as a backup that is copied over time, or a joint restore.
+    /// Any other command for the vault (the backup storage), such as a backup that is copied over time, or a restore of several
+    /// servers at once.
     Vault(VaultOrder),
 }
 
 impl Command {
-    /// Its parts, if it has a row in [`FAULTS`].
+    /// The command split into fault, server and argument, if it is declared in [`FAULTS`].
     pub const fn as_fault(&self) -> Option<FaultCommand<'_>> {
         match self.declaration() {
             Declaration::Row(command) => Some(command),
@@ -266,18 +268,18 @@ pub enum Endpoint {
 pub enum SiteChange {
     /// All its machines lose power.
     PowerOff,
-    /// Its machines that have no power start again.
+    /// The machines of the data centre that have no power start again.
     PowerOn,
-    /// All links between it and the outside are cut.
+    /// All links between the data centre and the outside are cut.
     Cut,
-    /// Those links are repaired.
+    /// All links between the data centre and the outside are repaired.
     Heal,
 }
 
 impl SiteChange {
     pub const ALL: [Self; 4] = [Self::PowerOff, Self::PowerOn, Self::Cut, Self::Heal];
 
-    /// The word in scripts.
+    /// The change's name in scripts.
     pub const fn word(self) -> &'static str {
         match self {
             Self::PowerOff => "power-off",
@@ -323,7 +325,7 @@ pub enum CrashPoint {
 }
 
 impl CrashKind {
-    /// The word in scripts.
+    /// The crash kind's name in scripts.
     pub const fn word(self) -> &'static str {
         match self {
             Self::Power => "power",
@@ -346,7 +348,7 @@ impl CrashPoint {
         Self::AfterEpoch,
     ];
 
-    /// The word in scripts.
+    /// The crash point's name in scripts.
     pub const fn word(self) -> &'static str {
         match self {
             Self::BeforeWrite => "before-write",

@@ -152,7 +152,7 @@ impl World {
     }
 
     /// For a client of a read-only server, the position in its connect string of a server that accepts writes. The Java client
-    /// finds one by sending `isro` to the others at growing intervals. Here it looks whenever it would ping.
+    /// finds one by sending `isro` to the other servers at growing intervals. The simulated client checks whenever it would ping.
     fn writable_server_for(&self, id: ClientId) -> Option<usize> {
         let client = Some(self.client(id)).filter(|client| client.is_read_only)?;
         let is_writable = |server: &ServerId| self.reachable(id, *server).is_some_and(Peer::serves);

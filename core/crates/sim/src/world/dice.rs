@@ -23,7 +23,7 @@ pub(super) enum Drawer {
 }
 
 impl Drawer {
-    /// The subject of its stream, and a number that is unique within that subject.
+    /// The category of this owner's stream, and a number that is unique within that category.
     fn stream(self) -> (Subject, u64) {
         let end = |end| match end {
             End::Server(id) => u64::from(id.0),

@@ -1,11 +1,8 @@
 //! Applies the effects that a server's state machine returns to its timers, its disk and the network.
 //!
-//! ```text
-//!   Input ─► machine ─► Effect, Effect, … ─► carried out in order
-//!                          ▲ a trap between two of them kills the process there
-//! ```
-//! The state machine makes every decision. This module adds only random delays, disk errors and crash points. When the
-//! process crashes at a crash point, its remaining effects are discarded.
+//! The state machine makes every decision, and its effects are applied in order. This module adds only random delays, disk errors
+//! and crashes. A *trap* is a crash that waits for a certain point, which can lie between two effects. When it fires, the remaining
+//! effects are discarded.
 
 use std::sync::Arc;
 
@@ -292,7 +289,7 @@ impl World {
     }
 }
 
-/// Takes the records out of `unsynced` whose file `target` covers.
+/// Removes from `unsynced` and returns the records whose file is synced by an fsync of `target`.
 fn take_covered(
     unsynced: &mut Queue<(FileName, Arc<Record>)>,
     target: &SyncTarget,

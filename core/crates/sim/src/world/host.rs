@@ -72,12 +72,12 @@ impl Host {
         self.knew_committed = None;
     }
 
-    /// The active member list in its files. A running server counts by the same list.
+    /// The active member list in this machine's files. A running server uses the same list for its quorums.
     pub fn ensemble(&self) -> &Ensemble {
         &self.member_files.membership.active.ensemble
     }
 
-    /// A machine at the start of a run. It is a spare one unless it is among the first members.
+    /// A machine at the start of a run. It is a spare unless `first`, the initial member list, includes it.
     pub(super) fn new(id: ServerId, first: &Membership) -> Self {
         Self {
             id,

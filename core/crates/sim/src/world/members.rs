@@ -54,8 +54,8 @@ impl MemberFiles {
 }
 
 impl World {
-    /// The member list that is in force: the newest that a reconfiguration has activated, or else that of the leader who was
-    /// established last. Single servers may hold other lists, see [`super::Host::ensemble`].
+    /// The ensemble's current member list: the newest that a reconfiguration has activated, or else that of the most recently
+    /// established leader. Individual servers may hold other lists, see [`super::Host::ensemble`].
     pub fn members(&self) -> &Members {
         &self.members
     }
@@ -65,7 +65,7 @@ impl World {
         &self.members.ensemble
     }
 
-    /// Puts a spare machine into service, without starting it. By default its list is the one in force and itself.
+    /// Puts a spare machine into service without starting it. Its list defaults to the current members plus the machine itself.
     pub(super) fn add_machine(
         &mut self,
         id: ServerId,
@@ -83,7 +83,7 @@ impl World {
         Ok(())
     }
 
-    /// The list with which a new machine is started: the members in force, and itself.
+    /// The list with which a new machine starts: the current members plus the machine itself.
     pub fn joining_list(&self, id: ServerId) -> Ensemble {
         Ensemble::of(
             [Member::voter(id)]
@@ -92,7 +92,7 @@ impl World {
         )
     }
 
-    /// Gives a stopped server another list. A pending list stays in its file, unless the new one is at least as new.
+    /// Replaces a stopped server's member list. A pending list is kept only if its version is higher than that of the new list.
     pub(super) fn edit_members(
         &mut self,
         id: ServerId,
@@ -116,7 +116,7 @@ impl World {
         is_valid.then_some(()).ok_or(Refusal::BadMemberList)
     }
 
-    /// Refuses a `reconfig` that names a machine which the run does not have, because nothing could simulate that member.
+    /// Refuses a `reconfig` that names a server for which the run has no machine, because that member could not be simulated.
     pub(super) fn needs_machines_for(&self, request: &Request) -> Result<(), Refusal> {
         let Request::ChangeMembers(change) = request else {
             return Ok(());
@@ -134,7 +134,7 @@ impl World {
         }
     }
 
-    /// What a starting process reads from its files.
+    /// The member lists that a starting process reads from its files.
     pub(super) fn read_members(&mut self, id: ServerId) -> Membership {
         let (is_dynamic, profile) = (self.config.reconfig, self.config.profile);
         let files = &mut self.host_mut(id).member_files;
@@ -154,7 +154,8 @@ impl World {
         self.host_mut(id).member_files.save(membership.clone());
     }
 
-    /// Without reconfiguration no list is newer than another, so the list of each new leader is the one in force.
+    /// Makes a new leader's member list the ensemble's current one if reconfiguration is off, because lists then have no versions
+    /// to compare.
     pub(super) fn note_leader(&mut self, id: ServerId) {
         if !self.config.reconfig {
             self.members = Arc::clone(&self.host(id).member_files.membership.active);

@@ -1,22 +1,21 @@
 //! The simulated world. It owns the clock, the RNG, the network, the disks and the clients.
 //!
-//! ```text
-//!   agenda (instant, number) ──► one event ──► a machine's input ──► its effects ──► new events
-//!                                     └──────────────── Step ◄───────────┘
-//! ```
+//! The world takes the next event from its queue (the *agenda*), passes it to a server or client as an input, and carries out the
+//! resulting effects, which schedule further events. The event and its results are returned as one [`Step`].
+//!
 //! A world is plain data: it can be cloned, compared and run twice with the same result. It never
 //! fails; an invalid command is refused and changes nothing.
 //!
 //! # Fault model
-//! - **Process crash**: memory is gone, the disk keeps everything written (durable or not); what the
-//!   process had sent still arrives, then its connections close.
-//! - **Power loss**: memory is gone, the disk keeps what is durable and at most a torn prefix of what
-//!   is pending; its messages in flight are lost, and peers notice only by timeout.
-//! - **Pause**: the process, a server's or a client's, handles nothing; what arrives waits in the kernel.
-//! - **Cut**, in both directions or in one: what is sent is lost, and sent again when the link heals.
-//!   A connection survives a cut that is shorter than the timeouts of its ends.
-//! - **Lose**: one packet is lost, and its connection breaks there: links are FIFO, nothing behind it
-//!   gets through. **Late**: one packet is delayed, with all later ones on that channel.
+//! - **Process crash**: memory is lost, and the disk keeps everything written, durable or not. Messages that the process had sent
+//!   still arrive, and then its connections close.
+//! - **Power loss**: memory is lost, and the disk keeps what is durable plus at most a torn prefix of the unsynced data. The
+//!   server's messages in flight are lost, and peers notice only by timeout.
+//! - **Pause**: a server's or client's process handles nothing. Arriving messages wait in the kernel.
+//! - **Cut**, in both directions or in one: messages are lost, and are retransmitted when the link heals. A connection survives a
+//!   cut that is shorter than the timeouts of its ends.
+//! - **Lose**: one packet is lost, which breaks its connection. Links are FIFO, so no later packet gets through.
+//! - **Late**: one packet is delayed, together with all later ones on that channel.
 //! - Links never reorder and never corrupt.
 
 pub mod agenda;

@@ -1,12 +1,8 @@
 //! Pausing and resuming a server or client process, as by SIGSTOP and SIGCONT or a long garbage collection.
 //!
-//! ```text
-//!   paused: messages, closed connections, timers ─► held
-//!   resume: what is held happens now, in order; a client's program before its socket
-//! ```
-//! An event for a paused process is held and makes no step. To the others the process is just unresponsive. When a
-//! client resumes, its application thread continues before the thread that reads the socket wakes up. Its recipe
-//! therefore acts first, on what it knew before the pause.
+//! Messages, closed connections and timers for a paused process are held, and produce no step. To the others the process is just
+//! unresponsive. When it resumes, the held events happen at once and in order. In a client, the application thread continues before
+//! the thread that reads the socket. The client's recipe (such as a lock) therefore acts first, on what it knew before the pause.
 
 use super::agenda::Event;
 use super::message::End;

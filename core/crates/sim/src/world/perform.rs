@@ -472,8 +472,8 @@ impl World {
         self.call(from, to, id);
     }
 
-    /// Sends the first packet of a connection. A host without power does not even refuse it, and on a link that is cut in
-    /// one direction it cannot be answered.
+    /// Sends the first packet of a connection attempt. A host without power sends no response, not even a refusal. If the link is
+    /// cut in either direction, the attempt is held back until the link heals.
     pub(super) fn call(&mut self, from: ServerId, to: ServerId, id: ConnId) {
         let (a, b) = (End::Server(from), End::Server(to));
         let (power, up) = (self.host(to).has_power(), self.host(to).is_up());
@@ -500,8 +500,8 @@ impl World {
         }
     }
 
-    /// The leader's end has received a connection attempt. Unless it closed the connection at once, the learner is told that
-    /// it is established.
+    /// Handles a connection attempt that has reached the leader. Unless the leader closed the connection at once, the learner is
+    /// told that it is open.
     pub(super) fn answer_call(&mut self, leader: ServerId, learner: ServerId, id: ConnId) {
         if !self.network.listens(leader, learner, id) || self.network.is_dead(learner, leader) {
             return;
@@ -510,7 +510,7 @@ impl World {
         self.travel(End::Server(leader), End::Server(learner), opened);
     }
 
-    /// Closes the end of `me`. Messages in flight to it are lost, and the other end is notified.
+    /// Closes `me`'s end of the quorum connection with `peer`. Messages in flight to `me` are lost, and `peer` is notified.
     pub(super) fn close_conn(&mut self, me: ServerId, peer: ServerId, outcomes: &mut Vec<Outcome>) {
         let Some(conn) = self.network.open_conn(me, peer).copied() else {
             return;
@@ -534,7 +534,7 @@ impl World {
         self.travel(End::Server(me), End::Server(peer), closed);
     }
 
-    /// Marks the end of `me` as closed. Returns false if it was already closed or the connection is unknown.
+    /// Marks `me`'s end of a connection as closed. Returns false if it was already closed or the connection is unknown.
     pub(super) fn forget_conn_end(&mut self, me: ServerId, peer: ServerId, id: ConnId) -> bool {
         for key in [(me, peer), (peer, me)] {
             let Some(conn) = self.network.conns.get_mut(&key) else {

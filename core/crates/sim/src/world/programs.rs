@@ -1,8 +1,8 @@
 //! Connects recipes to their clients: a client's events become inputs of the recipe, and the recipe's actions become
 //! requests.
 //!
-//! A recipe runs in its client's process, so it gets no input while that process is paused. After the pause it may act on
-//! stale knowledge before the client has read its socket.
+//! A recipe is a standard ZooKeeper client program, such as a lock or a leader election. It runs in its client's process, so it
+//! gets no input while that process is paused. After the pause it may act on stale knowledge before the client has read its socket.
 
 use std::sync::Arc;
 
@@ -21,7 +21,7 @@ pub struct Running {
     pub recipe: Recipe,
     /// The znode that the recipe works on.
     pub path: Arc<str>,
-    /// The state that it believes it is in.
+    /// The recipe's own view of its state, which may be out of date.
     pub standing: Standing,
     /// When it entered that state.
     pub since: Instant,
@@ -37,12 +37,12 @@ impl Running {
         !self.standing.state.is_over()
     }
 
-    /// For a lock or an election, the znode that it believes precedes its own.
+    /// For a lock or an election, the znode that the recipe believes to be directly ahead of its own.
     pub fn behind(&self) -> Option<&str> {
         self.program.behind()
     }
 
-    /// The tag of the recipe's request at this index of the client's history.
+    /// Removes the recipe's request at this index of the client's history from the unanswered ones, and returns its tag.
     fn tag_of(&mut self, entry: u32) -> Option<Tag> {
         let at = self.asked.iter().position(|(e, _)| *e == entry)?;
         Some(self.asked.swap_remove(at).1)

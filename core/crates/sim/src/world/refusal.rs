@@ -14,7 +14,7 @@ pub enum Refusal {
     NoServer(ServerId),
     /// A `reconfig` names a member for which the run has no machine.
     NoMachine(ServerId),
-    /// The machine has not been added yet.
+    /// The machine is a spare that has not been added yet.
     Spare(ServerId),
     /// The machine is in service already.
     NotSpare(ServerId),
@@ -54,7 +54,7 @@ pub enum Refusal {
         /// The length of the file in bytes.
         len: u64,
     },
-    /// The first server is not in the connect string.
+    /// The server that the client should try first is not in its connect string.
     NotInConnectString(ServerId),
     /// The run already has the maximum number of clients.
     TooManyClients(usize),
@@ -72,15 +72,15 @@ pub enum Refusal {
     NotServing(ServerId),
     /// The disk has no room for the files.
     DiskFull(ServerId),
-    /// A joint restore is under way.
+    /// A joint restore (of several servers from one backup) is under way.
     Restores,
-    /// A joint restore leaves a server out that runs, or whose disk holds an older history.
+    /// A joint restore omits a server that is running, or whose disk holds an older history.
     LeftOut(ServerId),
     /// The servers to be restored do not form a quorum.
     NoQuorumOfRestored,
     /// The backup cannot be restored to the requested point.
     NotRestorable { name: String, why: NotThere },
-    /// The link to the vault is cut.
+    /// The link to the vault, where backups are kept, is cut.
     VaultCut,
     /// The source server has no power.
     NoPower(ServerId),
@@ -99,7 +99,7 @@ pub enum Refusal {
 }
 
 impl Refusal {
-    /// The sentence, without a full stop unless a reason follows.
+    /// The message for the user. It ends without a full stop, unless a second sentence gives a reason.
     pub fn text(&self) -> Text {
         match self {
             Self::NoServer(s) => text!("there is no server {n}", "没有服务器 {n}"; n = s.0),
@@ -225,7 +225,7 @@ impl Refusal {
 }
 
 impl fmt::Display for Refusal {
-    /// In English, with zxids as scripts write them.
+    /// Writes the English message, with zxids in the notation of scripts.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&in_script(&self.text()))
     }

@@ -70,7 +70,8 @@ impl World {
         }
     }
 
-    /// The links between a site and everything else. A client stands in the site of the server that it tried first.
+    /// The links between a site (a data centre) and everything else. A client belongs to the site of the server that it tried
+    /// first.
     fn links_out_of(&self, site: &Site) -> Vec<(End, End)> {
         let servers = self
             .hosts

@@ -1,7 +1,7 @@
 //! A step: one event of the run and all its outcomes.
 //!
-//! Steps are observations. Captions, animation, the space-time view, the checks and golden text read
-//! them; the state of the world never comes from them.
+//! Steps only describe what happened. Captions, animation, the space-time view, the checks and the output of test scripts read
+//! them. The state of the world is never rebuilt from them.
 
 use std::sync::Arc;
 
@@ -51,7 +51,7 @@ pub enum Cause {
     /// The user did something.
     Command(Arc<Command>),
     Delivered(Arc<Message>),
-    /// A message reached an end that no longer listens.
+    /// A message arrived on a connection that its receiver no longer has open.
     Dropped(Arc<Message>),
     /// A server's timer expired.
     Timer(Timer),
@@ -100,12 +100,12 @@ pub enum Outcome {
     Died {
         server: ServerId,
         kind: CrashKind,
-        /// The crash point, if a trap caused the crash.
+        /// The crash point, if the crash was set to wait for one.
         point: Option<CrashPoint>,
         /// What the disk lost, if it was a power loss.
         lost: Option<PowerLoss>,
     },
-    /// A client was told the outcome of a request: `txn` is the zxid of its write.
+    /// A client received the reply to a request.
     Told {
         client: ClientId,
         /// Index in the client's history.
@@ -127,7 +127,7 @@ pub enum Outcome {
         /// The server that it will try next.
         next: ServerId,
     },
-    /// A client's session is over: these requests were never sent.
+    /// A client's session has expired, so these queued requests fail without being sent.
     Expired {
         client: ClientId,
         /// Indexes in the client's history.
@@ -139,7 +139,7 @@ pub enum Outcome {
         /// Index in the client's events.
         entry: u32,
     },
-    /// A client's recipe changed its state.
+    /// A client's recipe (a program such as a lock or a leader election) changed its state.
     Recipe {
         client: ClientId,
         recipe: Recipe,

@@ -20,10 +20,10 @@ use zablab_store::storage::Unsynced;
 pub struct CrashTrap {
     pub server: ServerId,
     pub kind: CrashKind,
-    /// What a power loss keeps, unless that is left to chance.
+    /// Which unsynced bytes survive a power loss. With `None`, the RNG decides.
     pub keep: Option<Unsynced>,
     pub point: CrashPoint,
-    /// Only for this transaction.
+    /// If set, the trap fires only for this transaction.
     pub zxid: Option<Zxid>,
 }
 

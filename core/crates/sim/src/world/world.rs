@@ -126,7 +126,7 @@ impl World {
         self.clients.iter().find(|c| c.name == name)
     }
 
-    /// The store outside of the ensemble.
+    /// The external store that lock holders write to, see [`super::store`].
     pub const fn store(&self) -> &Store {
         &self.store
     }
@@ -206,8 +206,9 @@ impl World {
         self.happen(event)
     }
 
-    /// Processes silent events up to `limit`, or up to the first event that makes a step. No step records them, so they
-    /// are always processed at the same points: before a step, a command or a wait.
+    /// Processes the silent events (those that produce no step) up to `limit`, or up to the first event that does produce one. No
+    /// step records them, so for a replay to match they are always processed at the same points: before a step, a command or a
+    /// wait.
     pub(super) fn pass_silent(&mut self, limit: Instant) {
         while let Some((at, event)) = self.agenda.first()
             && at <= limit
@@ -497,7 +498,7 @@ impl World {
     }
 }
 
-/// The process that handles an event, or `None` for a task of the vault.
+/// The process that handles an event, or `None` for a backup or restore task.
 pub(super) fn receiver(event: &Event) -> Option<End> {
     Some(match event {
         Event::Deliver(m) => m.to,

@@ -7,13 +7,14 @@ use zablab_store::model::Epoch;
 /// A fault of one server or of its disk, or the repair of one.
 #[derive(Debug)]
 pub struct Fault {
-    /// Its words in a script without the server, and its name in a task's `allow`: `wipe`, or `disk tear` for `disk 2 tear`.
+    /// The fault's script command without the server id, such as `wipe`, or `disk tear` for `disk 2 tear`. A lesson's task uses the
+    /// same name in its `allow` list.
     pub name: &'static str,
     pub syntax: Syntax,
     pub class: CommandClass,
     /// The caption of the step in which it happens.
     pub sentence: fn(ServerId, Argument<'_>) -> Text,
-    /// Empty if only scripts offer it.
+    /// The fault's entries in the page's menus. Empty if the fault is available only in scripts.
     pub menu: &'static [MenuEntry],
 }
 
@@ -117,18 +118,19 @@ impl<'a> Argument<'a> {
     }
 }
 
-/// What a command means to the checker and to the fault budget of a task.
+/// How a command counts for the checker, and for the limit on the number of faults in a lesson's task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CommandClass {
     /// Normal work of a client or an operator.
     Operation,
     /// Ends a fault. A task always allows it.
     Repair,
-    /// A fault that the checker does not accept as the cause of a broken guarantee (class A).
+    /// A fault that ZooKeeper must survive (class A), so it never excuses a broken guarantee.
     Fault,
     /// A fault that breaks an assumption of the protocol (class B).
     Damage(DamageKind),
-    /// An operator gives one server an old state. That breaks an assumption too, but a task does not count it as a fault.
+    /// An operator resets one server to an old state. This also breaks an assumption of the protocol, but a task does not count it
+    /// as a fault.
     Restore(DamageKind),
 }
 
@@ -178,11 +180,11 @@ pub struct MenuEntry {
     /// Its `data-` name on the page, unique among the entries for one server or file.
     pub id: &'static str,
     pub label: fn(Argument<'_>) -> Text,
-    /// A second line that says what follows, if the label does not.
+    /// A second line of text that explains the consequence, if the label does not.
     pub effect: fn() -> Text,
     /// Whether it destroys something that no repair brings back.
     pub is_destructive: bool,
-    /// The argument of its command. For [`Syntax::File`] and [`Syntax::Bit`] the menu chooses one instead.
+    /// The argument of the entry's command. For [`Syntax::File`] and [`Syntax::Bit`], the menu supplies the argument instead.
     pub argument: Argument<'static>,
 }
 
@@ -245,7 +247,7 @@ impl FaultCommand<'_> {
     }
 }
 
-/// What a command acts on. The histories of servers and links and the time diagram find their commands by it.
+/// What a command acts on. The views use this to find the commands that belong to a server or a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Affected<'a> {
     Server(ServerId),
@@ -254,13 +256,13 @@ pub enum Affected<'a> {
     /// One packet on a link.
     Packet(&'a PacketMatch),
     AllLinks,
-    /// The external store, the vault, or the ensemble as a whole.
+    /// The external store, the backup storage (vault), or the ensemble as a whole.
     Other,
 }
 
 pub(super) enum Declaration<'a> {
     /// The command has a row in the table of faults.
     Row(FaultCommand<'a>),
-    /// The command has its own syntax and sentence in the crates above.
+    /// The command is not in the table of faults. Its syntax and caption are defined in the script and view crates.
     Other(CommandClass, Affected<'a>),
 }

@@ -10,7 +10,7 @@ use super::declaration::{
 use super::{Command, DiskFault};
 use zablab_store::base::ServerId;
 
-/// Menus list their entries in this order.
+/// The table of all faults and repairs of a server or its disk. Menus list their entries in this order.
 pub static FAULTS: &[Fault] = &[
     Fault {
         name: "start",
@@ -211,7 +211,7 @@ macro_rules! match_command {
 }
 
 impl DiskFault {
-    /// Links a fault of a disk to its row of [`FAULTS`].
+    /// This disk fault on server `s`, as a command that refers to its row of [`FAULTS`].
     pub const fn on(&self, s: ServerId) -> FaultCommand<'_> {
         match self {
             Self::Full => const { row("disk full") }.on(s),
