@@ -32,14 +32,14 @@ pub struct Line {
     pub action: Action,
 }
 
-/// What a line asks for.
+/// The action that a script line describes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
     /// The configuration; the first line, if there is one.
     Ensemble(Arc<Config>),
     /// A command that is performed now.
     Perform(Arc<Command>),
-    /// A client's write with `version=last`. Such a version is [`LAST_VERSION`] until the line is carried out.
+    /// A client's write with `version=last`. The request holds [`LAST_VERSION`] as a placeholder until the line runs.
     WriteWithLastVersion {
         /// The client whose replies supply the last version.
         client: String,
@@ -64,7 +64,7 @@ pub enum Action {
     },
     /// A claim that must hold now.
     Expect(Claim),
-    /// A named moment, at which a chapter begins.
+    /// A named moment in the script (a *beat*). Lessons use beats to divide a run into chapters.
     Beat(String),
     /// A sentence for the reader.
     Note(String),
@@ -78,7 +78,7 @@ pub enum Action {
     },
 }
 
-/// A fact or its negation.
+/// The condition after `until` or `expect`: a fact or its negation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Claim {
     /// Whether the fact is negated.
@@ -111,10 +111,10 @@ pub enum Fact {
     Stored { target: Target, on: On },
     /// This confirmed write is lost. `None` claims that no confirmed write is lost.
     Lost(Option<Target>),
-    /// The colour of an invariant, named `I1` to `I6`.
+    /// Whether one of the invariants `I1` to `I6` holds. Scripts call an invariant a `lamp`.
     Lamp {
         name: String,
-        /// True to expect green, false to expect red.
+        /// True to expect that it holds (green), false to expect that it is broken (red).
         green: bool,
     },
     /// Whether a property holds, by name `S1` to `S20`.
@@ -125,8 +125,8 @@ pub enum Fact {
     },
     /// How a learner was last brought up to date.
     Sync(ServerId, SyncMode),
-    /// A matching message was sent. With a zxid it may have been at any time, and without one it must be since the last
-    /// command.
+    /// A matching message was sent. If the match has a zxid, the whole run counts. Otherwise only messages since the last command
+    /// count.
     Sent(PacketMatch),
     /// Like [`Self::Sent`], for a message that its receiver has handled.
     Arrived(PacketMatch),
@@ -191,14 +191,14 @@ pub enum Fact {
         /// The czxid in the stat of the reply.
         czxid: Option<Zxid>,
     },
-    /// The state that a client's recipe believes it is in.
+    /// The state that a client's recipe (a program such as a lock or a queue) believes it is in.
     Recipe {
         client: String,
         /// The state. `None` accepts any.
         state: Option<RecipeState>,
         /// The recipe's count of items, values, clients or members.
         count: Option<u64>,
-        /// The item it took last, or the value that it knows.
+        /// The item that the recipe took last, or the value that it knows.
         data: Option<Vec<u8>>,
     },
     /// The numbers of writes that the external store has accepted and rejected.
@@ -218,11 +218,11 @@ pub enum Fact {
     BackupHas(String, FileKind),
     /// The last verification found that the backup can be restored, up to this zxid.
     Verified(String, Option<Zxid>),
-    /// A joint restore declared this confirmed write lost. `None` means that no write was declared lost.
+    /// A restore from a backup declared this confirmed write lost. `None` means that no write was declared lost.
     Declared(Option<Zxid>),
-    /// This many confirmed writes are lost, declared or not.
+    /// This many confirmed writes are lost, whether or not a restore declared the loss.
     Rpo(u64),
-    /// The time without confirmed writes around the last recovery is at most this long.
+    /// The downtime of the last recovery, during which no write was confirmed, is at most this long.
     Rto(Duration),
     /// The epochs of a server.
     Epoch {
@@ -243,7 +243,7 @@ pub enum Fact {
     Pending { list: Option<Ensemble>, on: On },
     /// A server has no leader and serves reads.
     ReadOnly(ServerId),
-    /// Whether a server could start, or refused its disk or its member list.
+    /// With `true`, the server could start. With `false`, it refused to start because of its disk or its member list.
     Started(ServerId, bool),
     /// A server is down.
     Crash(ServerId),
@@ -279,7 +279,7 @@ pub enum FileKind {
 }
 
 impl FileKind {
-    /// The word in scripts, with which the names of such files begin.
+    /// The kind's name in scripts, which is also the prefix of such files' names.
     pub const fn word(self) -> &'static str {
         match self {
             Self::Snapshot => "snapshot",
@@ -322,7 +322,7 @@ impl BackupState {
         Self::Gone,
     ];
 
-    /// The word in scripts.
+    /// The state's name in scripts.
     pub const fn word(self) -> &'static str {
         match self {
             Self::Taking => "taking",

@@ -34,9 +34,9 @@ type Kind = (End, End, &'static str);
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct Seen {
-    /// The number of commands before the last such message.
+    /// The number of commands that had been performed when the last message of this kind was seen.
     after_commands: u64,
-    /// In ascending order, without duplicates.
+    /// The zxids in the messages of this kind, in ascending order and without duplicates.
     zxids: Vec<Zxid>,
 }
 
@@ -60,8 +60,8 @@ impl Messages {
         self.kinds.binary_search_by(|(it, _)| it.cmp(&kind))
     }
 
-    /// Whether such a message was seen. Without a zxid, only messages since the last command count, because every
-    /// election sends the same packet types.
+    /// Whether a message with this sender, receiver and packet type was seen. Without a zxid, only messages since the last command
+    /// count, because every election sends the same packet types.
     pub(super) fn has(&self, kind: (End, End, &str), zxid: Option<Zxid>) -> bool {
         let seen = self.find(kind).map(|at| &self.kinds[at].1);
         seen.is_ok_and(|seen| match zxid {
@@ -70,7 +70,7 @@ impl Messages {
         })
     }
 
-    /// The highest zxid in such a message. `None` if there was no such message, and `Some(None)` if none had a zxid.
+    /// The highest zxid in the messages of this kind. `None` if there was no such message, and `Some(None)` if none had a zxid.
     pub(super) fn last(&self, kind: (End, End, &str)) -> Option<Option<Zxid>> {
         let at = self.find(kind).ok()?;
         Some(self.kinds[at].1.zxids.last().copied())

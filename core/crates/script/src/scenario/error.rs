@@ -46,9 +46,9 @@ pub enum Problem {
         bounds: Box<[String; 2]>,
         found: String,
     },
-    /// Correct words in a wrong order or place.
+    /// The words are valid, but not in this order or at this place in the script.
     Misplaced(Text),
-    /// A limit of the product is exceeded.
+    /// A limit, such as the size of a script or the number of steps, is exceeded.
     Limit {
         /// The unit that is counted.
         what: Text,
@@ -102,7 +102,7 @@ impl Problem {
 }
 
 impl Problem {
-    /// The sentence, without a full stop unless a reason follows.
+    /// The message for the user. It ends without a full stop, unless a second sentence gives a reason.
     pub fn text(&self) -> Text {
         match self {
             Self::Expected {
@@ -155,7 +155,7 @@ fn apart(what: &Text) -> Text {
 }
 
 impl fmt::Display for Problem {
-    /// In English, with zxids as scripts write them.
+    /// Writes the English message, with zxids in the notation of scripts.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(&in_script(&self.text()))
     }
@@ -183,7 +183,7 @@ pub fn nearest<'a>(word: &str, words: impl IntoIterator<Item = &'a str>) -> Opti
         .map(|(_, candidate)| candidate)
 }
 
-/// No valid word is longer, so longer input gets no suggestion.
+/// No valid word is longer than this, so longer input gets no suggestion.
 const WORD_MAX: usize = 40;
 
 /// The edit distance from `a` to `b`, counting insertions, deletions, replacements and swaps of neighbours.

@@ -1,15 +1,12 @@
 //! The script language.
 //!
 //! Scenarios, lessons, tests, bug reports and share links all use this one language. A script is parsed into a
-//! [`Program`], which a [`Runner`] executes. A script contains no expected output. Golden text is stored beside it and
-//! is produced by [`transcript`].
+//! [`Program`], which a [`Runner`] executes and [`mod@print`] turns back into text. A script contains no expected output. That is
+//! stored in a *golden* file beside it, and is produced by [`transcript`].
 //!
-//! ```text
-//!   text ──parser──► Program ──Runner──► history::Timeline ──► transcript, checks
-//!    ▲                  │  ▲
-//!    └──────print───────┘  └── generate: a seed;  shrink: the smallest that still fails
-//!                               record: what a user did, each at its place
-//! ```
+//! Programs also come from three other sources: [`generate`] makes a random one from a seed, [`mod@shrink`] reduces a failing one
+//! to the smallest that still fails, and [`record`] writes down what a user did in a run.
+//!
 //! Grammar and limits are described in `docs/scripts.md`; [`parser`] is the code for them.
 
 pub mod ast;

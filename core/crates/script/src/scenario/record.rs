@@ -1,9 +1,8 @@
 //! Converts a run into a script that repeats the user's commands at the same points.
 //!
-//! ```text
-//!   at 1.256s+2      all events before that instant, and two of its own
-//!   crash 2 power    then this
-//! ```
+//! Each command is preceded by an `at` line. For example, `at 1.256s+2` runs all events before 1.256 s and the first two events at
+//! that instant.
+//!
 //! The position is exact: a command between two events of the same instant is replayed between the same two. Such a
 //! script has no conditional waits. `until leader` becomes the time at which the leader was established.
 

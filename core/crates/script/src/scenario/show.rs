@@ -1,7 +1,7 @@
-//! What a transcript shows of a run, and how a script says so.
+//! Selects which lines of a run a transcript shows.
 //!
 //! A script begins with a block of comments. One of these lines may select the kinds of lines in the transcript, and the
-//! beat at which the transcript starts:
+//! beat (a named moment in the script) at which the transcript starts:
 //!
 //! ```text
 //!   # show: vote, choice, state

@@ -44,7 +44,7 @@ struct Search<'a> {
 }
 
 impl Search<'_> {
-    /// Splits the lines into `pieces` parts, and returns them without one part if they still fail then.
+    /// Splits the lines into `pieces` parts, and tries to leave out each part. Returns the first remainder that still fails.
     fn without_one_piece(&mut self, lines: &[Line], pieces: usize) -> Option<Vec<Line>> {
         let size = lines.len().div_ceil(pieces);
         for start in (0..lines.len()).step_by(size).rev() {

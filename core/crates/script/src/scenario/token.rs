@@ -191,7 +191,7 @@ impl Reader<'_> {
         })
     }
 
-    /// The rest of `\u{1f600}`.
+    /// Reads the part of an escape like `\u{1f600}` that follows `\u`.
     fn code_point(&mut self) -> Option<char> {
         let inner = self.rest.strip_prefix('{')?;
         let (digits, _) = inner.split_once('}')?;

@@ -5,8 +5,8 @@
 //!     0.412  S3 looking ⇨ leading discovery
 //!     2.000  ✗ expect leader 2: S3 leads
 //! ```
-//! Golden files have this format. It holds no digest and no step numbers, so that a new kind of
-//! event does not change every file.
+//! Golden files, which hold the expected output of test scripts, have this format. It contains no hash of the run and no step
+//! numbers, so that adding a new kind of event does not change every file.
 
 use std::fmt::Write;
 
@@ -40,7 +40,7 @@ struct Alike {
     count: usize,
 }
 
-/// The maximum number of lines of one kind. Beyond that only their count is printed.
+/// The maximum number of similar consecutive script lines that are printed. Beyond that, only their count is printed.
 const ALIKE_MAX: usize = 20;
 
 impl Transcript {

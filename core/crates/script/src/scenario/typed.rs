@@ -64,7 +64,7 @@ enum Place {
     Between,
     /// In a word of the language.
     Word,
-    /// In a path, which ends at a blank, or in a comment (`line`), which ends with the line.
+    /// In a path, which ends at a blank, or (if `line` is true) in a comment, which ends with the line.
     Own { line: bool },
     /// In a string. `curly` says whether a typographic quote opened it.
     Text { curly: bool },

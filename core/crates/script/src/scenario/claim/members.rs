@@ -1,4 +1,4 @@
-//! Claims about the member lists in the servers' files.
+//! Evaluates the conditions of `until` and `expect` that concern the member lists in the servers' files.
 
 use super::Scene;
 use crate::scenario::ast::On;
@@ -7,7 +7,8 @@ use zablab_sim::protocol::Membership;
 use zablab_sim::world::Host;
 
 impl Scene<'_> {
-    /// Whether `on` names at least one server and the condition holds for the files of each. A server that is named may be down.
+    /// Whether `on` selects at least one server, and `holds` is true for the member lists in each one's files. A server that is
+    /// named explicitly may be down.
     pub(super) fn all_lists(&self, on: &On, holds: impl Fn(&Membership) -> bool) -> bool {
         let hosts = self.hosts(on);
         let at = |host: &&Host| !host.is_spare && holds(&host.member_files.membership);

@@ -1,4 +1,4 @@
-//! Evaluates claims, and describes the actual state when a claim fails.
+//! Evaluates claims, which are the conditions after `until` and `expect`, and describes the actual state when one fails.
 //!
 //! A claim is evaluated on the current world, the monitor and the run's [`Book`], never on text. `until` evaluates its
 //! claim after every step, so cheap checks come first.
@@ -372,8 +372,8 @@ impl Scene<'_> {
         }
     }
 
-    /// Whether the transaction is committed. For a path, at least one write must be, and no client may be waiting for
-    /// an uncommitted one.
+    /// Whether the target is committed. For a path, at least one write to it must be committed, and no client may be waiting for an
+    /// uncommitted one.
     fn is_committed(&self, target: &Target) -> bool {
         match target {
             Target::Zxid(zxid) => self.monitor.is_committed(*zxid),
@@ -391,7 +391,7 @@ impl Scene<'_> {
                     .zxid_of(asked.session, asked.cxid)
                     .is_some_and(|z| self.monitor.is_committed(z))
         };
-        // Requests are answered in order, so the ones that wait are the last ones.
+        // Requests are answered in order, so the pending ones are at the end of the history.
         let pending = |c: &Client| {
             let first = c.history.len() - c.pending();
             (first..c.history.len()).any(|i| c.history.get(i).is_some_and(|a| waits(a)))

@@ -1,4 +1,4 @@
-//! Claims about messages and votes between servers.
+//! Evaluates the conditions of `until` and `expect` that concern messages and votes between servers.
 
 use super::Scene;
 use crate::scenario::book::Messages;
@@ -14,7 +14,7 @@ impl Scene<'_> {
             .is_some_and(|kind| messages.has(kind, packet.zxid))
     }
 
-    /// `verb` is "was sent" or "arrived".
+    /// Describes which matching messages were seen, for a failed expectation. `verb` is "was sent" or "arrived".
     pub(super) fn messages_text(
         &self,
         messages: &Messages,
@@ -71,7 +71,7 @@ impl Scene<'_> {
         let peer = self.host(voter).process.as_ref()?;
         let vote = match peer.election() {
             Some(election) => election.vote,
-            // It is still reading its disk.
+            // The server is still reading its disk, and has no vote yet.
             None if peer.role() == Role::Looking => return None,
             None => peer.vote(),
         };

@@ -1,4 +1,5 @@
-//! Claims about what a snapshot holds. They are read from the bytes of the file, so they also see a fuzzy or unfinished one.
+//! Evaluates the conditions of `until` and `expect` that concern the content of a snapshot. The file itself is parsed, so they also
+//! work on a fuzzy or unfinished snapshot.
 
 use super::Scene;
 use crate::scenario::print;

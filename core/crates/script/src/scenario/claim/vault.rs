@@ -1,4 +1,5 @@
-//! Claims about the vault, and about what a disaster cost.
+//! Evaluates the conditions of `until` and `expect` that concern the vault (the backup storage), and the data loss and downtime
+//! after a disaster.
 
 use super::Scene;
 use crate::scenario::ast::{BackupState, FileKind};
@@ -30,7 +31,8 @@ impl Scene<'_> {
         }
     }
 
-    /// The file that is being copied counts once the copy has caught up with the source.
+    /// Whether a backup has copied its files of this kind. The file that is being copied counts once the copy has caught up with
+    /// the source.
     pub(super) fn backup_has(&self, name: &str, kind: FileKind) -> bool {
         let is_it = |file: &str| file.starts_with(kind.word());
         self.world.vault().get(name).is_some_and(|backup| {
@@ -81,7 +83,7 @@ impl Scene<'_> {
         }
     }
 
-    /// The number of confirmed writes that are lost, declared or not.
+    /// The number of confirmed writes that are lost, whether or not a restore declared the loss.
     pub(super) fn rpo(&self) -> u64 {
         let toll = self.monitor.disaster_cost();
         toll.map_or(0, |toll| toll.lost.len() as u64)

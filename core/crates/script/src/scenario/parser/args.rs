@@ -60,7 +60,7 @@ impl Piece {
         )
     }
 
-    /// A part of this piece, `offset` characters in.
+    /// The substring `text` of this piece, which starts `offset` characters into it.
     pub fn part(&self, offset: usize, text: &str) -> Self {
         let mut at = self.at;
         at.column += offset as u32;
@@ -71,7 +71,7 @@ impl Piece {
         }
     }
 
-    /// The parts between commas (or another separator), each with its place.
+    /// Splits the piece at `separator`. Each part keeps its position in the script.
     pub fn split(&self, separator: char) -> Vec<Self> {
         let mut offset = 0;
         let mut parts = Vec::new();

@@ -348,7 +348,8 @@ pub fn has_last_version(args: &Args) -> bool {
     args.has_pair("version", "last")
 }
 
-/// A write with `version=last` cannot become a command yet, because its version is only known when the line runs.
+/// Turns a write with `version=last` into an action that becomes a command only when the line runs, because the version is unknown
+/// until then.
 pub fn with_last_version(action: Action, has_last: bool) -> Action {
     match &action {
         Action::Perform(command)
@@ -363,7 +364,7 @@ pub fn with_last_version(action: Action, has_last: bool) -> Action {
     }
 }
 
-/// `version=3`, `version=last`, or any version.
+/// Parses `version=3` or `version=last`. Without the option it returns -1, which matches any version.
 fn version(args: &mut Args) -> Result<i32, ScriptError> {
     let is_last = has_last_version(args);
     let found = args.option("version").map(|p| match is_last {

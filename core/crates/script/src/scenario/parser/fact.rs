@@ -1,4 +1,4 @@
-//! `until` and `expect`: claims about the run.
+//! Parses `until` and `expect`, and the condition (the *claim*) that follows them.
 
 use super::super::ast::{Action, BackupState, Claim, Fact, FileKind, On, ReplyOutcome, Target};
 use super::super::error::{Phrase, ScriptError};

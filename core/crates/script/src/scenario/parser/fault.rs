@@ -241,7 +241,7 @@ fn disk(server: ServerId, args: &mut Args) -> Result<Command, ScriptError> {
     Err(found.expected_word(what, known.iter().map(String::as_str)))
 }
 
-/// For a fault that takes a single value, one to show in error messages.
+/// An example value for error messages, if the fault takes a single value.
 const fn example_value(fault: &Fault) -> Option<&'static str> {
     match fault.syntax {
         Syntax::Factor(_) => Some("10x"),
@@ -251,8 +251,8 @@ const fn example_value(fault: &Fault) -> Option<&'static str> {
     }
 }
 
-/// Reads the argument that a row of [`FAULTS`] asks for. A single value is `given` if it stood in a pair, and is the next
-/// word otherwise.
+/// Parses the argument of a fault that is declared in [`FAULTS`], and builds its command. A single value is taken from `given` if
+/// it was written as `key=value`, and from the next word otherwise.
 fn declared(
     fault: &Fault,
     server: ServerId,

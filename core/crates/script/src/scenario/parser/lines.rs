@@ -7,7 +7,7 @@ use super::{COMMANDS_MAX, value};
 
 /// The maximum total size of the copies that `repeat` makes. It also bounds the work for nested repeats.
 const REPEATED_BYTES_MAX: usize = 1024 * 1024;
-/// The placeholder for the number of the round.
+/// The placeholder that is replaced by the iteration number inside a `repeat`.
 const ROUND: &str = "$i";
 
 /// The tokens of a line and where it ends.
@@ -16,7 +16,7 @@ pub(super) struct Source {
     pub(super) line: u32,
     pub(super) end: u32,
     pub(super) tokens: Vec<Token>,
-    /// The round of the innermost `repeat` around it, from 1.
+    /// The iteration of the innermost `repeat` around this line, counting from 1.
     pub(super) round: Option<u64>,
 }
 

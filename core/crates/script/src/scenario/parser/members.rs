@@ -29,8 +29,8 @@ pub fn command(verb: &str, args: &mut Args, scope: &mut Scope) -> Result<Command
     }
 }
 
-/// `add 4 members=1,2,3,4`. A machine that `spare=` has not declared is declared here, together with any others that its list
-/// names.
+/// Parses `add 4 members=1,2,3,4`. The run is enlarged to include that machine and all others in the list, if `spare=` has not
+/// declared them.
 fn add(args: &mut Args, scope: &mut Scope) -> Result<Command, ScriptError> {
     let server = scope.declare_machine(&args.word(expected::SERVER)?)?;
     let list = args.option("members").map(|it| declaring_list(&it, scope));
@@ -92,7 +92,8 @@ pub fn sites(args: &mut Args, machines: u8) -> Result<Vec<Site>, ScriptError> {
     Ok(sites)
 }
 
-/// What follows `a reconfig`. A list in quotes is sent as it stands, so that a script can show how a leader refuses it.
+/// Parses the arguments of a client's `reconfig`. A list in quotes is sent unchanged, so that a script can show how a leader
+/// refuses an invalid one.
 pub fn reconfig(args: &mut Args) -> Result<Request, ScriptError> {
     let lines = |piece: Piece| match piece.quoted {
         true => Ok(piece.text),

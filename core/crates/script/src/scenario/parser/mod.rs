@@ -1,12 +1,10 @@
-//! Script text → [`Program`].
+//! Parses the text of a script into a [`Program`].
 //!
 //! The parser tracks declarations, so an unknown server or client is a parse error with a position, not a failure at
 //! run time. It never panics on any input.
 //!
-//! ```text
-//!  text ──► Lines ──────────► Args ──► setup | client | fault | fact | vault ──► Action
-//!             one line        taken one by one; what is left over is an error
-//! ```
+//! `Lines` splits the text into lines of tokens. The submodule for a line's verb, such as `client` or `fault`, then takes the
+//! arguments one by one from `Args` and builds an [`Action`]. Leftover arguments are an error.
 
 mod args;
 mod client;
@@ -83,14 +81,15 @@ pub const VERBS: [&str; 32] = [
     "note",
 ];
 
-/// Verbs that were added after the first release. Stored scripts may use them as names, so they are not reserved. They
-/// are recognised by the number that follows, which never follows a client's name.
+/// Verbs that were added after the first release. Stored scripts may use these words as names, so they are not reserved. The parser
+/// tells such a verb from a client's name by the word that follows it.
 pub const UNRESERVED_VERBS: [&str; 5] = ["start", "repeat", "add", "members", "site"];
 
 /// The unreserved verbs that `members.rs` parses.
 const MEMBER_VERBS: [&str; 3] = ["add", "members", "site"];
 
-/// The verbs that only [`FAULTS`] declares. They are not reserved either, so a new fault breaks no stored script.
+/// The fault verbs in [`FAULTS`] that are not in `VERBS`. They are not reserved, so that adding a fault cannot break a stored
+/// script that uses the word as a name.
 fn unreserved_fault_verbs<'a>() -> impl Iterator<Item = &'a str> + Clone {
     let verbs = FAULTS.iter().map(Fault::verb);
     verbs
@@ -139,14 +138,14 @@ pub fn parse_bytes(bytes: &[u8]) -> Result<Program, ScriptError> {
 
 /// What the lines so far have declared.
 struct Scope {
-    /// The highest number of a machine. `add` raises it.
+    /// The highest machine id so far. An `add` line can raise it.
     last_machine: ServerId,
     sites: Vec<String>,
     /// The wall-clock time at the start of the run.
     clock_ms: i64,
     clients: BTreeSet<String>,
     backups: BTreeSet<String>,
-    /// The names of backup rules. Their backups are named after them, with a number.
+    /// The names of backup policies and log shippings. Each names its backups with its own name and a number.
     rules: BTreeSet<String>,
 }
 
@@ -174,7 +173,8 @@ impl<'a> Parser<'a> {
         }
     }
 
-    /// The machines of a run are fixed before it begins, so those that later lines have declared become spare ones.
+    /// Finishes the program. The number of machines is fixed before a run begins, so machines that later lines declared are added
+    /// to the configuration as spares.
     fn into_program(self) -> Program {
         let mut program = Program { lines: self.found };
         let mut config = Arc::unwrap_or_clone(program.config());
@@ -436,7 +436,7 @@ fn text(args: &mut Args) -> Result<String, ScriptError> {
     Err(piece.expected(expected::QUOTED))
 }
 
-/// True for a word that may name a client, a backup or a beat.
+/// True for a word that may name a client, a backup or a beat (a named moment in a script).
 pub fn is_name(word: &str) -> bool {
     let good = |c: char| c.is_alphanumeric() || c == '_' || c == '-';
     word.starts_with(char::is_alphabetic) && word.chars().all(good) && word.chars().count() <= 40

@@ -1,4 +1,4 @@
-//! Parses the commands and claims about recipes, such as `a recipe lock /lock hold=5s`.
+//! Parses the commands and conditions about recipes, which are client programs such as a lock: `a recipe lock /lock hold=5s`.
 
 use super::super::ast::Fact;
 use super::super::error::{Phrase, ScriptError};

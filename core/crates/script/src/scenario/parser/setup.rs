@@ -11,7 +11,7 @@ use zablab_sim::world::config::{Config, MACHINES_MAX, OBSERVERS_MAX, Range, VOTE
 use zablab_store::base::{Duration, ServerId, Text};
 use zablab_store::model::{Ensemble, Quorum};
 
-/// The options of the line, with the defaults for those that are not there.
+/// Parses the options of the `ensemble` line. Missing options get their defaults.
 pub fn ensemble(args: &mut Args) -> Result<Config, ScriptError> {
     let base = Config::default();
     let servers = count(
@@ -121,7 +121,7 @@ fn standalone(args: &mut Args, servers: u8, observers: u8) -> Result<bool, Scrip
     }
 }
 
-/// An option that is off by default, and that the other protocols do not have.
+/// Parses a yes/no option that is off by default, and may be turned on only with `protocol=zab`.
 fn zab_only(args: &mut Args, key: &'static str, protocol: Protocol) -> Result<bool, ScriptError> {
     let Some(piece) = args.option(key) else {
         return Ok(false);

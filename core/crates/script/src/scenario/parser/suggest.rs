@@ -3,7 +3,7 @@
 use super::super::error::{Phrase, Problem, ScriptError, nearest};
 use super::args::Piece;
 
-/// Words that people try, and the verbs that do what they mean.
+/// Pairs of the words that users might type and the verbs that they probably mean.
 type Synonyms = &'static [(&'static [&'static str], &'static [&'static str])];
 
 /// Synonyms for the first word of a line.

@@ -247,7 +247,7 @@ pub fn date(piece: &Piece) -> Result<i64, ScriptError> {
     parse_date(&piece.text).ok_or_else(|| piece.expected(DATE))
 }
 
-/// Milliseconds since 1970 of such a date, if it is one.
+/// Parses a date like `2026-01-01T00:00:00Z` into milliseconds since 1970, or returns `None` if it is invalid.
 pub fn parse_date(text: &str) -> Option<i64> {
     let (day, time) = text.strip_suffix('Z')?.split_once('T')?;
     let [year, month, date] = fields(day, '-', [4, 2, 2])?;

@@ -1,4 +1,4 @@
-//! Lines about real directories, backups and restores.
+//! Parses the lines about real data directories, backups, restores, and faults of the vault (the backup storage).
 
 use std::sync::Arc;
 

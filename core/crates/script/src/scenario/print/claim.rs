@@ -1,10 +1,10 @@
-//! Prints the claims of `until` and `expect`.
+//! Prints the conditions (claims) of `until` and `expect`.
 
 use super::super::ast::{Claim, Fact, On, ReplyOutcome, Target};
 use super::{Options, bytes, member_list, packet, quote, size, word, yes_no};
 use zablab_store::base::ServerId;
 
-/// A claim, with its `not`.
+/// Prints a claim, preceded by `not` if it is negated.
 pub fn claim(claim: &Claim) -> String {
     let not = if claim.not { "not " } else { "" };
     format!("{not}{}", fact(&claim.fact))

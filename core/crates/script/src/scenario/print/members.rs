@@ -27,7 +27,8 @@ pub(super) fn reconfig(change: &MemberChange) -> String {
     line.0
 }
 
-/// The short form of the lines in a request, if the parser would expand it to the same text. Otherwise the text in quotes.
+/// Prints the server lines of a `reconfig` in the short form, such as `1,2,4:observer`, if the parser would expand that to the same
+/// text. Otherwise prints the text in quotes.
 fn lines(text: &str) -> String {
     let mut members: Vec<Member> = Vec::new();
     for line in text.split(',') {

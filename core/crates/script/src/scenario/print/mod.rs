@@ -1,4 +1,4 @@
-//! Actions and commands → script text. Reading it back gives the same actions.
+//! Prints actions and commands as script text. Parsing that text gives the same actions.
 //!
 //! The sandbox uses this to record every click as a line of script. Options that have their
 //! default value are left out, except where a reader would miss them.
@@ -26,7 +26,7 @@ use zablab_sim::world::config::{Config, Range};
 use zablab_store::base::{Duration, ServerId};
 use zablab_store::model::{Acl, Quorum, Zxid};
 
-/// A whole script, with its first line.
+/// Prints a whole script, starting with the version line `zablab 1`.
 pub fn program(program: &Program) -> String {
     let mut out = format!("zablab {RULES_VERSION}\n");
     for action in program.actions() {
@@ -62,7 +62,7 @@ pub fn action(action: &Action) -> String {
     }
 }
 
-/// The line `ensemble`, with what differs from the defaults.
+/// Prints the `ensemble` line, with the options that differ from the defaults.
 pub fn ensemble(config: &Config) -> String {
     let base = Config::default();
     let mut line = Options(format!("ensemble servers={}", config.ensemble.voters.len()));

@@ -1,4 +1,4 @@
-//! Prints recipes.
+//! Prints recipes, which are client programs such as a lock or a queue.
 
 use super::{Options, word};
 use zablab_sim::world::recipe::Recipe;

@@ -76,7 +76,8 @@ pub fn request(request: &Request) -> String {
         Request::Reconfig => "reconfig".to_owned(),
         Request::ChangeMembers(change) => super::members::reconfig(change),
         Request::Sync { path } => format!("sync {}", word(path)),
-        // A script cannot contain these. Sessions, reapers and raw clients create them.
+        // A script cannot contain these requests. They come from session handling, the leader's cleanup of containers, or raw
+        // protocol bytes.
         Request::SetWatches { watches, .. } => format!("setWatches {}", watches.len()),
         Request::Malformed { .. } => "malformed".to_owned(),
         Request::Unknown { op } => format!("unknown {op}"),
@@ -87,7 +88,8 @@ pub fn request(request: &Request) -> String {
     }
 }
 
-/// Prints a write with `version=last`. The version ends its line, so data that looks like one is never replaced.
+/// Prints a write with `version=last`. The placeholder is replaced only at the end of a line, so data that happens to contain the
+/// same text is left alone.
 pub(super) fn with_last_version(write: &Request) -> String {
     let marker = format!(" version={}", crate::scenario::ast::LAST_VERSION);
     let named = |line: &str| match line.strip_suffix(&marker) {

@@ -1,4 +1,4 @@
-//! Orders to the vault as lines of script.
+//! Prints the commands for the vault (the backup storage) as script lines.
 
 use super::{Options, servers, size, word};
 use crate::scenario::parser::print_date;

@@ -4,11 +4,9 @@
 //! so that a page stays responsive while a long script runs. Events are reported to a [`Witness`], such as the transcript of
 //! `zablab run` or the page.
 //!
-//! ```text
-//!   line ──► a command: performed now             ──► next line
-//!        ──► time (run, step, until, at): a wait  ──► steps until it is over ──► next line
-//!        ──► a claim: judged now, the result kept ──► next line
-//! ```
+//! A command is performed at once. `run`, `step`, `until` and `at` run the simulation until their wait is over. `expect` evaluates
+//! its condition (a *claim*) at once and records the result.
+//!
 //! The end-of-run checks are made before the final expectations of a script, so that these can refer to their results.
 //!
 //! A claim that fails does not stop the run; a command that the world refuses does, since what
@@ -40,7 +38,7 @@ use zablab_store::storage::Image;
 /// How to run a script.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Options {
-    /// What to keep of the run.
+    /// How much of the run's history to keep.
     pub keep: Keep,
     /// Overrides the script's release. Corrections that the script turns off stay off.
     pub profile: Option<Profile>,
@@ -109,14 +107,14 @@ pub struct Runner {
     ended_at: Option<u64>,
     end: Option<Progress>,
     images: Images,
-    /// Whether it searches for the cause of each breach at once, which replays the whole script.
+    /// Whether the cause of each violated property is searched for at once, which replays the whole script.
     finds_causes: bool,
 }
 
 /// Data directories by their names in scripts.
 pub type Images = BTreeMap<String, Arc<Image>>;
 
-/// The name of the beat after which a script injects no more faults.
+/// The name of the beat (a named moment in a script) after which no more faults are injected.
 pub const CALM: &str = "calm";
 
 /// The line number of the first action in a printed script, after `zablab 1`.
@@ -294,9 +292,9 @@ impl Runner {
         self.checks.iter().all(|c| c.ok)
     }
 
-    /// The broken properties that the script does not expect. A script expects a breach by naming the property or its
-    /// invariant, for S9 by expecting a lost write, and for differing data by expecting a differing digest. If a breach
-    /// inside the servers is expected, its effect on clients (S18, S19) needs no line of its own.
+    /// The broken properties that the script does not expect. A script expects a violation by naming the property or its invariant.
+    /// Expecting a lost write also covers S9, and expecting a wrong digest (S15) also covers wrong data (S5, S14). If a safety
+    /// property inside the servers is broken, its effects on clients (S18, S19) are not listed in addition.
     pub fn unforeseen(&self) -> Vec<Property> {
         let verdicts = self.timeline.monitor().verdicts();
         let broken = verdicts.violations().map(|v| v.property);
@@ -408,7 +406,7 @@ impl Runner {
         Ok(())
     }
 
-    /// Records a beat. The beat `calm` starts the fault-free period over which liveness is checked.
+    /// Records a beat (a named moment). The beat `calm` starts the fault-free period over which liveness is checked.
     fn beat(&mut self, name: &str) {
         self.timeline.beat(name);
         if name == CALM {
@@ -467,7 +465,7 @@ impl Runner {
         Ok(())
     }
 
-    /// `at 1.256s+2`: everything before the instant, then two of its events.
+    /// Advances towards a position like `at 1.256s+2`: all events before the instant, and then `wanted` events at it.
     fn go_to_event(
         &mut self,
         instant: Instant,

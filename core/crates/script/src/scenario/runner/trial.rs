@@ -1,8 +1,7 @@
-//! A script played again under another configuration, to find the [cause](zablab_sim::check::blame) of a breach.
+//! Replays a script under another configuration, to find the [cause](zablab_sim::check::blame) of a violated property.
 //!
-//! It replays the script's lines, not the recorded times of the first run. So "the correction cures this run" is what a
-//! reader sees who adds
-//! `on=` to the script.
+//! It replays the script's lines, not the recorded times of the first run. If it reports that a correction prevents the violation,
+//! a user who turns that correction on with `on=` in the script therefore sees the same result.
 
 use std::sync::Arc;
 
@@ -17,7 +16,7 @@ impl Runner {
         }
     }
 
-    /// Finds the causes of the breaches that have only a suspect so far.
+    /// Finds by replay the cause of each violation that so far has only a suspected cause.
     pub fn find_causes(&mut self) {
         let config = Arc::clone(self.world().config());
         let (program, images) = (&self.program, &self.images);
