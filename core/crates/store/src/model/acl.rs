@@ -52,7 +52,7 @@ impl Acl {
 }
 
 impl std::fmt::Display for Acl {
-    /// `world:anyone:cdrwa`, the letters in the order in which ZooKeeper prints them.
+    /// Writes the entry like `world:anyone:cdrwa`, with the letters in the order in which ZooKeeper prints them.
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         write!(f, "{}:{}:", self.scheme, self.id)?;
         let mine = perms::LETTERS

@@ -18,12 +18,12 @@ const PEER_PORTS: [&str; 2] = ["2888", "3888"];
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Members {
     pub ensemble: Ensemble,
-    /// The zxid that made this list, or zero for a list that an operator wrote into `zoo.cfg`.
+    /// The zxid at which this list was introduced, or zero for a list that an operator wrote into `zoo.cfg`.
     pub version: Zxid,
 }
 
 impl Members {
-    /// The list as it stands in `/zookeeper/config`.
+    /// The list in the text format of `/zookeeper/config`.
     pub fn text(&self) -> String {
         let mut text = String::new();
         for member in self.ensemble.members() {
@@ -43,7 +43,7 @@ impl Members {
         text
     }
 
-    /// Reads the data of a `reconfig` transaction. Returns `None` if it is not a list that decides by majority.
+    /// Parses the data of a `reconfig` transaction. Returns `None` if it is malformed or describes a hierarchical quorum.
     pub fn parse(data: &[u8]) -> Option<Self> {
         let (lines, version) = std::str::from_utf8(data).ok()?.rsplit_once("version=")?;
         let members = lines.lines().map(|line| Some(Line::parse(line)?.member));
@@ -67,7 +67,7 @@ impl Member {
         Self { id, is_observer }
     }
 
-    /// Its line in a configuration file, which is also how a request names it.
+    /// The member's line in a configuration file. A `reconfig` request uses the same format.
     pub fn line(self) -> String {
         let (id, [quorum, election]) = (self.id.0, PEER_PORTS);
         let role = match self.is_observer {
@@ -84,7 +84,7 @@ impl Member {
 }
 
 impl Ensemble {
-    /// A list that decides by majority. If an id occurs twice, its last entry counts.
+    /// A member list with majority quorums. If an id occurs twice, its last entry counts.
     pub fn of(members: impl IntoIterator<Item = Member>) -> Self {
         let mut list = Self::majority(0, 0);
         for member in members {
@@ -126,8 +126,8 @@ impl Ensemble {
     }
 }
 
-/// What a `reconfig` request asks for. The lists are texts separated by commas, as on the wire, because the leader is the
-/// one who refuses a malformed entry, and only after other checks.
+/// The arguments of a `reconfig` request. The lists stay unparsed comma-separated text, as on the wire, because it is the leader
+/// that rejects a malformed entry, and only after its other checks.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct MemberChange {
     /// The lines of the servers that join or change their role.
@@ -141,7 +141,7 @@ pub struct MemberChange {
 }
 
 impl MemberChange {
-    /// The members that its well-formed lines name, as joiners or in a whole list.
+    /// The members named by the well-formed lines in `members` and `joining`.
     pub fn named(&self) -> impl Iterator<Item = Member> {
         let lines = self.members.iter().chain(&self.joining);
         lines
@@ -149,7 +149,7 @@ impl MemberChange {
             .filter_map(Member::parse)
     }
 
-    /// The list that results from `present`, or `None` if the request is malformed.
+    /// The member list after applying this change to `present`, or `None` if the request is malformed.
     pub fn applied_to(&self, present: &Ensemble) -> Option<Ensemble> {
         if let Some(lines) = &self.members {
             let members: Option<Vec<Member>> = entries(lines).map(Member::parse).collect();

@@ -32,7 +32,7 @@ pub struct Ensemble {
 }
 
 impl Ensemble {
-    /// `voters` voters numbered from 1, then `observers` observers, deciding by majority.
+    /// An ensemble with majority quorums. The voters are numbered from 1, and the observers follow them.
     pub fn majority(voters: u8, observers: u8) -> Self {
         Self {
             voters: (1..=voters).map(ServerId).collect(),
@@ -64,7 +64,7 @@ impl Ensemble {
         }
     }
 
-    /// True if the voters in `set` form a quorum. With `strict-quorum` off, servers accept fewer: see
+    /// True if the voters in `set` form a quorum. With the switch `strict-quorum` off, servers wrongly accept fewer: see
     /// `Peer::is_quorum`.
     pub fn is_quorum(&self, set: impl IntoIterator<Item = ServerId>) -> bool {
         match &self.quorum {

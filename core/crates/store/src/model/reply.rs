@@ -79,7 +79,7 @@ pub enum ReplyBody {
 /// A reply on the wire. ZooKeeper: `ReplyHeader` and the response record.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Reply {
-    /// The last zxid that server had applied.
+    /// The last zxid that the answering server had applied.
     pub zxid: Zxid,
     pub error: ErrorCode,
     pub body: ReplyBody,

@@ -98,7 +98,7 @@ pub enum Request {
     Create {
         /// Path, or prefix for the sequential kinds.
         path: String,
-        /// Content; null and empty differ.
+        /// The node's data. Null (`None`) is different from empty data.
         data: Option<Data>,
         acl: Vec<Acl>,
         mode: CreateMode,
@@ -137,9 +137,9 @@ pub enum Request {
         /// Negotiated timeout in milliseconds.
         timeout_ms: i32,
     },
-    /// Ends a session, by the client or by the leader.
+    /// Closes a session, either at the client's request or because the leader has expired it.
     CloseSession,
-    /// The reaper's request to delete an unused container or an expired TTL node.
+    /// The leader's own request to delete an unused container or an expired TTL node.
     DeleteContainer { path: String },
     /// A `reconfig` that names no change. If it is accepted, the same members get a new version.
     Reconfig,

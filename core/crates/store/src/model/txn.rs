@@ -32,14 +32,14 @@ impl TxnHeader {
     }
 }
 
-/// What a transaction does. ZooKeeper: the `*Txn` records.
+/// What a transaction does. "Type" below is the number in the record's header. ZooKeeper: the `*Txn` records.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum TxnBody {
     /// Types 1 and 15.
     Create {
         /// Full path, sequence suffix included.
         path: String,
-        /// Content; null and empty differ.
+        /// The node's data. Null (`None`) is different from empty data.
         data: Option<Data>,
         acl: Vec<Acl>,
         /// If true, the session in the header owns the node.
@@ -47,7 +47,7 @@ pub enum TxnBody {
         /// The parent's stored cversion after the create. Logs of very old servers have -1, which means
         /// to increment it.
         parent_cversion: i32,
-        /// Type 15 (`create2`, the reply carries a stat) instead of 1. Same bytes but for the type.
+        /// True for type 15 (`create2`, whose reply carries a stat), false for type 1. The encoding is otherwise the same.
         create2: bool,
     },
     /// Type 21.
@@ -70,7 +70,7 @@ pub enum TxnBody {
     },
     /// Type 2.
     Delete { path: String },
-    /// Type 20: the reaper's delete.
+    /// Type 20: the leader deletes an unused container or an expired TTL node.
     DeleteContainer { path: String },
     /// Type 5.
     SetData {
@@ -99,7 +99,7 @@ pub enum TxnBody {
         /// Negotiated timeout in milliseconds.
         timeout_ms: i32,
     },
-    /// Type -11: explicit close and expiry alike.
+    /// Type -11: a session ends, whether its client closed it or it expired.
     CloseSession {
         /// The ephemeral nodes that are deleted with the session; `None` in logs before 3.6.
         paths: Option<Vec<String>>,

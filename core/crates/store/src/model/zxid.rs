@@ -25,7 +25,7 @@ pub struct Zxid(pub i64);
 impl Zxid {
     /// Lower than the zxid of every transaction.
     pub const ZERO: Self = Self(0);
-    /// What an unexpectedly empty database reports: it may follow, but its vote does not count.
+    /// The zxid that a server reports if its disk is unexpectedly empty. It may follow a leader, but its vote does not count.
     pub const UNTRUSTED: Self = Self(-1);
     /// The zxid in an observer's vote for itself, which loses to every other vote.
     pub const LOWEST: Self = Self(i64::MIN);
@@ -47,8 +47,8 @@ impl Zxid {
         self.0 as u32
     }
 
-    /// The next zxid of the same epoch. At the last counter this carries into the epoch, as a bare
-    /// increment does; the leader must guard against it (ZOOKEEPER-1277).
+    /// The next zxid of the same epoch. After the last counter value, this overflows into the epoch bits, so the leader must guard
+    /// against that (ZOOKEEPER-1277).
     #[must_use]
     pub const fn next(self) -> Self {
         Self(self.0.wrapping_add(1))
@@ -166,7 +166,7 @@ impl fmt::Display for Epoch {
 }
 
 impl fmt::Display for Zxid {
-    /// `epoch.counter` in decimal, as the script language writes it; `-` for an untrusted one.
+    /// Writes `epoch.counter` in decimal, as scripts do, or `-` for a negative zxid such as [`Zxid::UNTRUSTED`].
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.0 < 0 {
             return f.write_str("-");

@@ -33,7 +33,7 @@ pub struct DataTree {
     nodes: RedBlackTreeMapSync<Arc<str>, Arc<Znode>>,
     acls: AclTable,
     ephemerals: RedBlackTreeMapSync<SessionId, Paths>,
-    /// The containers and TTL nodes, which the reaper checks.
+    /// The containers and TTL nodes, which the leader checks periodically for deletion.
     reapable: Paths,
     digest: i64,
     /// The number of nodes below `/zookeeper/quota`.
@@ -202,7 +202,8 @@ impl DataTree {
         self.node(path).into_iter().chain(below)
     }
 
-    /// The descendants of `path`. `/` sorts directly before `0`, so they are the keys between `path/` and `path0`.
+    /// The descendants of `path`. The character `/` sorts directly before `0`, so they are exactly the keys between `path/` and
+    /// `path0`.
     fn below(&self, path: &str) -> impl Iterator<Item = (&Arc<str>, &Arc<Znode>)> {
         let first: Arc<str> = format!("{path}/").into();
         let behind: Arc<str> = format!("{path}0").into();

@@ -1,11 +1,7 @@
 //! The data tree, the database that contains it, and the preparation of transactions.
 //!
-//! ```text
-//!   request ──▶ Prep ──▶ Txn ──(proposed, logged, committed)──▶ Database::apply ──▶ Applied
-//!               leader only          every server                 every server
-//!
-//!   Database { sessions, last_zxid, DataTree { nodes, acls, ephemerals, digest } }
-//! ```
+//! On the leader, `Prep` turns a request into a transaction. Once that is committed, every server applies it with
+//! `Database::apply`. A [`Database`] holds the sessions, the last zxid and the [`DataTree`].
 //!
 //! This layer does no file or network I/O. `Applied` lists what changed, [`Watches`] says which connections watch it,
 //! and the layers above notify them.

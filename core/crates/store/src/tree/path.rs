@@ -1,7 +1,7 @@
 //! Validates, splits and joins znode paths.
 //!
-//! Rules are checked per UTF-16 unit, as Java strings are: a character outside of the basic plane
-//! is two surrogates and so never legal. There is no Unicode normalisation.
+//! Characters are checked as UTF-16 units, as in Java. A character outside the Basic Multilingual Plane consists of two surrogates,
+//! and so is never legal. There is no Unicode normalisation.
 //!
 //! In ZooKeeper: `PathUtils`.
 

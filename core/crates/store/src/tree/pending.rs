@@ -20,7 +20,7 @@ use crate::model::{Acl, Zxid};
 pub(super) struct FutureNode {
     pub(super) stat: NodeStat,
     pub(super) data: Option<Data>,
-    /// `None` when the table of the tree lacks the list.
+    /// The node's ACL, or `None` if the tree's ACL table lacks it.
     pub(super) acl: Option<Arc<[Acl]>>,
     pub(super) children: i32,
 }
@@ -113,7 +113,7 @@ impl Pending {
         }
     }
 
-    /// Forgets what has been applied.
+    /// Drops the changes up to the zxid `applied`, which the tree now contains.
     pub(super) fn prune(&mut self, applied: Zxid) {
         while let Some(record) = self.queue.pop_front_if(|record| record.zxid <= applied) {
             if let Some(newest) = self.newest.get(&record.path)

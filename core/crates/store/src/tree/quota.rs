@@ -120,7 +120,7 @@ fn is_used(tree: &DataTree) -> bool {
     tree.has_quotas()
 }
 
-/// True for a node that belongs to a quota.
+/// True for a node below `/zookeeper/quota`.
 pub(super) fn is_below(path: &str) -> bool {
     let rest = path.strip_prefix(path::QUOTA);
     rest.is_some_and(|rest| rest.starts_with('/'))
@@ -133,7 +133,7 @@ fn subject<'a>(path: &'a str, name: &str) -> Option<&'a str> {
     (last == name).then_some(limited)
 }
 
-/// The nearest path above `path`, or itself, that has limits.
+/// The nearest path that has limits, among `path` itself and its ancestors.
 fn limited_by<'a>(tree: &DataTree, path: &'a str) -> Option<&'a str> {
     if !is_used(tree) {
         return None;

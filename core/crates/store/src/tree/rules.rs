@@ -13,8 +13,8 @@ pub struct TreeRules {
     /// A create that finds the node already there gives it the transaction's access control list,
     /// in case the snapshot's table had none for it (ZOOKEEPER-4846).
     pub renew_acl: bool,
-    /// Ids of access control lists that nodes of a snapshot use, but which its table lacks, are
-    /// never given to other lists (ZOOKEEPER-3306, 4689).
+    /// If a snapshot's nodes use ACL ids that its ACL table lacks, those ids are never assigned to other ACLs (ZOOKEEPER-3306,
+    /// 4689).
     pub reserve_acl_ids: bool,
     /// The delete of a missing node still raises its parent's pzxid (ZOOKEEPER-3125).
     pub raise_parent_pzxid: bool,
@@ -25,11 +25,11 @@ pub struct TreeRules {
     pub multi_moves_zxid_last: bool,
     /// A check outside of a multi is refused (ZOOKEEPER-2623).
     pub refuse_bare_check: bool,
-    /// A version that would become -1, the wildcard, becomes 0 (ZOOKEEPER-4743).
+    /// A version counter skips -1, which means "any version", and becomes 0 instead (ZOOKEEPER-4743).
     pub skip_version_minus_one: bool,
     /// An ACL change that is prepared but not yet applied already affects later requests.
     pub pending_acl_counts: bool,
-    /// Exists needs the permission to read (ZOOKEEPER-4799).
+    /// `exists` requires the READ permission (ZOOKEEPER-4799).
     pub exists_needs_read: bool,
     /// A connection can have watches of several modes on one path, and `checkWatches` considers only its
     /// own watches (ZOOKEEPER-4466).

@@ -244,9 +244,8 @@ impl Watches {
         self.children.add(path, conn, Modes::ONCE, rules);
     }
 
-    /// Adds a persistent watch. Returns false where a real server would fail instead: before 3.9 it
-    /// compares paths with equal hashes, and cannot compare a null path with the empty path or with
-    /// another null.
+    /// Adds a persistent watch. Returns false where a real server fails. Before 3.9, the server compares the new path with watched
+    /// paths that have the same hash, and that comparison fails if the new path is null and the other is empty or null.
     pub fn add(&mut self, path: &str, conn: ConnId, mode: WatchMode, rules: TreeRules) -> bool {
         let stays = |path| {
             let modes = self.data.modes(path, conn);
@@ -429,7 +428,7 @@ mod tests {
         }
     }
 
-    /// ZOOKEEPER-4466.
+    /// Reproduces ZOOKEEPER-4466.
     #[test]
     fn before_3_9_a_one_shot_watch_takes_the_place_of_a_persistent_one() {
         let fired = |rules| {

@@ -66,7 +66,7 @@ pub enum NodeOwner {
     Session(SessionId),
     /// A container, which may be deleted after its last child is removed.
     Container,
-    /// It may be deleted once it has no children and was not changed for this many milliseconds.
+    /// A TTL node, which may be deleted once it has no children and has not changed for this many milliseconds.
     Ttl(i64),
 }
 
@@ -108,7 +108,7 @@ impl NodeOwner {
 /// A node of the tree.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Znode {
-    /// Content; null and empty differ.
+    /// The node's data. Null (`None`) is different from empty data.
     pub data: Option<Data>,
     /// The id of its ACL in the tree's table.
     pub acl: AclId,

@@ -6,7 +6,7 @@
 //!
 //! | transaction | node is there | node is missing | parent is missing |
 //! | --- | --- | --- | --- |
-//! | create | renews its access list; type 1 raises the parent's cversion | creates | nothing |
+//! | create | resets its ACL; a plain `create` also raises the parent's cversion | creates | nothing |
 //! | delete | deletes | raises the parent's pzxid | nothing |
 //! | setData, setACL | absolute values | nothing | nothing |
 //!
@@ -64,7 +64,7 @@ pub struct NodeChange {
 /// The outcome of a transaction on this server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Applied {
-    /// The code for the reply. A failed multi says `Ok` here; its body has the codes.
+    /// The code for the reply's header. It is `Ok` even for a failed multi, whose codes are in `body`.
     pub error: ErrorCode,
     /// The content of the reply.
     pub body: ReplyBody,
@@ -75,9 +75,9 @@ pub struct Applied {
     pub list_missing: bool,
 }
 
-/// True for a transaction that makes a server exit when it is applied, and again at every start. Real
-/// releases can log two kinds: an invalid TTL and a quota on the root. A path without a slash can only
-/// come from another source.
+/// True for a transaction that makes a server exit when it is applied, and again at every start. Real releases can log two such
+/// kinds: an invalid TTL and a quota on the root. The third kind, a path without a slash, occurs only in logs that no ZooKeeper
+/// server wrote.
 pub fn is_poison(txn: &Txn, rules: TreeRules) -> bool {
     let nowhere = |path: &str| !path.contains('/');
     let one = |body: &TxnBody| match body {
@@ -143,12 +143,12 @@ impl Database {
         }
     }
 
-    /// Deletes a session's ephemerals under the last zxid, without a transaction.
+    /// Deletes a session's ephemerals without a transaction. The changes are attributed to the last applied zxid.
     pub(super) fn kill(&mut self, session: SessionId) {
         self.close_without_txn(session, None);
     }
 
-    /// Deletes these nodes under the last zxid, without a transaction.
+    /// Deletes these nodes without a transaction. The changes are attributed to the last applied zxid.
     pub(super) fn remove(&mut self, paths: &[Arc<str>]) {
         let paths: Vec<String> = paths.iter().map(|path| path.to_string()).collect();
         self.close_without_txn(SessionId(0), Some(&paths));
@@ -230,8 +230,8 @@ fn has_failed(operations: &[TxnBody]) -> bool {
         .any(|body| matches!(body, TxnBody::Error { .. }))
 }
 
-/// Codes of a failed multi. Real operations beside an error were not executed: those before it
-/// have code `Ok`, those after it `RuntimeInconsistency`.
+/// The result codes of a failed multi, none of whose operations was executed. The failed operation gets its error, those before it
+/// get `Ok`, and those after it get `RuntimeInconsistency`.
 fn failed_results(operations: &[TxnBody]) -> Vec<(ErrorCode, ReplyBody)> {
     let mut rest = ErrorCode::Ok;
     let mut code = |body: &TxnBody| match body {

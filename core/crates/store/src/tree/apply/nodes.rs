@@ -116,8 +116,8 @@ impl Run<'_> {
             if self.rules.renew_acl {
                 self.tree.renew_acl(birth.path, birth.acl);
             } else {
-                // Add the list to the table, since the node may already hold its id. The use may be
-                // counted twice, so the list may never be removed.
+                // Add the ACL to the table, because a node from a fuzzy snapshot may already refer to its id. This can count the
+                // reference twice, in which case the ACL is never removed from the table.
                 self.tree.take_acl(birth.acl);
             }
             return Err(ErrorCode::NodeExists);

@@ -46,7 +46,7 @@ pub struct PrepContext<'a> {
     pub session: SessionId,
     /// The client's request number.
     pub cxid: i32,
-    /// The zxid it gets.
+    /// The zxid that the transaction will get.
     pub zxid: Zxid,
     /// The leader's wall clock in milliseconds since 1970.
     pub time_ms: i64,
@@ -74,7 +74,7 @@ impl Prep {
         Self::default()
     }
 
-    /// Makes a transaction of a request that changes state. It may be an error transaction.
+    /// Turns a write request into a transaction. A request that fails becomes an error transaction.
     pub fn prepare(&mut self, db: &Database, ctx: PrepContext<'_>, request: &Request) -> Txn {
         assert!(request.is_write(), "{} needs no zxid", request.word());
         let mut work = Work {
@@ -92,8 +92,8 @@ impl Prep {
         self.finish(db, ctx, body)
     }
 
-    /// Makes the transaction of a `reconfig`. `checked` is the new list, or the reason why the leader refuses it. The right
-    /// to write `/zookeeper/config` is checked last, as in ZooKeeper.
+    /// Prepares the transaction of a `reconfig`. `checked` is the new member list, or the error with which the leader refuses it.
+    /// The permission to write `/zookeeper/config` is checked last, as in ZooKeeper.
     pub fn prepare_reconfig(
         &mut self,
         db: &Database,

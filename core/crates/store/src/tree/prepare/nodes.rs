@@ -96,7 +96,7 @@ impl Work<'_> {
             }
             CreateMode::Ttl(_) | CreateMode::TtlSequential(_) => Ok(()),
             _ => match op {
-                // A real server logs it, and then cannot apply it.
+                // A real server logs a create with a negative TTL, and then fails to apply it.
                 CreateOp::Ttl(ms) if ms < 0 && !self.ctx.rules.refuse_poison => Ok(()),
                 CreateOp::Ttl(_) => Err(ErrorCode::BadArguments),
                 _ => Ok(()),
@@ -140,7 +140,7 @@ impl Work<'_> {
         })
     }
 
-    /// Prepares the reaper's delete. It accepts any childless node that is not ephemeral, even a
+    /// Prepares the leader's own delete of a container or TTL node. It accepts any childless node that is not ephemeral, even a
     /// persistent one.
     pub(super) fn delete_container(&mut self, path: &str) -> Result<TxnBody, ErrorCode> {
         let parent_path = parent_of_ordinary(path)?;
@@ -198,7 +198,7 @@ impl Work<'_> {
         let data: Option<Data> = Some(checked?.text().as_bytes().into());
         let mut node = self.node(path::CONFIG)?;
         self.permit(&node, perms::WRITE)?;
-        // The list has a version of its own, so the version of the znode is not counted.
+        // The member list carries its own version, so the znode's version is not incremented and stays -1.
         let version = -1;
         node.stat.version = version;
         node.data.clone_from(&data);

@@ -175,8 +175,9 @@ fn assert_books(db: &Database) {
     assert_books_after(db, false);
 }
 
-/// As in ZooKeeper, a create that is replayed over its own node counts its ACL again. A count that is too high only
-/// keeps the list until the next start, whereas one that is too low would remove a list that is still in use.
+/// Like `assert_books`, but allows ACL reference counts that are too high. As in ZooKeeper, replaying the create of an existing
+/// node counts its ACL again. That only keeps the ACL until the next start, whereas a count that is too low would remove an ACL
+/// that is still in use.
 fn assert_books_after_replay(db: &Database) {
     assert_books_after(db, true);
 }

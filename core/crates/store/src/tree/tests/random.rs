@@ -113,7 +113,7 @@ fn churn() -> impl Strategy<Value = Vec<Act>> {
     prop::collection::vec(act, 1..60)
 }
 
-/// Every digest is checked by the leader itself; prepared requests must not fail when applied.
+/// Runs `acts` on a new leader, checking each transaction's digest and that no prepared request fails when it is applied.
 fn run(acts: &[Act]) -> Leader {
     let mut leader = Leader::new();
     leader.ids = vec![AuthId::superuser()];

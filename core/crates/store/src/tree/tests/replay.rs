@@ -4,7 +4,7 @@ use super::*;
 use crate::model::acl::perms;
 use crate::tree::{DataTree, Znode, path};
 
-/// A snapshot under way: what it has copied, and where it goes next.
+/// A fuzzy snapshot in progress: the nodes that it has copied, and the paths that it still has to visit.
 pub(super) struct Fuzzy {
     db: Database,
     start: usize,
@@ -13,7 +13,7 @@ pub(super) struct Fuzzy {
 }
 
 impl Fuzzy {
-    /// Sessions and access lists are copied at once.
+    /// Starts a snapshot. The sessions and the ACL table are copied immediately.
     pub(super) fn begin(leader: &Leader) -> Self {
         let mut db = Database::empty();
         db.sessions = leader.db.sessions.clone();

@@ -1,4 +1,4 @@
-//! Values that real servers wrote.
+//! Tests against digests and other values that real ZooKeeper servers wrote.
 
 use super::*;
 use crate::model::TxnHeader;
