@@ -51,7 +51,7 @@ impl Monitor {
 
     /// The cost of the disaster as it stood after `steps` steps. The monitor knows only the current state, so the caller supplies
     /// two facts about that time. `gone` lists, in order, the writes that were unrecoverable then. `by_hand` is the time at which
-    /// files that an operator put on the disks had brought all lost writes back.
+    /// service last resumed after an operator had restored files during an outage.
     pub fn disaster_cost_at(
         &self,
         steps: u64,

@@ -81,8 +81,8 @@ pub const VERBS: [&str; 32] = [
     "note",
 ];
 
-/// Verbs that were added after the first release. Stored scripts may use these words as names, so they are not reserved. The parser
-/// tells such a verb from a client's name by the word that follows it.
+/// Verbs that were added after the first release. Stored scripts may use these words as names, so they are not reserved. Such a
+/// word is read as a verb if a number follows it, or if no client has that name.
 pub const UNRESERVED_VERBS: [&str; 5] = ["start", "repeat", "add", "members", "site"];
 
 /// The unreserved verbs that `members.rs` parses.

@@ -5,10 +5,10 @@
 //! exist. A restart loads the old files and replays on top of them the later transactions, which were
 //! prepared for the restored tree.
 //!
-//! With the switch `restore-is-durable`, the server stops serving, as it does for a SNAP. The restored
-//! tree gets the highest zxid that this server or the tree has seen, so that no log on the disk extends
-//! past its snapshot, and the epoch files are raised to match. A crash at any point leaves either the
-//! complete old history or the complete new one.
+//! With the switch `restore-is-durable`, the server stops serving, as it does for a SNAP. The restored tree gets the highest zxid
+//! that this server or the tree has seen, so that no log on the disk extends past its snapshot. The server raises the epoch files
+//! to match, writes and syncs that snapshot, and then starts an election. A crash at any point leaves either the complete old
+//! history or the complete new one.
 //!
 //! One defect is not modelled: a real 3.9 leaves the old session tracker running, which expires its
 //! sessions although their clients are connected, and never starts the new one, so its sessions never
