@@ -1,5 +1,5 @@
-//! Generates the list of the lessons in `static/scenarios` for the feature `embedded`. Without that feature the build does not
-//! depend on the lesson files, so editing a lesson does not rebuild the page.
+//! Generates the list of the lessons in `static/scenarios` for the Cargo feature `embedded`. Without that feature the build does
+//! not depend on the lesson files, so editing a lesson does not rebuild the page.
 
 use std::path::{Path, PathBuf};
 use std::{env, fs};

@@ -1,4 +1,4 @@
-//! Everything a front end can ask of the lab.
+//! The actions, such as play, step or undo, that a front end can send to the lab (the simulator's interface).
 
 use std::sync::Arc;
 

@@ -8,8 +8,8 @@
 //!   t=14.2               in a story: the second move on the way from there to the next step
 //!   3.2s  500ms          after all events of that instant
 //! ```
-//! The URL and the input field share this grammar. An anchor names an event, so it still leads to that event after an edit has
-//! moved it to another step.
+//! The URL and the input field share this grammar. A move is a group of similar steps that are animated together. An anchor names
+//! an event, so it still leads to that event after an edit has moved it to another step.
 
 use std::fmt;
 

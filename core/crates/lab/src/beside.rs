@@ -5,8 +5,8 @@
 //! run is never simulated past an unanswered question, so it cannot reveal the answer. It suits scripts that do not depend on
 //! which server is elected.
 //!
-//! A scenario about a defect instead has a corrected run, which is shown on request. That run has its own script with the same
-//! chapters. Both runs are shown at the same time since the last chapter that they share.
+//! A lesson about a ZooKeeper defect instead has a corrected run, which is shown on request. That run has its own script with the
+//! same chapters. Both runs are shown at the same time since the last chapter that they share.
 
 use std::sync::Arc;
 

@@ -1,4 +1,4 @@
-//! Work that takes longer than one frame of the page: running a script, restoring a saved run, replaying or growing a branch.
+//! Work that takes longer than one screen refresh: running a script, restoring a saved run, replaying or growing a branch.
 //!
 //! There is at most one job. While it runs, the current run can still be used, and a script that turns out to be invalid
 //! changes nothing. The caller chooses the size of each slice.

@@ -1,4 +1,6 @@
-//! The interface between the simulation and a front end, which sends [`Action`]s to a [`Lab`] and reads frames and views from it.
+//! The *lab* is the interface between the simulation and a front end, which sends [`Action`]s to a [`Lab`] and reads frames and
+//! views from it. A frame is the data that the page shows of the servers, logs and messages at one instant. The stage is the
+//! animated picture of a run, and a move is a group of similar steps that it animates together. A task is a lesson's exercise.
 //! The main methods of [`Lab`] are:
 //!
 //! ```text
@@ -21,7 +23,8 @@
 //!
 //! # Layout
 //!
-//! A module uses only those in its own row or below.
+//! A module uses only those in its own row or below. A *feature* here is a part of the lab, such as the console, and not a Cargo
+//! feature.
 //!
 //! ```text
 //!   lab                                          owns the features, and dispatches to them

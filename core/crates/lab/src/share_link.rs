@@ -1,4 +1,4 @@
-//! A run in a link: its script, the position to show, and the digest expected there.
+//! A run in a link: its script, the position to show, and the digest (hash of the run's steps) expected there.
 //!
 //! ```text
 //!   #at=137&digest=9f2c01ab&run=zablab+1~ensemble+servers=3+seed=7~at+1.256s%2B2~crash+2+power

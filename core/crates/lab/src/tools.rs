@@ -1,7 +1,8 @@
-//! The buttons with which a reader acts on each server during free play: one button for each tool that the lesson offers.
+//! The buttons with which a reader acts on each server while experimenting freely: one button for each tool that the lesson
+//! offers.
 //!
-//! A task names the tools by their verbs, as in `allow: crash, partition`. If a button's fault is already in effect, the button
-//! undoes it instead. A button is hidden where it makes no sense.
+//! A lesson's `task` block names the tools by their verbs, as in `allow: crash, partition`. If a button's fault is already in
+//! effect, the button undoes it instead. A button is hidden where it makes no sense.
 
 use zablab_sim::world::Command;
 use zablab_store::base::{ServerId, Text};

@@ -1,4 +1,4 @@
-//! The units by which the user can step through a run, and the steps at which each unit stops.
+//! The units (step sizes) by which the user can step through a run, and the steps at which each unit stops.
 //!
 //! ```text
 //!   micro     every instant: what happens at the same time is one stop

@@ -9,7 +9,7 @@
 //!
 //! The result is an ordinary branch, which its script describes completely.
 //!
-//! Later beats and notes are not copied, because they describe the other run.
+//! Later beats (named moments) and notes are not copied, because they describe the other run.
 
 use std::collections::VecDeque;
 use std::sync::Arc;

@@ -1,11 +1,12 @@
-//! A drill tries a restore on copies of the run, so that the user sees the result before doing it.
+//! A drill is a rehearsal: it tries a restore on copies of the run, so that the user sees the result before doing it.
 //!
 //! The run itself is not changed. The first trial follows the restore plan exactly. In each further trial, one server also loses
 //! power just as the restored servers start, or starts only after the others are serving.
 //!
 //! Each trial is a fork of the run that continues until the servers serve or a limit is reached. The writes that were
-//! acknowledged before the drill are then looked up in the ledger. A plan that normally loses nothing may lose everything if
-//! one more server fails meanwhile, so each server that the plan does not touch fails in a trial of its own.
+//! acknowledged before the drill are then looked up in the ledger, which lists what clients were told and where each write is
+//! now. A plan that normally loses nothing may lose everything if one more server fails meanwhile, so each server that the plan
+//! does not touch fails in a trial of its own.
 //!
 //! The user can keep a trial as an ordinary branch and step through it.
 //!

@@ -1,4 +1,4 @@
-//! Backups and restores: what backups cover, the risks of a restore, and a drill that tries it first.
+//! Backups and restores: what backups cover, the risks of a restore, and the drill, which tries a restore on copies of the run.
 
 pub(crate) mod cover;
 pub mod drill;

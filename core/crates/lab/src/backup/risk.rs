@@ -7,7 +7,8 @@
 //! `ahead`, a client has seen a newer zxid than the restored servers have. With `declared`, a joint restore (a rollback of all
 //! servers) discards writes on purpose.
 //!
-//! The risks are read from the state at the current step. The [drill](crate::drill) then shows what really happens.
+//! The risks are read from the state at the current step. The [drill](crate::drill) then tries the restore on copies of the run,
+//! to show what really happens.
 
 use std::collections::BTreeMap;
 

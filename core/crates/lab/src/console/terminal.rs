@@ -1,8 +1,8 @@
 //! The console of one client: its printed lines and its running command.
 //!
-//! The `Shell` parses an entered line into a `Task`, which yields requests one at a time. The lab sends each request, which adds
-//! an entry to the client's history. `hear` checks that entry for a reply, a lost connection or an expired session, and passes
-//! the result back to the task.
+//! The `Shell` parses an entered line into a `Task`, which yields requests one at a time. The simulation sends each request,
+//! which adds an entry to the client's history. `hear` checks that entry for a reply, a lost connection or an expired session,
+//! and passes the result back to the task.
 //!
 //! The printed lines are not part of the run. Replies are never made up: a command waits for an entry in the client's history. If
 //! that entry disappears because the run was rewound, the command stops and says so.

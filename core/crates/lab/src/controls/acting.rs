@@ -1,7 +1,7 @@
 //! Performs the reader's commands, and continues the run to show their result.
 //!
-//! The run is simulated ahead to find where to stop. The branch marks those steps as `foreseen`, so that an edit at one of them
-//! overwrites the later ones instead of starting another branch.
+//! The run is simulated ahead to find where to stop. The branch (this history of the run) marks those steps as `foreseen`, so
+//! that an edit at one of them overwrites the later ones instead of starting another branch.
 
 use std::sync::Arc;
 

@@ -1,4 +1,4 @@
-//! Undo, redo, and the list of branches.
+//! Undo, redo, and the list of branches (the alternative histories of a run).
 
 use zablab_store::base::Text;
 

@@ -1,6 +1,8 @@
-//! What the buttons and keys do to a [`Player`]. These functions keep no state of their own.
+//! What the buttons and keys do to a [`Player`], which holds a run and the position shown in it. These functions keep no state of
+//! their own.
 //!
-//! The submodules, each with what it handles:
+//! The table lists the submodules, each with what it handles. The stage is the animated picture of a run, and a move is a group
+//! of similar steps that it animates together.
 //!
 //! ```text
 //!   places      go to a named moment            steps    step by a unit, or to a breakpoint

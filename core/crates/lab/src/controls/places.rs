@@ -1,4 +1,4 @@
-//! Navigation to a named position: a chapter, an anchor or the target of a link.
+//! Navigation to a named position: a chapter, an anchor (a name such as `crash:S1` or `t=14`) or the target of a link.
 
 use zablab_view::moves::Position;
 

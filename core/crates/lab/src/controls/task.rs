@@ -1,5 +1,5 @@
-//! Handles actions while the learner is in a lesson's task. There, injecting a fault lets no simulated time pass, and each press
-//! of the main button advances by one move.
+//! Handles actions while the learner is in a lesson's task (its exercise). There, injecting a fault lets no simulated time pass,
+//! and each press of the main button advances by one move (a group of similar steps).
 
 use std::sync::Arc;
 

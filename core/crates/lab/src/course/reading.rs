@@ -1,4 +1,4 @@
-//! Loads the lessons that a unit lists, and collects the problems of all files.
+//! Loads the lessons that a unit (a teacher's sequence of lessons) lists, and collects the problems of all files.
 
 use std::collections::BTreeMap;
 use std::pin::pin;

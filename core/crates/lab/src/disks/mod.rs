@@ -3,8 +3,8 @@
 //! `Lab::disk` lists the names and sizes of the files. `Lab::file` parses one file into parts, fields and raw bytes.
 //! `Lab::outlook` runs the real recovery code on the disk's current bytes.
 //!
-//! A large file takes longer than one frame to parse. The view then reports its progress, and the panel calls again. Results
-//! are cached, and parsing of a file that has grown resumes at its old end.
+//! A large file takes longer than one screen refresh to parse. The view then reports its progress, and the panel calls again.
+//! Results are cached, and parsing of a file that has grown resumes at its old end.
 
 pub(crate) mod export;
 pub(crate) mod import;

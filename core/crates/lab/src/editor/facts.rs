@@ -1,5 +1,5 @@
-//! The facts that the editor suggests at a position in the run. Candidates are kept if the script's claim checker finds them
-//! true.
+//! The facts that the lesson editor suggests at a position in the run. A fact is a statement that a script can wait for or
+//! expect, such as `stored /x on=5`. Each candidate is checked against the run, and kept if it is true.
 
 use super::played::Checkpoint;
 use zablab_script::scenario::ast::{Claim, Fact, On, ReplyOutcome, Target};

@@ -1,4 +1,5 @@
-//! The edits that the editor's insert buttons make: a chapter, a question or a fact at a position in the run.
+//! The edits that the editor's insert buttons make: a chapter, a question or a fact at a position in the run. A fact is a
+//! statement about the run that a script can wait for or expect.
 //!
 //! A position between two chapters usually lies within a script line that waits, which is then split in two. For example, `run
 //! 20ms` may become `until stored /x on=5`, then the new chapter or fact, then `run 13ms`. If no fact becomes true at that step,

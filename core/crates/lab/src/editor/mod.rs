@@ -1,11 +1,11 @@
 //! The lesson editor: parses and runs a draft, and computes the edits that the insert buttons make.
 //!
 //! [`Draft::read`] parses the text, and repeated calls of [`Draft::work`] run its script. [`Draft::playable`] then returns the
-//! lesson for `Lab::preview`, cut off before any error. [`Draft::check`] checks its claims, also with other seeds, and
+//! lesson for `Lab::preview`, cut off before any error. [`Draft::check`] checks its `expect` lines, also with other seeds, and
 //! [`Draft::problems`] lists the results.
 //!
-//! The line of the cursor maps to a [`Moment`] of the run and back. For a moment, the editor suggests facts, and computes the
-//! [`Edit`] that inserts a chapter, a question or a fact.
+//! The line of the cursor maps to a [`Moment`] of the run and back. For a moment, the editor suggests facts (true statements that
+//! a script can wait for or expect), and computes the [`Edit`] that inserts a chapter, a question or a fact.
 //!
 //! The page owns the text, and nothing here changes it. A change to the prose alone does not run the script again.
 

@@ -1,4 +1,5 @@
-//! Maps lines of the draft to moments of the run and back, and finds the facts that hold at a moment.
+//! Maps lines of a draft (the lesson being edited) to moments of the run and back. It also finds the facts, such as
+//! `stored /x on=5`, that hold at a moment.
 
 use std::ops::Range;
 use std::sync::Arc;

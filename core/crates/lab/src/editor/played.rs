@@ -1,4 +1,5 @@
-//! Runs a draft's script in slices. It records the step at which each line starts, and can return the world at any step.
+//! Runs the script of a draft (the lesson being edited) a few steps at a time. It records the step at which each line starts, and
+//! can return the simulated world at any step.
 
 use std::sync::Arc;
 

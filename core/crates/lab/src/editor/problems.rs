@@ -1,4 +1,5 @@
-//! Caches the problems that checking a draft has found, and removes the parts with errors so that the rest can be previewed.
+//! Caches the problems that checking a draft (the lesson being edited) has found, and removes the parts with errors so that the
+//! rest can be previewed.
 
 use super::lines::{LineRole, Lines};
 use crate::lesson::{LessonFiles, Problem};

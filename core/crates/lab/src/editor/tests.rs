@@ -1,4 +1,4 @@
-//! Drafts are edited as the page does it, and played again to see what the edit did.
+//! Tests of the lesson editor. Each edits a lesson's text as the page does, and plays the lesson again to see what the edit did.
 
 use zablab_script::scenario::generate::{Class, play};
 use zablab_script::scenario::print;

@@ -1,8 +1,8 @@
-//! The bundled lessons that a lab can open by their ids.
+//! The bundled lessons, which a front end can open by their ids.
 //!
-//! With the feature `embedded`, an empty library falls back to the lessons that are compiled in. The page is built without that
-//! feature, and fills its library from the files that `cargo xtask lessons` writes. Each file is a series of lessons, and each
-//! lesson has three parts that begin with a form feed: its id, its Markdown, and its translation.
+//! With the Cargo feature `embedded`, an empty library falls back to the lessons that are compiled in. The page is built without
+//! that feature, and fills its library from the files that `cargo xtask lessons` writes. Each file is a series of lessons, and
+//! each lesson has three parts that begin with a form feed: its id, its Markdown, and its translation.
 //!
 //! `index.txt` holds every lesson up to its first chapter. `ID.txt` holds one lesson, with its corrected version if it has one.
 //! `all.txt` holds every lesson in full, for a page that is saved as one file.

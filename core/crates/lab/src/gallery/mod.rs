@@ -1,6 +1,6 @@
-//! The gallery: the cards from which a reader chooses a scenario. No script has to run for them.
+//! The gallery: the list of bundled lessons, with a card for each, from which a reader chooses one. No script has to run for it.
 //!
-//! Titles and summaries come from the scenarios' Markdown. [`crate::search`] searches them.
+//! Titles and summaries come from the lessons' Markdown. [`crate::search`] searches them.
 
 pub(crate) mod library;
 #[cfg(feature = "embedded")]

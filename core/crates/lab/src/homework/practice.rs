@@ -1,4 +1,4 @@
-//! The practice questions of a homework: its `practice` line, and the cases that are derived from a student's name.
+//! The practice questions of a homework: its `practice` line, and the questions (cases) that are generated from a student's name.
 
 use zablab_store::base::Text;
 

@@ -1,8 +1,8 @@
 //! Searches for the numberings of a lesson's servers under which its story stays the same.
 //!
 //! ZAB is not symmetric: between equal logs the highest id wins, and each link and disk has its own random delays. So every
-//! numbering is simulated. It is valid if the lesson's claims hold, each server has the same state at each chapter as its
-//! counterpart in the original, the solution solves the task, and doing nothing does not.
+//! numbering is simulated. It is valid if the lesson's `expect` lines hold, each server has the same state at each chapter as its
+//! counterpart in the original, the solution solves the lesson's exercise, and doing nothing does not.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -1,4 +1,4 @@
-//! One numbering of a lesson's servers.
+//! A variant of a homework lesson: the same lesson with its servers numbered differently, so that students' answers differ.
 
 use std::fmt;
 

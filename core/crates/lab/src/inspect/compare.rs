@@ -1,10 +1,11 @@
-//! Compares two branches: where they diverge, what then happens in each, and how their final states differ.
+//! Compares two branches (alternative histories of a run): where they diverge, what then happens in each, and how their final
+//! states differ.
 //!
 //! The comparison lists the events of both branches in time order, starting at the first step that differs. It also compares the
 //! servers, the acknowledged writes and the invariants at the end of each branch.
 //!
-//! The first difference is found by comparing the digests of the steps. The fork point would not do, because a branch may
-//! continue exactly like its parent for a while.
+//! The first difference is found by comparing the digests of the steps, which are hashes of the run up to each step. The fork
+//! point would not do, because a branch may continue exactly like its parent for a while.
 
 use zablab_sim::check::verdict::Verdict;
 use zablab_sim::world::Host;

@@ -1,4 +1,5 @@
-//! The space-time diagram of a branch. It consists of tiles that are built incrementally by replay, and then cached.
+//! The space-time diagram of a run, with a line per server and an arrow per message. It consists of tiles that are built
+//! incrementally by replay, and then cached.
 //!
 //! A tile is a fixed number of adjacent columns. A query returns the tiles in a window, and replays at most [`SLICE`] steps to
 //! build missing ones. Only the last tile changes as the run grows. [`cone`] finds the causes and effects of a step from the

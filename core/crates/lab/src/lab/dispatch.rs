@@ -1,4 +1,5 @@
-//! Routes actions, time and imported files to the features.
+//! Routes actions, elapsed time and imported files to the part of the simulator that handles them, such as playback or the
+//! console.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -1,7 +1,7 @@
-//! Collects the moments from which figures and handouts are made.
+//! Collects the moments from which figures (exported pictures) and printed handouts are made.
 //!
-//! A copy of the lab steps through the story as a reader would, so a figure shows what the stage would show. It never passes an
-//! open question, so it cannot reveal the answer.
+//! A copy of the `Lab` steps through the lesson as a reader would, so a figure matches the animated picture on the page. It never
+//! passes an open question, so it cannot reveal the answer.
 
 use zablab_sim::history::Beat;
 use zablab_store::base::Text;

@@ -1,4 +1,5 @@
-//! [`Lab`] owns the features and connects them. It has no logic of its own.
+//! [`Lab`] is the simulator's interface for a front end. It owns and connects the *features*, which are parts such as the console
+//! or the import of disks. It has no logic of its own.
 //!
 //! This file opens a lab, `dispatch` routes actions and time to the features, and `queries` forwards what a front end reads.
 

@@ -1,4 +1,5 @@
-//! Forwards the front end's queries to the features. Unless stated otherwise, a query is about the step that is shown.
+//! Forwards the front end's queries to the part that answers them, such as the console or the inspector. Unless stated otherwise,
+//! a query is about the step that is shown.
 
 use std::collections::BTreeSet;
 use std::ops::Range;

@@ -1,4 +1,4 @@
-//! Builds a lesson from the outlines of its file and of its translation.
+//! Builds a lesson from the outlines (parsed titles, sections and questions) of its file and of its translation.
 
 use std::collections::BTreeSet;
 

@@ -1,7 +1,7 @@
 //! What guides the reader through a lesson: its questions, the names in its picture, and the challenge at its end.
 //!
-//! A lesson with a `write` block follows that write in every view. A lesson without one asks its questions only in the story
-//! view, see [`crate::Lab::ask_questions`].
+//! A lesson with a `write` block follows that write in every view. A lesson without one asks its questions only in the story view
+//! (the page's mode for lessons), see [`crate::Lab::ask_questions`].
 
 use super::Prose;
 use crate::tools::Tool;

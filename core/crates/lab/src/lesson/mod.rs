@@ -1,7 +1,7 @@
 //! A lesson: a script with its chapters, texts and questions.
 //!
 //! `markdown` parses `NAME.md` into blocks, and `outline` groups them into sections. `assemble` combines these with the
-//! translation, `NAME.zh.md`, into a [`Lesson`]. A lab can then play the lesson, and `check` verifies its claims. `folder`
+//! translation, `NAME.zh.md`, into a [`Lesson`]. The lesson can then be played, and `check` verifies its `expect` lines. `folder`
 //! converts the older format (`scenario.zab` and `scenario.toml`) to Markdown.
 
 mod assemble;

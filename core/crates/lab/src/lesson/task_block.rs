@@ -1,4 +1,4 @@
-//! Reads the `task` block of a lesson, and checks that its task can be solved.
+//! Reads the `task` block of a lesson, which defines its exercise, and checks that its task can be solved.
 
 use std::sync::Arc;
 

@@ -1,4 +1,4 @@
-//! Markdown lessons as people write them, read, checked and played.
+//! Tests that parse, check and play Markdown lessons as people write them.
 
 use std::sync::Arc;
 

@@ -1,4 +1,5 @@
-//! Edits of the run: a command at the end of a branch extends that branch, and a command at an earlier step starts a new one.
+//! Edits of the run: a command at the end of a branch extends that branch, and a command at an earlier step starts a new one. A
+//! branch is one of the alternative histories of a run.
 
 use zablab_sim::world::{Command, Step};
 use zablab_store::base::Text;

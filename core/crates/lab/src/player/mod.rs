@@ -1,7 +1,9 @@
-//! The shared core of the features: a run, the position in it that is shown, and the state of playback.
+//! The player holds a run, the position in it that is shown, and the state of playback. It is shared by the *features*, which are
+//! parts of the simulator such as the console or the inspector.
 //!
-//! A feature that only reads takes `&Run`. A feature that seeks in the run or edits it takes `&mut Player`, which keeps the
-//! frame, the stage and any side-by-side run up to date. The player does not depend on actions, jobs, consoles or panels.
+//! A feature that only reads takes `&Run`. A feature that seeks in the run or edits it takes `&mut Player`, which keeps the frame
+//! (the data shown for one instant), the stage (the animated picture) and any side-by-side run up to date. The player does not
+//! depend on actions, jobs, consoles or panels.
 
 mod edits;
 mod stage;

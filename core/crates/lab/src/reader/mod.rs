@@ -1,4 +1,4 @@
-//! The reader's progress in a lesson: the chapter, the answers, and the attempt at its task.
+//! The reader's progress in a lesson: the chapter, the answers, and the attempt at its task (exercise).
 //!
 //! The lesson's branch is truncated at the first question that is neither answered nor skipped. The whole branch is kept in
 //! `BranchState::rest`, and comes back when the reader answers or skips. So no view has to hide anything, because the steps that

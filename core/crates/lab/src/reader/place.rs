@@ -1,7 +1,7 @@
 //! The chapter and the question that the reader is at.
 //!
-//! The step alone does not determine them: several chapters can stop at the same step, and the stage may still be showing the
-//! moves that lead to it.
+//! The step alone does not determine them: several chapters can stop at the same step, and the animation may still be showing the
+//! events that lead to it.
 
 use zablab_sim::history::Beat;
 

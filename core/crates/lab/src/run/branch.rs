@@ -1,4 +1,5 @@
-//! One branch: a timeline, its index, and the source of its script.
+//! A branch is one of the alternative histories of a run. It has a timeline of steps, an index of them, and the source of its
+//! script.
 
 use std::sync::Arc;
 

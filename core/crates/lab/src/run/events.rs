@@ -1,4 +1,4 @@
-//! A step as one line of the list of events.
+//! Formats a step as one line of the event list.
 
 use std::ops::Range;
 

@@ -1,4 +1,4 @@
-//! Milestones of a run that are worth a breakpoint, derived from its steps.
+//! Milestones: the notable events of a run, at which a breakpoint can stop. They are derived from the run's steps.
 
 use zablab_sim::history::Timeline;
 use zablab_sim::history::classify::{self, Milestone};

@@ -1,4 +1,4 @@
-//! Resolves the name of a moment to a step of a branch.
+//! Resolves the name of a moment, such as `crash:S1` or `3.2s`, to a step of the run.
 
 use zablab_store::base::{Instant, Text};
 

@@ -1,4 +1,4 @@
-//! Runs a script in slices and makes a branch of it.
+//! Runs a script a few steps at a time, so that the page stays responsive. The result is a branch (one history of a run).
 
 use std::sync::Arc;
 

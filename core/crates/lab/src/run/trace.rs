@@ -1,8 +1,8 @@
 //! An eight-byte summary of every step. It suffices to find stops, to count messages of one type, and to find where two
 //! branches diverge.
 //!
-//! The digest of a step is that of the whole run up to it, so two runs have the same digest at a step
-//! only when they were the same in every step before.
+//! The digest of a step is a hash of the whole run up to it, so two runs have the same digest at a step only when they were the
+//! same in every step before.
 
 use zablab_script::scenario::print;
 use zablab_sim::history::classify::Weight;

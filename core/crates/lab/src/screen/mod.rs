@@ -1,4 +1,5 @@
-//! Everything that is derived from the moment shown: the frame, the list of events, violations and the script.
+//! Everything that is derived from the moment shown: the frame (the state of servers, logs and messages), the list of events,
+//! violations and the script.
 
 mod breaches;
 mod columns;

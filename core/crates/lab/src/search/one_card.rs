@@ -1,4 +1,4 @@
-//! Tests one card against a query, for programs that filter a list themselves.
+//! Tests whether one lesson's card (its entry in the lesson list) matches a query, for programs that filter a list themselves.
 
 use super::entry::LessonWords;
 use super::words::{plain, stem};

@@ -1,10 +1,10 @@
-//! The stage shows a run move by move. This module knows which move is shown and how far its animation is.
+//! The stage (the animated picture) shows a run move by move. This module knows which move is shown and how far its animation is.
 //!
 //! A move is a group of similar steps, animated under a one-line caption. `story` derives from the lesson what is highlighted,
 //! named and folded. `turns` puts the moves of the run, and of any side-by-side run, into one sequence. `timer` times the
 //! animation of one move and the reading of its caption.
 //!
-//! The run itself stands at the step of the move's [`Position`], so frames, links and faults work as in every other view.
+//! The run itself stands at the step of the move's [`Position`], so panels, links and faults work as in every other view.
 
 mod story;
 mod timer;

@@ -1,4 +1,4 @@
-//! Translates what a lesson says about its picture into the settings of the stage.
+//! Translates what a lesson says about its picture into the settings of the stage (the animated picture of a run).
 
 use std::sync::Arc;
 

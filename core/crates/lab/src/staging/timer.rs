@@ -1,4 +1,5 @@
-//! The timing of one move on the stage: first its animation, then the time to read its caption.
+//! The timing of one move (a group of similar steps) in the animated picture: first its animation, then the time to read its
+//! caption.
 
 use zablab_store::base::Text;
 

@@ -1,5 +1,5 @@
-//! Merges the moves of the main run and of the side-by-side run into one sequence of turns. A turn animates one move of either
-//! run, or one of each.
+//! Merges the moves (groups of similar steps) of the main run and of the side-by-side run into one sequence of turns. A turn
+//! animates one move of either run, or one of each.
 //!
 //! Both runs stop at the same chapters. Between two chapters, a move that occurs in both runs is shown in both at once. Where the
 //! runs differ, one stands still while the other moves, and the move that happened earlier comes first.

@@ -1,7 +1,8 @@
-//! The text of the story view at the current step: its chapters, one paragraph or question, and what can be done next.
+//! The text of the story view (the page's mode for lessons) at the current step: its chapters, one paragraph or question, and
+//! what can be done next.
 //!
 //! The story view works for any run. At a chapter it shows the author's text, between two chapters the caption of the current
-//! move, and otherwise the engine's caption of the step.
+//! move (a group of similar steps), and otherwise the engine's caption of the step.
 
 mod backup_outcome;
 mod buttons;

@@ -1,5 +1,5 @@
-//! The menus within a task. They are the sandbox's menus, reduced to what the task allows and what is possible, plus some entries
-//! that only tasks have.
+//! The menus within a task (a lesson's exercise). They are the menus of the sandbox, where any action is allowed, reduced to what
+//! the task allows and what is possible, plus some entries that only tasks have.
 
 use zablab_script::scenario::print;
 use zablab_sim::world::{Command, DiskFault, End, Endpoint, Host, World};

@@ -1,4 +1,4 @@
-//! A learner's session in a task: its menus, and what the page shows of the attempt.
+//! A learner's session in a task (a lesson's exercise): its menus, and what the page shows of the attempt.
 //!
 //! The [`Task`] itself and its [`Judge`] belong to the lesson, because checking a lesson includes solving its task.
 

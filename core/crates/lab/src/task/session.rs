@@ -1,4 +1,5 @@
-//! The state of the learner's current attempt at a task: the result of checking it, and the data that the page shows.
+//! The state of the learner's current attempt at a task (a lesson's exercise): the result of checking it, and the data that the
+//! page shows.
 
 use std::sync::Arc;
 

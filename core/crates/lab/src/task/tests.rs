@@ -1,4 +1,4 @@
-//! A teacher's task: how it is read, checked, played and judged.
+//! Tests of a task (a lesson's exercise): how it is parsed, checked, played and judged.
 
 use std::sync::Arc;
 

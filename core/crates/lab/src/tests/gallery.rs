@@ -1,4 +1,4 @@
-//! The texts of the bundled scenarios are complete, short, consistent in their terms, and true.
+//! Checks that the texts of the bundled lessons are complete, short, consistent in their terms, and true.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;

@@ -1,4 +1,4 @@
-//! Tests of anchors, bookmarks, and the comparison of two branches.
+//! Tests of anchors (names for positions, such as `t=14`), bookmarks, and the comparison of two branches of a run.
 
 use super::*;
 use crate::Anchor;

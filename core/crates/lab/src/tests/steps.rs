@@ -1,4 +1,4 @@
-//! Steps in every unit, forward and back, and what is found on the way.
+//! Tests of stepping forward and back by every step size, such as a message or a chapter, and of what is found on the way.
 
 use super::*;
 use crate::Condition;

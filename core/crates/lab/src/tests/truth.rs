@@ -1,9 +1,10 @@
-//! Compares the picture with the run at each chapter of every scenario. What the picture says about a write on a server must
-//! match that server's data, disk and role, which are queried in an independent way.
+//! Compares the picture with the run at each chapter of every bundled lesson. What the picture says about a write on a server
+//! must match that server's data, disk and role, which are queried in an independent way.
 //!
 //! A write shown as applied must be in the server's data tree, unless a later write changed the same znode. A write shown as gone
-//! must be absent from the tree, and a stray one present. A write shown as on disk must be found by a recovery after a power
-//! loss. The number of servers shown as in sync must include all that serve, and none that is still agreeing on an epoch.
+//! must be absent from the tree, and a stray one (applied here, but discarded by the ensemble) present. A write shown as on disk
+//! must be found by a recovery after a power loss. The number of servers shown as in sync must include all that serve, and none
+//! that is still agreeing on an epoch.
 
 use std::collections::BTreeMap;
 

@@ -1,4 +1,5 @@
-//! The data for the playback controls and the timeline: the current step, the length of the run, its marks and its branches.
+//! The data for the playback controls and the timeline: the current step, the length of the run, the marks on the slider (such as
+//! chapters and crashes) and the run's branches.
 
 mod marks;
 mod scale;

@@ -1,4 +1,5 @@
-//! Writes a lesson folder as Markdown. The script stays the same line for line, so steps and digests do too.
+//! Writes a lesson folder as Markdown. The script stays the same line for line, so the run and its digest (the hash of its steps)
+//! do too.
 
 use std::collections::BTreeSet;
 

@@ -1,7 +1,7 @@
 //! The valid keys of a lesson's TOML file, so that a misspelt key is reported instead of ignored.
 //!
 //! In the key patterns, `@` stands for `en` or `zh`, `#` for a number from 1, `?` for a letter from a to d, and `*` for a name in
-//! the script, such as that of a beat or a client.
+//! the script, such as that of a client or of a beat (a named moment).
 
 use super::entries::Entries;
 use crate::group::Group;

@@ -1,5 +1,5 @@
-//! What a learner did in a task, as script lines that continue from the task's start. In this example, `step 2` lets two events
-//! of the engine pass:
+//! What a learner did in a task (a lesson's exercise), as script lines that continue from the task's start. In this example,
+//! `step 2` lets two events of the engine pass:
 //!
 //! ```text
 //!   a create /orders/3 "paid"

@@ -1,4 +1,5 @@
-//! Replays an attempt from the start of its task, enforces the rules, and checks the goals after every step.
+//! Replays a learner's attempt at a task (a lesson's exercise) from its start, enforces the rules, and checks the goals after
+//! every step.
 
 use std::sync::Arc;
 

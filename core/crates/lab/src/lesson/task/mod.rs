@@ -1,4 +1,4 @@
-//! A task: a goal to reach with a few allowed commands and a budget of faults.
+//! A task is a lesson's exercise: a goal to reach with a few allowed commands and a budget of faults.
 //!
 //! A `Judge` holds the lesson's run at the start of its [`Task`]. The learner's branch, a hand-in and the author's solution are
 //! each turned into a list of script actions. The judge replays that list, and checks the goals after every step.

@@ -1,5 +1,5 @@
-//! Short labels for a task's goals and for the learner's actions. A goal or action without a label here is shown as its script
-//! line.
+//! Short labels for the goals of a task (a lesson's exercise) and for the learner's actions. A goal or action without a label
+//! here is shown as its script line.
 
 use zablab_script::scenario::ast::{Claim, Fact, On, ReplyOutcome, Target};
 use zablab_script::scenario::print;

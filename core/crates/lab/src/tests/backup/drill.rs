@@ -1,4 +1,4 @@
-//! Drills: a restore tried on copies of the run.
+//! Tests of drills. A drill tries a restore on copies of the run, and leaves the run itself unchanged.
 
 use super::*;
 use crate::drill::{Plan, Variation};

@@ -1,4 +1,4 @@
-//! Backups, drills and their risks.
+//! Tests of backups, of the risks of a restore, and of drills (trial restores on copies of the run).
 
 mod cargo;
 mod drill;

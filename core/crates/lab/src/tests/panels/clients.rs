@@ -1,4 +1,5 @@
-//! What the server table shows of clients and of the external store, step by step.
+//! What the server table shows of clients and of the external store (a service outside ZooKeeper that lock holders write to),
+//! step by step.
 
 use super::*;
 use zablab_view::frame::{ClientView, ClockView, StoreView};

@@ -1,4 +1,4 @@
-//! Inspects every kind of target at several steps of every built-in scenario.
+//! Tests the inspector on every kind of target (a server, a message and so on), at several steps of every bundled lesson.
 
 use super::*;
 use zablab_store::base::ClientId;

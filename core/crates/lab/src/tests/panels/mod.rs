@@ -1,4 +1,4 @@
-//! The panels of the full view.
+//! Tests of the panels of the full view (the page's detailed mode).
 
 mod clients;
 mod disks;

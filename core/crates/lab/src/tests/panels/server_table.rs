@@ -1,4 +1,5 @@
-//! What the server table shows besides plain cells: ghosts, damage, brackets, bands, partitions and older columns.
+//! Tests of what the server table shows besides plain log entries: ghosts (entries that were just truncated), damage, the
+//! brackets of snapshots, the progress band of an election, partitions and older columns.
 
 use super::*;
 use zablab_view::frame::{

@@ -1,4 +1,5 @@
-//! The data of the panels for trees, differences and the ledger, at the head and at earlier steps.
+//! Tests of the panel data for znode trees, their differences and the ledger (what clients were told about their writes), at the
+//! newest step and at earlier ones.
 
 use std::collections::BTreeSet;
 

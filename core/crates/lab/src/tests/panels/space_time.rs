@@ -1,4 +1,4 @@
-//! The space-time diagram, queried as the page does.
+//! Tests of the space-time diagram (a line per server, an arrow per message), queried as the page does.
 
 use super::*;
 use zablab_view::frame::{EndView, Glyph, Zx};

@@ -1,4 +1,4 @@
-//! Lessons, questions, moves and free play.
+//! Tests of lessons, their questions, their animation, and free play, in which the reader experiments with the run.
 
 mod beside;
 mod free_play;

@@ -1,4 +1,5 @@
-//! A story move by move: stepping, playing, pausing, links, and what the stage shows on the way.
+//! Tests of going through a lesson move by move: stepping, playing, pausing, links, and what the animated picture shows on the
+//! way. A move is a group of similar steps that one sentence describes.
 
 use super::*;
 use crate::{Direction, Given};

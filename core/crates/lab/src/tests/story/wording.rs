@@ -1,4 +1,4 @@
-//! Checks that the lessons use the standard terms, and point out features that only ZabLab has.
+//! Checks that the lessons use the standard terms, and point out behaviour that only ZabLab has.
 
 use super::gallery::unveiled;
 use super::*;
