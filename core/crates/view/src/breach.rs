@@ -1,8 +1,7 @@
 //! Describes a violated property: what is wrong, and which assumption did not hold.
 //!
-//! The `match` over [`BreachDetail`] is exhaustive, so no check can be added without its sentence
-//! in both languages. The golden texts, the page's invariants and its list of witnesses all use
-//! these sentences.
+//! The `match` over [`BreachDetail`] is exhaustive, so no check can be added without its sentence in both languages. The expected
+//! outputs of test scripts, the page's invariants and its list of the steps that prove a violation all use these sentences.
 
 use super::caption::z;
 use zablab_sim::check::assumption::{BrokenAssumption, DamageKind};

@@ -1,4 +1,5 @@
-//! What the full view shows of clients: sessions, requests, watches, recipes and the external store.
+//! What the full view (the page's detailed mode) shows of clients: sessions, requests, watches, recipes (client programs such as
+//! locks) and the external store that lock holders write to.
 //!
 //! The client supplies its requests, their outcomes, its watches and the state of its recipe. The leader supplies when the
 //! session will expire, or that it has already ended.

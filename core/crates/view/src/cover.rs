@@ -1,4 +1,4 @@
-//! Which transactions are covered by snapshots on the disks and by backups in the vault.
+//! Which transactions are covered by snapshots on the disks and by backups in the vault (the simulated backup storage).
 //!
 //! Each covers the history from its beginning up to one transaction, and is drawn as a bracket
 //! under the log columns. A snapshot taken while writes continued is *fuzzy*: it may contain

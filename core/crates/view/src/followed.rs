@@ -1,8 +1,8 @@
 //! Tracks one write, the *followed* write, from its client to the disks, so that the page can show its progress.
 //!
 //! A lesson selects this write, and up to two more for comparison, by naming a client and a znode: it is that client's newest
-//! write to that znode. Outside lessons, the followed write is the one that the full view highlights. A write can be followed
-//! before it has a zxid and after it is lost, so that a lesson can describe both situations.
+//! write to that znode. Outside lessons, the followed write is the one that is highlighted in the full view (the page's detailed
+//! mode). A write can be followed before it has a zxid and after it is lost, so that a lesson can describe both situations.
 
 use std::sync::Arc;
 

@@ -1,8 +1,8 @@
 //! Read-only projections of a run, as plain data for a front end to show.
 //!
-//! A projection reads the world and never changes it, so the same world gives the same [`Frame`]
-//! however it was reached. Playback and input handling are not in this crate. Every text exists in
-//! both languages, and the front end picks one.
+//! A projection reads the world and never changes it, so the same world gives the same [`Frame`] (the data shown for one instant)
+//! however it was reached. Playback and input handling are not in this crate. Every text exists in both languages, and the front
+//! end picks one.
 //!
 //! The main modules are:
 //!

@@ -1,9 +1,9 @@
 //! What the views remember of earlier steps.
 //!
-//! Most of a frame is computed from the current world, but some of it needs history: which records
-//! a server just truncated, why a vote changed, how a learner is being synchronized, and how far a
-//! snapshot is fuzzy. These decisions are recorded with their step number as the run executes and
-//! can be queried for any step, so a frame is the same however it was reached.
+//! Most of a frame (the data shown for one instant) is computed from the current world, but some of it needs history: which
+//! records a server just truncated, why a vote changed, how a learner is being synchronized, and how far a snapshot is fuzzy.
+//! These decisions are recorded with their step number as the run executes and can be queried for any step, so a frame is the
+//! same however it was reached.
 //!
 //! This module only holds the data. `phase` and `rows` turn it into text and cells.
 

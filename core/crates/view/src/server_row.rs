@@ -1,4 +1,5 @@
-//! One server's row of a frame, as plain data: its role, the cells of its log, its disk. [`crate::full_view::rows`] fills it.
+//! One server's row in the page's server table at one instant, as plain data: its role, the cells of its log, its disk.
+//! [`crate::full_view::rows`] fills it.
 
 use serde::Serialize;
 

@@ -1,4 +1,4 @@
-//! The sentences for a server's decisions.
+//! The sentences for a server's decisions. A decision records why the protocol chose one action over another.
 
 use super::event::ballot;
 use super::{members, z};

@@ -1,4 +1,4 @@
-//! The sentences of captions. Those for commands, decisions and recipes are in their own files.
+//! The sentences of captions. Those for commands, decisions and recipes (client programs such as locks) are in their own files.
 
 use super::{Caption, MessageRef, Run, client, command, decision, recipe, vault, z};
 use crate::{Text, findings};

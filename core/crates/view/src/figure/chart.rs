@@ -1,5 +1,5 @@
-//! Draws moves as a sequence chart. Each message is a horizontal arrow in a numbered row. Time runs downwards, and the servers
-//! are drawn at the bottom. The legend lists the sentence that describes each move.
+//! Draws moves (groups of similar steps) as a sequence chart. Each message is a horizontal arrow in a numbered row. Time runs
+//! downwards, and the servers are drawn at the bottom. The legend lists the sentence that describes each move.
 
 use super::layout::{MARGIN, Part, STAGE, Type, markup};
 use super::{Figure, Moment, Svg};

@@ -1,4 +1,4 @@
-//! Animates a sequence of moves, as single frames for a video or as one SVG with CSS animations.
+//! Animates a sequence of moves (groups of similar steps), as single frames for a video or as one SVG with CSS animations.
 
 use super::keyframes::Tracks;
 use super::layout::{Layout, Placed, markup};

@@ -1,8 +1,7 @@
 //! Turns a series of pictures into one picture with CSS keyframes.
 //!
-//! Each distinct group is written once, and its opacity, its transform and the drawn length of a
-//! wire are animated. A sample is omitted if linear interpolation between its neighbours comes
-//! close enough.
+//! Each distinct group is written once, and its opacity, its transform and the drawn length of a message's arrow are animated. A
+//! sample is omitted if linear interpolation between its neighbours comes close enough.
 
 use std::rc::Rc;
 

@@ -1,4 +1,4 @@
-//! The positions of the title, the one or two stages, and the text in a figure.
+//! The positions of the parts of a figure (an exported picture): the title, the drawings of one or two runs, and the text.
 
 use std::rc::Rc;
 

@@ -1,4 +1,4 @@
-//! The transfers between the servers and the backup vault, as the full view draws them.
+//! The transfers between the servers and the vault (the simulated backup storage), as the page's server table draws them.
 //!
 //! How long a transfer is drawn depends on its kind:
 //!

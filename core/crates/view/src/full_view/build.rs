@@ -1,4 +1,5 @@
-//! Builds the frame of the full view from the world.
+//! Builds a frame from the simulated world. A frame is the data that the page shows of the servers, logs and messages at one
+//! instant.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,4 @@
-//! What the full view shows at one instant.
+//! A frame is what the full view (the page's detailed mode) shows at one instant.
 //!
 //! A frame is plain, serializable data. It is compared by value, so that a panel can skip rendering
 //! what has not changed. Servers are rows in id order, whatever their roles. The logs form a table

@@ -1,4 +1,5 @@
-//! The full view: the frame of one instant, and the code that builds its parts.
+//! The full view is the page's detailed mode, with every server, log and message. This module has its data for one instant,
+//! called a frame, and the code that builds it.
 
 pub mod backup_transfers;
 pub(crate) mod build;

@@ -1,4 +1,4 @@
-//! Builds the row of one server in the full view.
+//! Builds the row of one server in the full view (the page's detailed mode).
 
 use super::phase;
 use crate::log_index::{LogIndex, Tail};

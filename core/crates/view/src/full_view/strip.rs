@@ -1,4 +1,5 @@
-//! Fits the log columns of a frame into the width of a window.
+//! Fits the log columns of a frame into the width of a window. A frame is the data that the page shows of the servers, logs and
+//! messages at one instant.
 //!
 //! A frame has more columns than a small window can show. The newest are kept, and the rest join
 //! the collapsed range on the left. A server's cell for that range shows the weakest state of any

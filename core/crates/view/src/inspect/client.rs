@@ -1,4 +1,4 @@
-//! Inspects a client: its session, its requests and its recipe.
+//! Inspects a client: its session, its requests and its recipe (a program such as a lock or a queue).
 
 use super::source::Source;
 use super::{Inspection, Look, words};

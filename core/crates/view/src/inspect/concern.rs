@@ -1,4 +1,4 @@
-//! Which steps concern a target, and which decisions explain it.
+//! Which steps concern a target (the inspected item, such as a server), and which of the protocol's decisions explain its state.
 //!
 //! The history of a target is built by asking these two questions of each step. Background steps, such as pings and idle
 //! timers, concern no target.

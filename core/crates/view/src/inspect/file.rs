@@ -1,4 +1,4 @@
-//! Inspects a file on a disk, or a backup in the vault.
+//! Inspects a file on a disk, or a backup in the vault (the simulated backup storage).
 
 use super::source::Source;
 use super::{Inspection, Look, words};

@@ -1,5 +1,5 @@
-//! The menu of an item on the stage. It lists the item's [offers], which are the operations that the user can perform on it. The
-//! common ones come first, and the rest are on further pages.
+//! The menu of an item on the stage (the animated picture of a run). It lists the item's [offers], which are the operations that
+//! the user can perform on it. The common ones come first, and the rest are on further pages.
 //!
 //! No operation is defined here. The first page selects offers by their ids, and leaves out those that do not apply
 //! now.

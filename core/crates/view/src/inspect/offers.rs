@@ -1,4 +1,5 @@
-//! Lists the operations on a target. Whether each is possible at the moment shown is checked later, against the simulated world.
+//! Lists the operations on a target (the inspected item, such as a server). Whether each is possible at the moment shown is
+//! checked later, against the simulated world.
 
 use std::sync::Arc;
 

@@ -1,4 +1,4 @@
-//! Inspects the vault, and lists the operations on it and on its backups.
+//! Inspects the vault (the simulated backup storage), and lists the operations on it and on its backups.
 
 use std::sync::Arc;
 

@@ -1,4 +1,4 @@
-//! Words that several kinds of targets share.
+//! Texts that the inspector uses for several kinds of items.
 
 use crate::full_view::frame::{Cell, CellState};
 use zablab_sim::protocol::Timer;

@@ -1,4 +1,5 @@
-//! The summary of a move's steps: the actors, the writes concerned, and the decisions.
+//! The summary of a move (a group of similar steps): the servers and clients that act, the writes concerned, and the protocol's
+//! decisions.
 
 use std::sync::Arc;
 

@@ -1,5 +1,5 @@
-//! Folding shortens the parts of a run that a lesson is not about. In those parts, all moves of a write, an election or a
-//! synchronisation are merged into one move, and repeated events are shown once.
+//! Folding shortens the parts of a run that a lesson is not about. In those parts, all moves (groups of similar steps) of a
+//! write, an election or a synchronisation are merged into one move, and repeated events are shown once.
 //!
 //! Only consecutive moves are joined, so folding cannot put an effect before its cause.
 

@@ -1,5 +1,5 @@
-//! Assigns steps to moves. A step joins the newest move with the same subject that is not before
-//! any of its causes, or else starts a new move.
+//! Assigns steps to moves, which are groups of similar steps that one sentence describes. A step joins the newest move with the
+//! same subject that is not before any of its causes, or else starts a new move.
 
 use std::collections::{BTreeMap, VecDeque};
 

@@ -1,4 +1,4 @@
-//! Merges faults and operator actions that are described together.
+//! Merges faults and operator actions into one move, which is a group of steps that one sentence describes.
 //!
 //! The same event on several servers at one instant, such as a power cut in their room, is one move. If there are too many
 //! moves between two stops, a whole backup is also one move.

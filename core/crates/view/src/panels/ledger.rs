@@ -1,9 +1,9 @@
-//! The confirmed-write ledger: what clients were told of their writes, and where each write is now.
+//! The ledger is the data of the "Writes" panel: what clients were told of their writes, and where each write is now.
 //!
 //! A write of *unknown* outcome is listed too. It may have happened, may still happen, or may be gone.
 //!
-//! The ledger is expensive for a long run, so it is not part of the frame and is computed only
-//! while its panel is open. All writes are counted, but only the newest [`ROWS`] get a row.
+//! The ledger is expensive for a long run, so it is computed only while its panel is open. All writes are counted, but only the
+//! newest [`ROWS`] get a row.
 //!
 //! ZooKeeper has no equivalent. Its clients only see a reply or `CONNECTIONLOSS`.
 

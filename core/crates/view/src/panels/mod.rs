@@ -1,4 +1,5 @@
-//! The data of the panels. Unlike a frame, it is computed only when a panel asks for it.
+//! The data of the page's panels, such as the znode tree or the backups. It is computed only when a panel asks for it, and not at
+//! every step.
 
 pub mod difference;
 pub mod import;

@@ -1,7 +1,7 @@
 //! The znode tree of one server, as it is in memory.
 //!
-//! The view is a flat list of the expanded rows in tree order, ready to render. It is expensive for
-//! a large tree, so it is not part of the frame and is computed only while its panel is open.
+//! The view is a flat list of the expanded rows in tree order, ready to render. It is expensive for a large tree, so it is
+//! computed only while its panel is open.
 //!
 //! A [`TreeView`] is built from the world at one moment and from the step that led there, so that it can mark what the step
 //! changed or removed.

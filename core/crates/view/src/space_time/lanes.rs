@@ -1,5 +1,5 @@
-//! Lays out the lanes from top to bottom: the clients of the upper half of the servers, the servers in id order, and
-//! the other clients.
+//! Lays out the lanes (the horizontal lines of the space-time diagram) from top to bottom: the clients of the upper half of the
+//! servers, the servers in id order, and the other clients.
 //!
 //! Lanes move only when a client is added. If a side has too many clients, the last ones share a lane, which shows the
 //! first name and their number.

@@ -1,8 +1,8 @@
-//! Builds a tile, which is sixteen cells of the diagram, from its steps.
+//! Builds a tile, which is sixteen cells of the space-time diagram, from its steps.
 //!
-//! A `Weaver` holds the state of all lanes and is fed the steps that are not background, one by one. The world after a
-//! step gives the new state, and the step gives the messages. The tile can be read at any time, so the last tile grows
-//! with the run.
+//! A `Weaver` holds the state of all lanes (the lines of servers and clients) and is fed the steps that are not background, one
+//! by one. The world after a step gives the new state, and the step gives the messages. The tile can be read at any time, so the
+//! last tile grows with the run.
 
 use std::collections::BTreeMap;
 

@@ -1,7 +1,7 @@
-//! Animates one mark from the scene before a move to the scene after it: it glides, fades, falls or
-//! is thrown away.
+//! Animates one mark (a drawn element) from its state before a move (a group of similar steps) to its state afterwards: it
+//! glides, fades, falls or is thrown away.
 //!
-//! A mark that only moves or fades keeps its content, so the page has little to redraw per frame.
+//! A mark that only moves or fades keeps its content, so the page has little to redraw per animation frame.
 
 use std::rc::Rc;
 

@@ -12,7 +12,8 @@
 //!     └───────┘   └───────┘   └───────┘
 //! ```
 //! The code first collects the facts, then lays them out, and then animates them. None of these steps depends on a particular
-//! scenario or on a browser. Each line below shows the inputs of a step, its result, and what the result contains:
+//! scenario or on a browser. Each line below shows the inputs of a step, its result, and what the result contains (a mark is one
+//! drawn element):
 //!
 //! ```text
 //!   Timeline, Story ──► Stage        the moves, and a Scene after each: facts without any position

@@ -1,4 +1,5 @@
-//! The scenes for a span of a run: one at its beginning and one after each move.
+//! The scenes for a span of a run: one at its beginning and one after each move. A move is a group of similar steps, and a scene
+//! is the state to draw, without coordinates.
 //!
 //! The run is played twice: once to find the moves, and once to read the servers and clients after each of them.
 

@@ -1,4 +1,5 @@
-//! A shot: one move with the scenes before and after it. A front end needs nothing else to draw that move at any size.
+//! A shot is one move (a group of similar steps) with the scenes (the states to draw) before and after it. A front end needs
+//! nothing else to draw that move at any size.
 
 use std::sync::Arc;
 

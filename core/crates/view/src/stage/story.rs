@@ -1,4 +1,5 @@
-//! A lesson's settings for the stage. Without a lesson, the defaults show everything with the names from the script.
+//! A lesson's settings for the stage (the animated picture of a run). Without a lesson, the defaults show everything with the
+//! names from the script.
 
 use std::ops::Range;
 use std::sync::Arc;

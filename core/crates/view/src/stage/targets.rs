@@ -1,4 +1,4 @@
-//! The parts of a picture that can be pressed, computed from the final marks and the wires.
+//! The parts of a picture that can be pressed, computed from the final positions of its drawn elements and message arrows.
 
 use super::animation::Animation;
 use super::layout::columns::Column;

@@ -1,4 +1,4 @@
-//! Writes the line of a move, which is the sentence that says what happens and why.
+//! Writes the line of a move (a group of similar steps), which is the sentence that says what happens and why.
 
 mod storage;
 

@@ -1,6 +1,8 @@
-//! The sentences for moves about recoveries, backups and restores, and about events on several machines at once.
+//! The sentences for moves (groups of similar steps) about recoveries, backups and restores, and about events on several machines
+//! at once.
 //!
-//! A backup must always be written as `backup NAME`, because the stage searches for that form to insert the lesson's name for it.
+//! A backup must always be written as `backup NAME`, because the animated picture searches for that form to insert the lesson's
+//! name for it.
 
 use super::{Line, NAMED_MAX, Names};
 use crate::Text;

@@ -1,4 +1,4 @@
-//! Draws each shape into its box, independently of any scene or time.
+//! Draws each shape of the animated picture into its box, independently of the run's state and of time.
 
 mod icon;
 mod machine;

@@ -1,4 +1,4 @@
-//! Chooses the one place that the stage marks as the cause when a guarantee is broken.
+//! Chooses the one place that the animated picture highlights as the cause when a guarantee is broken.
 //!
 //! One fault usually breaks several checked properties in turn. The picture marks the disk that the checker blames, or else the
 //! server that broke the first property. Nothing is marked until one of the six invariants that the page shows is broken, because

@@ -1,4 +1,5 @@
-//! Puts the scenes together from what the replay has found for each move.
+//! Builds a scene for each move from what the replay has found. A move is a group of similar steps, and its scene is the state to
+//! draw after it.
 
 use std::sync::Arc;
 

@@ -1,4 +1,5 @@
-//! What the stage shows after each move, read from a replay of the run. Nothing here has a position.
+//! Finds what the animated picture shows after each move (a group of similar steps), by replaying the run. Nothing here has
+//! coordinates.
 
 pub(crate) mod aftermath;
 pub(crate) mod cause;

@@ -1,4 +1,4 @@
-//! Replays a run and reads the state of each server and client after its last step in each move.
+//! Replays a run and reads the state of each server and client after its last step in each move (a group of similar steps).
 
 use std::collections::BTreeMap;
 use std::ops::Range;

@@ -1,5 +1,5 @@
-//! A scene: the state after a move, and what the move did. It holds only facts, without layout or
-//! timing.
+//! A scene is the state to draw after a move (a group of similar steps), and what that move did. It holds only facts, without
+//! layout or timing.
 
 use std::sync::Arc;
 

@@ -1,4 +1,5 @@
-//! The messages that a move shows: those that arrive, those that never will, and those that are still under way.
+//! The messages that a move (a group of similar steps) shows: those that arrive, those that never will, and those that are still
+//! under way.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

@@ -1,8 +1,9 @@
 //! The state of each server and client, read from the engine right after one of its steps.
 //!
-//! Moves reorder the steps of a run, so the state after a move usually matches no single moment of the world. However, a
-//! server changes only in its own steps and in faults, and no move spans a fault. The state after a move can therefore be
-//! assembled from each server and client as it was after its last step that has been shown.
+//! Moves (groups of similar steps that are animated together) reorder the steps of a run, so the state after a move usually
+//! matches no single moment of the world. However, a server changes only in its own steps and in faults, and no move spans a
+//! fault. The state after a move can therefore be assembled from each server and client as it was after its last step that has
+//! been shown.
 
 use std::sync::Arc;
 

@@ -1,5 +1,5 @@
-//! The vault (the place where backups are kept) in a scene: its backups, the file transfers of a move, and the progress of a
-//! restore.
+//! What the animated picture shows of the vault (the simulated backup storage): its backups, the current file transfers, and the
+//! progress of a restore.
 
 use std::ops::RangeInclusive;
 use std::sync::Arc;

@@ -1,5 +1,5 @@
-//! Determines which parts of the picture a run needs space for. This is computed once from all scenes, so that the layout does
-//! not jump from move to move.
+//! Determines which parts of the picture a run needs space for. This is computed once for the whole run, so that the layout does
+//! not jump during the animation.
 
 use std::ops::Range;
 use std::sync::Arc;

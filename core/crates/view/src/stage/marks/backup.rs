@@ -1,6 +1,7 @@
 //! The card of a backup: its name, what an operator knows of it, and what it holds.
 //!
-//! The vault only has room for a few lines, so each line has a rank that decides which are shown.
+//! The vault (the backup storage, in which the cards are drawn) only has room for a few lines, so each line has a rank that
+//! decides which are shown.
 
 use std::cmp::Reverse;
 

@@ -1,5 +1,5 @@
-//! The marks of a disk: the log as a stack of records, the records that are drawn above the disk until they are fsynced, and the
-//! epochs.
+//! The marks (drawn elements) of a disk: the log as a stack of records, the records that are drawn above the disk until they are
+//! fsynced, and the epochs.
 
 use super::pile::{Pile, Stack};
 use super::{Entrance, Layer, Sheet, fitting};

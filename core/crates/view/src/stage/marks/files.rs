@@ -1,4 +1,5 @@
-//! The marks for the files on a disk: the snapshots beside the log, their znodes if there is room, and the file names.
+//! The marks (drawn elements) for the files on a disk: the snapshots beside the log, their znodes if there is room, and the file
+//! names.
 
 use super::{Entrance, Layer, Sheet, fitting};
 use crate::moves::RecoveryPart;

@@ -1,5 +1,6 @@
-//! Builds the marks of one scene. A mark is one drawn element. It has a key that is stable across scenes, and a box that can be
-//! animated. It may belong to a server or client, and then it changes when a message reaches that owner.
+//! Builds the marks of one scene, which is the state to draw after a group of steps. A mark is one drawn element. It has a key
+//! that is stable across scenes, and a box that can be animated. It may belong to a server or client, and then it changes when a
+//! message reaches that owner.
 
 mod backup;
 mod client;

@@ -1,4 +1,5 @@
-//! The basic marks of a server: its memory box and disk, its name square (token), its role, and its link to the leader.
+//! The basic marks (drawn elements) of a server: its memory box and disk, its name square (token), its role, and its link to the
+//! leader.
 
 use super::{Entrance, Layer, Sheet, fitting};
 use crate::Lang;
