@@ -1,4 +1,5 @@
-//! Tests of `zablab figure`, including the names for moments that it has in common with the page.
+//! Tests of `zablab figure`, which saves a picture of a run, including the names for moments that it has in common with
+//! the page.
 
 use std::fs;
 use std::process::Command;

@@ -1,4 +1,4 @@
-//! `zablab swarm`: generates a random scenario from each seed, and runs and checks the scenarios on all cores.
+//! `zablab swarm`: generates a random script from each seed, and runs and checks the scripts on all cores.
 //!
 //! Each core takes the next seed when it has finished one. A failure is printed and saved at once, so a long search
 //! loses nothing when it is stopped.

@@ -1,4 +1,4 @@
-//! `zablab backup` on generated data directories.
+//! `zablab backup` on generated data directories. A vault is the directory that holds the backups.
 //!
 //! - This file kills commands at many moments. The source must stay unchanged, an incomplete backup must be marked as
 //!   such, and the same command must complete it.

@@ -1,5 +1,5 @@
-//! Foreign or edited files in and around a vault. They are neither trusted nor removed, and the good backups stay
-//! usable.
+//! Foreign or edited files in and around the vault (the directory that holds the backups). They are neither trusted nor
+//! removed, and the good backups stay usable.
 
 use std::fs;
 use std::path::Path;

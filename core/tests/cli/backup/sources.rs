@@ -1,4 +1,5 @@
-//! Kinds of sources: compressed snapshots, a separate log directory, completely filled logs, and stray files.
+//! Backups of different kinds of data directories: compressed snapshots, a separate log directory, completely filled
+//! logs, and stray files.
 
 use std::fs;
 use std::os::unix::fs::symlink;

@@ -1,4 +1,4 @@
-//! Exit codes and messages for vaults that cannot be written or read, and for invalid arguments.
+//! Exit codes and messages for vaults (backup directories) that cannot be written or read, and for invalid arguments.
 
 use std::fs;
 use std::os::unix::fs::PermissionsExt;

@@ -1,8 +1,8 @@
 //! Starts real servers on directories that the engine wrote, and compares real ensembles with simulated ones.
 //!
-//! A real server must start from the disk that a scenario leaves, report no digest mismatch, and serve the tree that the engine
-//! itself recovers from it. Three such directories, started as a real ensemble in a given order, must elect the leader and choose
-//! the synchronization modes that the engine predicts.
+//! A real server must start from the disk that a simulated run leaves, report no digest mismatch, and serve the tree
+//! that the engine itself recovers from it. Three such directories, started as a real ensemble in a given order, must
+//! elect the leader and choose the synchronization modes that the engine predicts.
 //!
 //! These tests need Java, ZooKeeper's jars and Python, which `cargo xtask test oracle` provides. `tests/oracle/verify.py` starts
 //! the servers on the loopback interface, using copies of the directories.

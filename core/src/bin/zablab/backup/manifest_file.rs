@@ -1,7 +1,7 @@
 //! Writes and reads the manifest file of a backup.
 //!
-//! A manifest is untrusted input, because anyone with write access to the vault can edit it. So a file name that leads
-//! to another directory is refused, and so is the format of a later release.
+//! A manifest is untrusted input, because anyone with write access to the vault (the directory that holds the backups)
+//! can edit it. So a file name that leads to another directory is refused, and so is the format of a later release.
 
 use std::fs;
 use std::io::{ErrorKind, Write};

@@ -1,5 +1,6 @@
-//! `zablab backup`: the backup engine on real directories. The diagram shows where each verb writes, first under a temporary name
-//! and then under the final one, with its submodule in parentheses.
+//! `zablab backup`: the backup engine on real directories. The diagram shows where each verb writes, first under a
+//! temporary name and then under the final one, with its submodule in parentheses. `DIR` is a data directory, and
+//! `VAULT` is the directory that holds the backups.
 //!
 //! ```text
 //!   full, incremental   DIR ──► VAULT/ID.taking ──► VAULT/ID     (take)

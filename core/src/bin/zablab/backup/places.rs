@@ -1,4 +1,5 @@
-//! Creates private files and directories, and checks that a vault and its source do not overlap.
+//! Creates private files and directories, and checks that the vault (the directory that holds the backups) and the data
+//! directory being backed up do not overlap.
 //!
 //! A backup holds all data of a server, so only the owner may access what is created here. After a directory is
 //! created, its parent is synced, so that a power loss cannot lose the directory with its contents.

@@ -1,4 +1,5 @@
-//! Measures a backup of one gigabyte, and compares it with `cp` followed by `sync` in the same run.
+//! Measures a backup of one gigabyte, and compares it with `cp` followed by `sync` in the same run. A vault, in the
+//! layout below, is a directory that holds backups.
 //!
 //! ```text
 //!   DIR/zablab-bench/  source/version-2  a small base, then a gigabyte of log, in the page cache

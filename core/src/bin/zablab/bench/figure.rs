@@ -1,4 +1,4 @@
-//! A measured value with its budget, and the statistics that produce it.
+//! A measured value with its budget (the limit that it should meet), and the statistics that produce it.
 
 use serde::Serialize;
 

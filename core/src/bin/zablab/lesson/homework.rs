@@ -1,4 +1,5 @@
-//! Homework on the command line: `lesson grade`, and what `lesson check` says about variants.
+//! Homework on the command line: `lesson grade`, and what `lesson check` says about variants (copies of a lesson with
+//! renumbered servers).
 
 use std::fmt;
 use std::fs::{self, File};

@@ -1,4 +1,5 @@
-//! `zablab lesson`: checks lessons, begins a new one, grades hand-ins, and converts a lesson folder to Markdown.
+//! `zablab lesson`: checks lessons, begins a new one, grades students' homework files, and converts a lesson folder to
+//! Markdown.
 
 pub mod file;
 mod homework;
