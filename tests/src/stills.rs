@@ -1,6 +1,6 @@
 //! Generates `static/first.html`, which the page shows until its wasm has loaded. It holds the first picture of the
-//! first lesson for each window size and language, and the names of all scenarios. `static/first.js` picks the right
-//! one.
+//! first lesson for each window size and language, and the names of all bundled lessons. `static/first.js` picks the
+//! right one.
 
 use std::fmt::Write as _;
 

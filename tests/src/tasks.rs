@@ -1,4 +1,5 @@
-//! A solution for each bundled task that uses only the page's buttons. A native test and a browser test both replay these.
+//! A solution for each task (exercise) of the bundled lessons that uses only the page's buttons. A native test and a
+//! browser test both replay these.
 
 /// One step of a solution.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,11 +1,13 @@
-//! Checks that the engine is deterministic across platforms: each run must give the same digest natively and in wasm.
+//! Checks that the engine is deterministic across platforms: each run must give the same digest (hash of all steps)
+//! natively and in wasm.
 //!
 //! Both builds compare their results with `tests/digests.txt`. The native build rewrites that file with
 //! `ZABLAB_ACCEPT=1 cargo test -p zablab-tests --test wasm`. `cargo xtask test wasm` runs these tests in a browser, where
 //! `usize` has only 32 bits.
 //!
-//! Each line of the file describes one run: its name, its number of steps, its digest, and the properties that it violates.
-//! The runs are all scripts of the project, and random scenarios of both fault classes.
+//! Each line of the file describes one run: its name, its number of steps, its digest, and the properties that it
+//! violates. The runs are all scripts of the project, and random scripts, both with faults that ZooKeeper must survive
+//! and with arbitrary faults.
 
 use std::fmt::Write;
 use std::sync::Arc;

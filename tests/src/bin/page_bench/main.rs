@@ -1,4 +1,4 @@
-//! `cargo xtask bench-page`: the figures of the page beside their budgets.
+//! `cargo xtask bench-page`: measures the page's speed and size, and prints each result beside its budget.
 //!
 //! ```text
 //! main      what is asked for, what is printed     counters  Chromium's counters, before and after

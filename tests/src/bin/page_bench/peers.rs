@@ -1,4 +1,4 @@
-//! Compares this page with other projects' pages, using the same server, browser and figures.
+//! Compares this page with other projects' pages, using the same server, browser and measurements.
 
 use std::path::Path;
 

@@ -1,4 +1,4 @@
-//! A first visit, to this page or to a peer's: what is fetched, and how long the visitor waits.
+//! A first visit, to this page or to that of a comparable project: what is fetched, and how long the visitor waits.
 //!
 //! Each visit uses a new browser process, because a browser caches compiled code.
 

@@ -1,4 +1,5 @@
-//! Tests of the inspector, the context menu, what-if branches, and links that contain a run.
+//! Tests of the inspector, the context menu, what-if branches (reruns with one past event changed), and links that
+//! contain a run.
 
 use zablab_tests::browser::{Page, in_browser};
 

@@ -1,4 +1,5 @@
-//! Tests that the marks of messages in flight, which the browser animates, move smoothly and agree with the simulation.
+//! Tests that the marks (small symbols) of messages in flight, which the browser animates, move smoothly and agree with
+//! the simulation.
 //!
 //! The tests control the page's clock, so their results do not depend on how fast this machine renders.
 

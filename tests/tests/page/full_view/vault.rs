@@ -1,4 +1,5 @@
-//! Tests of the vault (backup) panel, whose wizard tries a restore on copies of the run before it applies the restore.
+//! Tests of the panel for the vault (the simulated backup storage). Its wizard tries a restore on copies of the run
+//! before it applies the restore.
 
 use zablab_tests::browser::{Page, View, in_browser};
 

@@ -1,5 +1,5 @@
-//! Tests of comparing two runs of one script under different rules, side by side: in the story view, in the full view and
-//! in a link.
+//! Tests of comparing two runs of one script under different rules, side by side: in the page's mode for lessons (the
+//! story view), in its detailed mode (the full view) and in a link.
 
 use zablab_core::lab::{Card, Group, Lab};
 use zablab_tests::browser::{Browser, Page, Site, View, in_browser};

@@ -1,4 +1,5 @@
-//! Tests of the menus on the stage, by mouse, touch and keyboard, in the sandbox and in the full view.
+//! Tests of the menus on the stage (the animated picture of a run), by mouse, touch and keyboard. They cover the
+//! sandbox, where the user experiments without a lesson, and the full view (the page's detailed mode).
 
 use zablab_tests::browser::{Page, View, in_browser};
 

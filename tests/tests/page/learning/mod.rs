@@ -1,4 +1,5 @@
-//! What a learner uses: the story view, its stage, the list of lessons, tasks and practice.
+//! Tests of what a learner uses: the lessons with their animated picture, the list of lessons, tasks (exercises) and
+//! practice questions.
 
 mod beside;
 mod first;

@@ -1,4 +1,5 @@
-//! Tests of the stage: a story advances move by move, plays at reading pace, and can be paused at any moment.
+//! Tests of the stage (the animated picture of a run): a lesson advances one move (a group of similar steps) at a time,
+//! plays at reading pace, and can be paused at any moment.
 //!
 //! The tests control the page's clock, so they do not have to wait in real time for the pauses for reading.
 

@@ -1,4 +1,5 @@
-//! Tests of the story view, as a reader who knows nothing about ZooKeeper meets it in the first minute.
+//! Tests of the story view (the page's mode for lessons), as a reader who knows nothing about ZooKeeper meets it in the
+//! first minute.
 
 use zablab_tests::browser::{Browser, Page, Site, View, in_browser};
 

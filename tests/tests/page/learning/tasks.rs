@@ -1,4 +1,5 @@
-//! Tasks on the page: each bundled one is won through its buttons, and hints, undo and the solution do what they say.
+//! Tests of tasks (the lessons' exercises) on the page: each bundled one is solved through its buttons, and hints, undo
+//! and the solution do what they say.
 
 use zablab_core::lab::Library;
 use zablab_tests::browser::{Browser, Page, Site, View, in_browser};

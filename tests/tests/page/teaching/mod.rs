@@ -1,4 +1,4 @@
-//! What a teacher uses: own lessons, the editor, frames, exports and homework.
+//! What a teacher uses: own lessons, the editor, embedding in an `<iframe>`, exports and homework.
 
 mod course;
 mod editor;

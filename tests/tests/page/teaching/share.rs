@@ -1,4 +1,5 @@
-//! "Share": addresses, a frame for an article, and the page as one file; also the links in Help.
+//! Tests of the "Share" dialog: links, an `<iframe>` for an article, and the page as one file. The links in Help are
+//! tested too.
 
 use std::fs;
 use std::path::{Path, PathBuf};

@@ -1,4 +1,4 @@
-//! Tests of the practice questions and the bundled tasks.
+//! Tests of the practice questions and the tasks (exercises) of the bundled lessons.
 
 mod practice;
 mod tasks;

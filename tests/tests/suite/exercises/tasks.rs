@@ -1,4 +1,5 @@
-//! Wins each bundled task through the menus of the stage, and judges it as a grader would.
+//! Solves each task (exercise) of the bundled lessons through the menus of the animated picture, and judges it as a
+//! grader would.
 
 use zablab_core::base::rng::{Dice, Subject};
 use zablab_core::lab::lesson::{Lesson, LessonFiles};

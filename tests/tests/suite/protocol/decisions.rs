@@ -1,4 +1,5 @@
-//! Checks that every decision of the protocol is taken in some script.
+//! Checks that every decision of the protocol is taken in some script. A decision is the recorded reason why a server
+//! chose one action over another.
 //!
 //! A decision that no script reaches is untested code. The list comes from an exhaustive match, so a new decision does
 //! not compile until it is listed here, and the test fails until a script reaches it.

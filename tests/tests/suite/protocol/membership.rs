@@ -1,5 +1,5 @@
-//! What the golden scripts about member lists cannot show: the files beside `zoo.cfg`, the cause of a breach, the errors of the
-//! script language, and that random scenarios really reach the hard cases.
+//! Tests of member lists that comparing a script's output cannot cover: the files beside `zoo.cfg`, the cause of a
+//! violated guarantee, the errors of the script language, and that random scripts really reach the hard cases.
 
 use std::collections::BTreeSet;
 

@@ -1,10 +1,10 @@
-//! Runs random scenarios with fixed seeds, and checks the protocol's guarantees in each.
+//! Runs random scenarios (generated scripts) with fixed seeds, and checks the protocol's guarantees in each.
 //!
 //! - **Class A**, faults that ZooKeeper promises to survive: every safety property holds at every
 //!   step; then all faults are repaired, a fresh client's write must commit, all servers must become equal, and
 //!   liveness is judged. Every tenth scenario is run a second time from its own script.
-//! - **Class B**, any fault: the run ends without a panic, a second run from its script is the same,
-//!   and each breach names the steps to look at and the assumption that was broken.
+//! - **Class B**, any fault: the run ends without a panic, a second run from its script is the same, and each violation
+//!   names the steps to look at and the assumption that was broken.
 //!
 //! A failure prints the command that reproduces it. Its `--save` option writes the script, which `zablab shrink` can
 //! minimise.

@@ -1,4 +1,4 @@
-//! Tests of the script language, of its manual, and of the golden scripts.
+//! Tests of the script language, of its manual, and of the golden scripts, whose output is compared with a stored file.
 
 mod golden;
 mod language;

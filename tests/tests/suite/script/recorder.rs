@@ -1,4 +1,5 @@
-//! Checks that printing a recorded run as a script, and running that script, gives the same digest as the original run.
+//! Checks that printing a recorded run as a script, and running that script, gives the same digest (hash of all steps)
+//! as the original run.
 
 use std::sync::Arc;
 

@@ -1,4 +1,4 @@
-//! The stage: what must hold for the scenes and pictures of any run.
+//! Tests of the stage (the animated picture of a run): what must hold for its content and its drawing in any run.
 
 use std::collections::BTreeSet;
 

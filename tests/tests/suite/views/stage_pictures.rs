@@ -1,4 +1,5 @@
-//! The stage draws what a scenario is about: snapshots, recoveries, backups, sessions and the cause of a loss.
+//! Checks that the stage (the animated picture of a run) draws what a lesson is about: snapshots, recoveries, backups,
+//! sessions and the cause of a loss.
 
 use zablab_core::base::Lang;
 use zablab_core::lab::Lab;
