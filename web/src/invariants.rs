@@ -10,7 +10,6 @@ use crate::widgets::popover::{Popover, use_close};
 use crate::words::{Word, plurals};
 
 plurals! {
-    /// `1 guarantee broken`.
     broken(n: usize): "{n} guarantee broken" | "{n} guarantees broken", "{n} 项保证不成立";
 }
 

@@ -1,7 +1,7 @@
-//! A component's handle to the lab.
+//! A component's handle to the lab (the simulator's interface).
 //!
-//! Trees, ledgers and lists are expensive, so they are not part of the frame. A panel holds a [`LabHandle`] and queries
-//! the lab again only when the handle has changed. A closed panel queries nothing.
+//! Znode trees and lists of writes or events are expensive, so they are not computed at every step. A panel holds a
+//! [`LabHandle`] and queries the lab again only when the handle has changed. A closed panel queries nothing.
 
 use std::cell::RefCell;
 use std::rc::Rc;

@@ -1,7 +1,8 @@
 //! The ZabLab page.
 //!
 //! This is a library so that tests can import the components; `main.rs` only mounts [`App`]. The page holds no state of
-//! the run: it sends actions to `zablab_lab` and renders the frames that come back.
+//! the run: it sends actions to `zablab_lab` and renders the frames (the data for one instant) that come back. The
+//! *lab* is the simulator's interface, and the *full view* is the page's detailed mode.
 //!
 //! | Folder | Holds |
 //! | --- | --- |

@@ -1,4 +1,4 @@
-//! The bar at the top: name, scenario, invariants, language and theme.
+//! The bar at the top: name, lesson, invariants, language and theme.
 
 use yew::prelude::*;
 use zablab_view::Text;

@@ -180,51 +180,35 @@ words! {
 }
 
 phrases! {
-    /// `votes S2 · e1·7`.
     votes(leader: ServerId, zxid: Zx): "votes {leader} · {zxid}", "投给 {leader} · {zxid}";
-    /// `round 2`.
     round(round: u64): "round {round}", "第 {round} 轮";
-    /// `leads e2`.
     leads(epoch: i64): "leads e{epoch}", "Leader，e{epoch}";
-    /// `e1, no majority`.
     no_quorum(epoch: i64): "e{epoch}, no majority", "e{epoch}，未过半";
-    /// `follows S1`.
     follows(leader: ServerId): "follows {leader}", "跟随 {leader}";
     /// `contacts S1`: the server has found its leader, but they have not agreed on an epoch yet.
     contacts(leader: ServerId): "contacts {leader}", "联系 {leader}";
-    /// `observes S1`.
     observes(leader: ServerId): "observes {leader}", "观察 {leader}";
-    /// `epoch e2`.
     at_epoch(epoch: i64): "epoch e{epoch}", "epoch e{epoch}";
-    /// `disk 20 times slower`.
     slow_disk(times: u32): "disk {times} times slower", "磁盘慢 {times} 倍";
-    /// `lost 110 B`.
     lost_bytes(bytes: u64): "lost {bytes} B", "丢失 {bytes} B";
     /// `snapshot 4/9, e1·30`. The zxid comes last, because the end of the text is cut off where there is little room.
     snapshot(done: u64, total: u64, zxid: Zx): "snapshot {done}/{total}, {zxid}", "快照 {done}/{total}，{zxid}";
-    /// `, 0 to 640 B`.
     byte_range(from: u64, to: u64): ", {from} to {to} B", "，{from} 至 {to} B";
-    /// `Step 44 of 68`.
     step_of(step: u64, total: u64): "Step {step} of {total}", "第 {step} 步，共 {total} 步";
-    /// `cut: S3 S4`.
     cut_from(others: &str): "cut: {others}", "断开：{others}";
-    /// `line 3, column 1:`.
     position(line: u32, column: u32): "line {line}, column {column}:", "第 {line} 行第 {column} 列：";
     /// `after #235`, for a moment that may be later than that step.
     after_step(step: u64): "after #{step}", "#{step} 之后";
     /// `Back at #235, 1.256 s: `, the prefix for a violation that happened in an earlier step.
     back_then(step: u64, time: &str): "Back at #{step}, {time} s: ", "当时（#{step}，{time} s）：";
     back_to_break(step: u64): "Back to step {step}, where it broke", "回到出问题的第 {step} 步";
-    /// `+2 more`.
     more(n: u32): "+{n} more", "另有 {n} 句";
     /// The tooltip that explains the `+2 more` button.
     more_long(n: u32): "{n} more: press to see all of this step", "另有 {n} 句：点击查看整个步骤";
 }
 
 plurals! {
-    /// `3 voters`.
     voters(n: u8): "{n} voter" | "{n} voters", "{n} 台投票";
-    /// `, 1 observer`.
     and_observers(n: u8): ", {n} observer" | ", {n} observers", "，{n} 台 Observer";
     /// `3 voters in sync`: voters that follow in broadcast, the leader included.
     in_step(n: u8): "{n} voter in sync" | "{n} voters in sync", "{n} 台已同步";
@@ -250,7 +234,7 @@ pub(crate) const fn phase(phase: Phase) -> Option<Word> {
     }
 }
 
-/// `3 voters, 1 observer`.
+/// The size of an ensemble: `3 voters, 1 observer`.
 pub(crate) fn ensemble(lang: Lang, voters: u8, observers: u8) -> String {
     let mut said = self::voters(lang, voters);
     if observers > 0 {
@@ -269,13 +253,13 @@ pub(crate) fn epoch(lang: Lang, epoch: i64, leader: Option<ServerId>) -> String 
     }
 }
 
-/// `S1 S2`.
+/// Joins the names of servers: `S1 S2`.
 pub(crate) fn server_names(servers: &[ServerId]) -> String {
     let names: Vec<String> = servers.iter().map(ServerId::to_string).collect();
     names.join(" ")
 }
 
-/// `6 ms`, or seconds with two decimals: `2.01 s`.
+/// Formats a duration: `6 ms`, or seconds with two decimals: `2.01 s`.
 pub(crate) fn seconds(us: u64) -> String {
     if us < 1_000_000 {
         return format!("{} ms", us / 1_000);
@@ -297,7 +281,7 @@ pub(crate) const fn epochs(lang: Lang) -> (&'static str, &'static str) {
     )
 }
 
-/// `session 10 s`.
+/// The label of a session timeout: `session 10 s`.
 pub(crate) fn session(lang: Lang, timeout_ms: u64) -> String {
     say!(lang, "session {s} s", "会话 {s} s"; s = timeout_ms / 1_000)
 }
@@ -384,7 +368,7 @@ pub(crate) fn label_width(text: &str) -> u64 {
         .sum()
 }
 
-/// `12,345`.
+/// Formats a number with thousands separators: `12,345`.
 pub(crate) fn grouped(number: u64) -> String {
     let digits = number.to_string();
     let mut text = String::new();
@@ -397,7 +381,7 @@ pub(crate) fn grouped(number: u64) -> String {
     text
 }
 
-/// `Undo: S3 loses power`.
+/// A command's label with the name of its object: `Undo: S3 loses power`.
 pub(crate) fn named(lang: Lang, word: Word, name: &str) -> String {
     let word = word.get(lang);
     if name.is_empty() {
@@ -492,7 +476,7 @@ fn cell_state(lang: Lang, state: CellState) -> &'static str {
     }
 }
 
-/// `3 voters, 1 observer`, `3.9.4`, `tick 500 ms`, `syncLimit 4`.
+/// The labels of an ensemble's settings: `3 voters, 1 observer`, `3.9.4`, `tick 500 ms`, `syncLimit 4`.
 pub(crate) fn about(lang: Lang, e: &EnsembleView) -> Vec<String> {
     let servers = ensemble(lang, e.voters, e.observers);
     let profile = match &*e.profile {

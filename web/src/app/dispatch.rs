@@ -1,4 +1,5 @@
-//! Routes each message to the feature that it concerns, and carries out the effect that the feature returns.
+//! Routes each message to the part of the page that it concerns, such as the editor or homework, and carries out the
+//! effect that this part returns.
 
 use std::ops::ControlFlow;
 

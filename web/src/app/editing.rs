@@ -1,4 +1,5 @@
-//! The state of the page while the lesson editor is open. The story view then serves as the editor's preview.
+//! The state of the page while the lesson editor is open. The view that plays lessons then serves as the editor's
+//! preview.
 
 use std::rc::Rc;
 

@@ -1,5 +1,5 @@
-//! The page's homework state. A homework link restricts the page to one student's work, and dropping hand-in files opens
-//! the teacher's grading table.
+//! The page's homework state. A homework link restricts the page to one student's work, and dropping hand-ins (the
+//! files that students submit) opens the teacher's grading table.
 
 use std::rc::Rc;
 

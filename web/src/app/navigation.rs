@@ -1,5 +1,5 @@
-//! Replaces what the page shows: closes the features of the old lesson, opens those of the new one, and keeps the URL
-//! and the browser's history in step.
+//! Replaces what the page shows: closes the parts of the page that belong to the old lesson, opens those of the new
+//! one, and keeps the URL and the browser's history in step.
 
 use std::rc::Rc;
 use std::sync::Arc;

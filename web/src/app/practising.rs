@@ -1,4 +1,4 @@
-//! Practice mode, in which the practice view replaces the story view.
+//! Practice mode, in which generated practice questions are shown in place of a lesson.
 
 use std::ops::ControlFlow;
 

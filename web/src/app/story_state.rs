@@ -1,4 +1,4 @@
-//! The state of the story view, and what the reader's requests mean in it.
+//! The state of the story view (the page's mode for lessons), and what the reader's requests mean in it.
 
 use std::cell::Cell;
 

@@ -5,8 +5,9 @@
 //!        ──► "slide:stop"                        a deck has left the slide: pause
 //!        ◄── { zablab: { ready: { questions }, scenario, at, answer: { id, right }, results, end } }     each when it changes
 //! ```
-//! In a unit, the host may also send `part` (a lesson, numbered from 1) and `record` (the reader's stored progress),
-//! and receives `unit: { part, parts, finished, right, answered, questions, record, hosted }`.
+//! In a unit (a sequence of lessons), the host may also send `part` (a lesson, numbered from 1) and `record` (the
+//! reader's stored progress), and receives
+//! `unit: { part, parts, finished, right, answered, questions, record, hosted }`.
 //!
 //! Homework reports only `homework: { hosted, points, of, record, handedIn }`. Its host may send `student` (a name)
 //! together with `record`, and then stores the work instead of the browser.

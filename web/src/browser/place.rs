@@ -1,12 +1,12 @@
-//! Settings from the URL and from local storage: language, theme, scenario and moment.
+//! Settings from the URL and from local storage: language, theme, scenario (bundled lesson) and moment.
 //!
 //! The keys are `?s=` scenario · `?lang=` · `?theme=` · `?ui=` story, present, full, embed or min · `?keys=off` ·
-//! `?density=projector` · `?picture=` stage or table, in the full view · `?beside=on` the corrected run beside one with
-//! a defect · `#at=` a named moment: `beat:quorum`, `commit:1.3`, `crash:S1#1`, `14`, `3.2s` · `#run=` a whole run, see
-//! [`zablab_lab::Shared`]. `?lesson=` names a teacher's lesson and `#lesson=` contains one, see
-//! [`crate::lesson_source`]. `?practice=` names a practice question or its kind. Unknown keys are ignored. An invalid
-//! value falls back to the default and produces a [`Complaint`]. Storage is optional: in a sandboxed frame it throws,
-//! and the page works without it.
+//! `?density=projector` · `?picture=` stage (the animated picture) or table, in the full view · `?beside=on` the
+//! corrected run beside one with a defect · `#at=` a named moment: `beat:quorum`, `commit:1.3`, `crash:S1#1`, `14`,
+//! `3.2s` · `#run=` a whole run, see [`zablab_lab::Shared`]. `?lesson=` names a teacher's lesson and `#lesson=`
+//! contains one, see [`crate::lesson_source`]. `?practice=` names a practice question or its kind. Unknown keys are
+//! ignored. An invalid value falls back to the default and produces a [`Complaint`]. Storage is optional: in a
+//! sandboxed `<iframe>` it throws, and the page works without it.
 
 use web_sys::{Storage, UrlSearchParams};
 use zablab_lab::Anchor;

@@ -3,8 +3,8 @@
 //! The run is saved per tab and URL, and restored only after a reload or a history navigation: a reader who follows a
 //! link sees what the link names.
 //!
-//! Imported disks are too large for session storage. They go into the browser's cache, keyed by the digests by which
-//! the script names them.
+//! Imported disks are too large for session storage. They go into the browser's cache, keyed by the SHA-256 hashes by
+//! which the script names them.
 
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};

@@ -1,4 +1,5 @@
-//! Style sheets that are compiled into the code of their feature, so that the first lesson does not load them.
+//! Style sheets that are compiled into the code of the part of the page that uses them, so that the first lesson does
+//! not load them.
 
 use std::cell::RefCell;
 

@@ -1,4 +1,4 @@
-//! The dialog that lists all drafts and starts new ones.
+//! The dialog that lists all drafts (lessons being written) and starts new ones.
 
 use js_sys::Date;
 use wasm_bindgen::JsValue;

@@ -1,4 +1,4 @@
-//! The editor: a lesson's Markdown beside the story view, which is its preview.
+//! The editor: a lesson's Markdown beside a preview that plays the lesson.
 //!
 //! Typed text is saved at once. After a pause in typing, it is parsed, its script is run in time slices, and the preview is
 //! updated. After a longer pause, the lesson is checked. Moving the cursor moves the preview to that part of the lesson,

@@ -1,4 +1,4 @@
-//! Drafts in local storage. Each has its own key, so no draft overwrites another.
+//! Stores drafts (lessons being written) in local storage. Each has its own key, so no draft overwrites another.
 
 use js_sys::Date;
 use web_sys::Storage;

@@ -1,4 +1,4 @@
-//! The printed handout of a story: each chapter with its picture, text and question.
+//! The printed handout of a lesson: each chapter with its picture, text and question.
 //!
 //! The browser lays out the pages right after `beforeprint`, before Yew could render, so this module writes the HTML
 //! itself.

@@ -1,4 +1,4 @@
-//! Exports pictures of the stage: as files from "Share", and as a printed handout.
+//! Exports pictures of the stage (the animated picture of a run): as files from "Share", and as a printed handout.
 //!
 //! The library draws them. This module offers the options and has the browser rasterize the SVG.
 

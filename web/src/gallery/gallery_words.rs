@@ -1,4 +1,4 @@
-//! The gallery's texts in English and Chinese.
+//! The texts of the gallery (the lesson list) in English and Chinese.
 
 use zablab_view::Lang;
 
@@ -41,9 +41,7 @@ crate::words::words! {
 }
 
 crate::words::phrases! {
-    /// `6 lessons, 25 min`.
     lessons_and_minutes(number: usize, minutes: u32): "{number} lessons, {minutes} min", "{number} 课，{minutes} 分钟";
-    /// `3 of 8 done`.
     done_of(done: usize, all: usize): "{done} of {all} done", "已学 {done}/{all}";
     /// The course and position of a search result.
     in_course(course: &str, number: u32): "{course}, lesson {number}", "{course}，第 {number} 课";
@@ -53,15 +51,12 @@ crate::words::phrases! {
     none_has(results: &str, words: &str): "{results}. None has “{words}”.", "{results}。没有找到“{words}”。";
     /// The button for one kind of question.
     practise(question: &str): "Practice: {question}", "练习：{question}";
-    /// `4 min`.
     long(minutes: u32): "{minutes} min", "{minutes} 分钟";
-    /// `all 10`.
     all(number: usize): "all {number}", "全部 {number} 课";
     /// The message for a search without results.
     nothing(typed: &str): "Nothing found for “{typed}”. Here is the whole list.", "没有找到“{typed}”。下面是完整列表。";
 }
 
 crate::words::plurals! {
-    /// `12 lessons`.
     lessons(n: usize): "{n} lesson" | "{n} lessons", "共 {n} 课";
 }

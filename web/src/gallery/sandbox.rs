@@ -1,4 +1,5 @@
-//! The sandbox form, in which the reader chooses the servers and the rules. It generates the first lines of a script.
+//! The form that starts a sandbox (a run without a lesson), in which the reader chooses the servers and the rules. It
+//! generates the first lines of a script.
 
 use yew::prelude::*;
 use zablab_lab::{Group, sandbox};

@@ -1,4 +1,5 @@
-//! The sections below the courses: myths, themes and defects. Each shows a few rows until it is expanded.
+//! The sections of the lesson list below the courses: myths about ZooKeeper, themes, and ZooKeeper's defects. Each
+//! shows a few rows until it is expanded.
 
 use yew::prelude::*;
 use zablab_lab::course::lessons_of;

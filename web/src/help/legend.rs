@@ -1,4 +1,4 @@
-//! The legend of the server table's marks, drawn with the table's own code.
+//! The legend of the symbols in the server table, drawn with the table's own code.
 
 use yew::prelude::*;
 use zablab_lab::ServerId;

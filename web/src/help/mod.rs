@@ -1,6 +1,6 @@
 //! The help dialog: links to the manual, the legend, the keys, what the page is and is not, and the glossary.
 //!
-//! The marks are drawn by the same code as in the server table, so the legend cannot differ from it.
+//! The legend's symbols are drawn by the same code as in the server table, so the legend cannot differ from it.
 
 mod help_words;
 pub(crate) mod hints;

@@ -1,7 +1,8 @@
 //! The homework that a link has opened: whose work is shown, and where it is stored.
 //!
-//! The work is stored in the format of a hand-in, either in the browser under the student's name or by the learning
-//! platform that embeds the page. The tab remembers the name and the position for a reload.
+//! The work is stored in the format of a hand-in (the file that a student submits), either in the browser under the
+//! student's name or by the learning platform that embeds the page. The tab remembers the name and the position for a
+//! reload.
 
 use std::rc::Rc;
 

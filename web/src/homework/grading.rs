@@ -1,4 +1,5 @@
-//! The teacher's grading dialog: reads dropped hand-ins, finds their lesson, and grades them in time slices.
+//! The teacher's grading dialog: reads dropped hand-ins (the files that students submit), finds their lesson, and
+//! grades them in time slices.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;

@@ -1,4 +1,4 @@
-//! Homework in the page: the student's screens, and the teacher's table of hand-ins.
+//! Homework in the page: the student's screens, and the teacher's table of hand-ins (the files that students submit).
 //!
 //! The rules are in [`zablab_lab::homework`]. This module adds the forms, files and storage.
 

@@ -1,4 +1,5 @@
-//! Replays a student's actions in a separate lab, so that the lesson behind the grading table is not changed.
+//! Replays a student's actions in a separate instance of the simulator, so that the lesson behind the grading table is
+//! not changed.
 
 use std::cell::RefCell;
 use std::rc::Rc;

@@ -1,4 +1,5 @@
-//! The table of hand-ins, and beside it the replay of the selected one and the class's results for each question.
+//! The table of hand-ins (the files that students submit), and beside it the replay of the selected one and the class's
+//! results for each question.
 
 use std::rc::Rc;
 

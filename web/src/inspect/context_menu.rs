@@ -1,7 +1,7 @@
 //! The context menu, opened by a right click, a long press, the menu key or Shift+F10.
 //!
-//! One set of listeners on the document serves all elements that represent a target. Other elements keep the browser's
-//! own menu. The menu is positioned with CSS classes only.
+//! One set of listeners on the document serves all elements that represent a target (an item that can be inspected,
+//! such as a server). Other elements keep the browser's own menu. The menu is positioned with CSS classes only.
 
 use std::cell::RefCell;
 use std::rc::Rc;

@@ -1,4 +1,5 @@
-//! The inspector, and the menus of operations on a target.
+//! The inspector, which explains a selected item (the *target*) such as a server or a message, and the menus of
+//! operations on that item.
 //!
 //! ```text
 //!   click ──► context.inspect(Target) ──► InspectPanel   state, why, history, operations

@@ -1,4 +1,5 @@
-//! Maps an element of the page to the target that it represents, by its `data-kind` and `data-id`.
+//! Maps an element of the page to the target that it represents (an item that can be inspected, such as a server), by
+//! its `data-kind` and `data-id`.
 
 use std::iter::successors;
 

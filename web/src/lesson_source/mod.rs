@@ -3,10 +3,10 @@
 //!
 //! ```text
 //!   NAME.md, NAME.zh.md        ─┐
-//!   ?lesson=…&translation=…    ─┼─► Lesson::read ─┬─► Found, for the lab
+//!   ?lesson=…&translation=…    ─┼─► Lesson::read ─┬─► Found, ready to play
 //!   #lesson=…                  ─┘                 └─► Problems, for a sheet
 //! ```
-//! Each of the three may be a unit instead, see [`unit`](mod@unit).
+//! Each of the three may be a unit (a sequence of lessons) instead, see [`unit`](mod@unit).
 
 pub(crate) mod bundled;
 mod problems;

@@ -1,10 +1,12 @@
-//! The playback clock: it advances the lab's time, and sleeps until the next change is due.
+//! The playback clock: it advances the time of the lab (the simulator's interface), and sleeps until the next change is
+//! due.
 //!
 //! While the clock runs, it ticks in animation frames. After each tick, a [`Next`] value tells it to tick again in the next
 //! frame, to set a timer for a longer wait, or to stop.
 //!
 //! Time advances in each animation frame, and before each action so that the action applies to the moment on screen.
-//! All elapsed time counts, even that of a slow frame, because the marks have kept moving and the lab must keep up.
+//! All elapsed time counts, even that of a slow frame, because the symbols of messages in flight have kept moving and
+//! the lab must keep up.
 
 use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};

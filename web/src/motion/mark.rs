@@ -1,4 +1,4 @@
-//! The marks of messages in flight, and the animations that move them.
+//! The marks (small symbols) of messages in flight, and the animations that move them.
 //!
 //! Yew renders a mark but never sets its position. After each render the marks are collected again. A mark with the
 //! same element and path keeps its animation, and that of a removed mark is cancelled.

@@ -1,13 +1,13 @@
-//! Animation, mainly of the marks of messages in flight.
+//! Animation, mainly of the marks (small symbols) of messages in flight.
 //!
 //! ```text
 //!   lab.flight(id) ──► Marks::follow ──► one animation for each mark; the browser moves it
 //!   lab.wait_us()  ──► Clock ──► a frame when the next step is due, and none before
 //! ```
-//! The lab decides where a mark is. During playback a mark moves at constant speed until the next step, so the rest of
-//! its path is handed to the browser as an animation of `transform`. The compositor runs it: between two steps none of
-//! our code runs and nothing is laid out or painted. An animation is changed only when the lab reports a change for its
-//! mark, such as a rescheduled arrival, another speed or a seek.
+//! The lab (the simulator's interface) decides where a mark is. During playback a mark moves at constant speed until
+//! the next step, so the rest of its path is handed to the browser as an animation of `transform`. The compositor runs
+//! it: between two steps none of our code runs and nothing is laid out or painted. An animation is changed only when
+//! the lab reports a change for its mark, such as a rescheduled arrival, another speed or a seek.
 //!
 //! When playback is paused or the page is hidden, the same animation stands still at the lab's position, without a
 //! timer, an animation frame or a style attribute. With reduced motion there are no animations, and Yew draws each mark

@@ -1,4 +1,5 @@
-//! The thin progress line in the main button, which shows how much longer the current move is shown.
+//! The thin progress line in the main button, which shows how much longer the current move (a group of similar steps)
+//! is shown.
 //!
 //! The browser animates it, so that none of our code runs while the reader reads.
 

@@ -1,4 +1,4 @@
-//! The path along which the mark of a message moves.
+//! The path along which the mark (small symbol) of a message moves.
 //!
 //! A mark is an HTML box with the height of its column and no width. Percentages are therefore relative to the column, and
 //! a path stays correct when the window is resized.

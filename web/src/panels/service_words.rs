@@ -1,4 +1,4 @@
-//! The texts of the tree and ledger panels in English and Chinese.
+//! The texts of the znode tree panel and the "Writes" panel in English and Chinese.
 
 use zablab_lab::ServerId;
 use zablab_view::Lang;
@@ -43,11 +43,9 @@ words::words! {
 }
 
 words::phrases! {
-    /// `This step removes /a`.
     removed(paths: &str): "This step removes {paths}", "这一步删除 {paths}";
     /// Rows that are left out.
     more(more: u64): "{more} more are not shown.", "另有 {more} 行未显示。";
-    /// `/orders/2 is not on S1 at this moment.`
     absent(path: &str, server: ServerId): "{path} is not on {server} at this moment.", "此刻 {server} 上没有 {path}。";
     /// Older writes that are left out.
     older(more: u64): "{more} older ones are not shown.", "另有 {more} 条更早的写入未显示。";
@@ -60,11 +58,8 @@ words::phrases! {
 }
 
 words::plurals! {
-    /// `4 bytes`.
     bytes(n: u64): "{n} byte" | "{n} bytes", "{n} 字节";
-    /// `2 writes`.
     writes(n: u64): "{n} write" | "{n} writes", "{n} 次写入";
-    /// `S1 and S3 differ in 2 znodes.`
     differ(n: u64, left: ServerId, right: ServerId):
         "{left} and {right} differ in {n} znode." | "{left} and {right} differ in {n} znodes.", "{left} 与 {right} 有 {n} 个 znode 不同。";
 }
@@ -110,7 +105,7 @@ pub(super) fn kind_long(lang: Lang, kind: &NodeKind) -> String {
     }
 }
 
-/// `Data, 4 bytes`.
+/// The heading above a znode's data: `Data, 4 bytes`.
 pub(super) fn data_head(lang: Lang, data: Option<&DataView>) -> String {
     let Some(data) = data else {
         return lang.pick("Data: null", "数据：null").to_owned();
@@ -128,7 +123,7 @@ pub(super) fn rest(lang: Lang, rest: u64) -> String {
     say!(lang, "{rest} more", "另有 {rest}"; rest = bytes(lang, rest))
 }
 
-/// `9 znodes in memory, up to e1·7`.
+/// The summary of a server's tree: `9 znodes in memory, up to e1·7`.
 pub(super) fn about(lang: Lang, view: &TreeView) -> String {
     let TreeView { last, nodes, .. } = view;
     let mut said = say!(
@@ -143,7 +138,7 @@ pub(super) fn about(lang: Lang, view: &TreeView) -> String {
     said
 }
 
-/// `S2`, or `S2, down`.
+/// A server's name and whether it is available: `S2`, or `S2, down`.
 pub(super) fn server(lang: Lang, row: &ServerRow) -> String {
     let id = row.id;
     if row.power.has_memory() {
@@ -183,7 +178,7 @@ pub(super) fn gone(lang: Lang, row: &ServerRow) -> String {
     }
 }
 
-/// `The trees of S1 and S3 are equal.`
+/// Says whether two servers' trees differ: `The trees of S1 and S3 are equal.`
 pub(super) fn equality(lang: Lang, view: &TreeDifference) -> String {
     let [left, right] = view.sides.map(|side| side.server);
     match view.rows.len() as u64 + view.more {
@@ -233,7 +228,7 @@ pub(super) fn progress(lang: Lang, view: &TreeDifference) -> String {
     )
 }
 
-/// `6 OK`, `none lost` or `1 at risk`, and, if there are any, `1 unknown`.
+/// The counts in the "Writes" panel: `6 OK`, `none lost` or `1 at risk`, and, if there are any, `1 unknown`.
 pub(super) fn summary(lang: Lang, view: &LedgerView) -> (String, String, Option<String>) {
     let at_risk = |row: &&LedgerRow| row.fate == Fate::AtRisk;
     // This also counts writes that were committed although their client never got an OK.

@@ -1,4 +1,4 @@
-//! Practice mode: one generated question after another. The lab plays each as a small lesson.
+//! Practice mode: one generated question after another. Each is played as a small lesson.
 
 mod servers;
 mod view;

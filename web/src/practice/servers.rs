@@ -1,4 +1,5 @@
-//! Servers as answers: a large button over each server on the stage, with its label above it.
+//! Servers as answers: a large button over each server on the stage (the animated picture of a run), with its label
+//! above it.
 //!
 //! The buttons are in a second `<svg>`, because only SVG can position them without a style attribute.
 

@@ -15,11 +15,9 @@ crate::words::words! {
 }
 
 crate::words::phrases! {
-    /// `Level 2`.
     level(level: u8): "Level {level}", "难度 {level}";
     /// The main button after a full streak.
     on_to(level: u8): "On to level {level}", "进入难度 {level}";
-    /// `3 in a row`.
     in_a_row(length: u32): "{length} in a row", "连对 {length} 题";
     /// After a streak has ended.
     best(length: u32): "Your best: {length}", "最多连对 {length} 题";

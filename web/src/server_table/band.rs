@@ -1,5 +1,5 @@
-//! The band for election, discovery and synchronization: what each voter says, whether a quorum agrees, and the reason
-//! for the last event. It replaces the legend during these phases.
+//! The band (a strip in the server table) that shows the progress of election, discovery and synchronization: what each
+//! voter says, whether a quorum agrees, and the reason for the last event. It replaces the legend during these phases.
 
 use yew::prelude::*;
 use zablab_view::Lang;

@@ -1,5 +1,5 @@
 //! Brackets that show which transactions are covered outside the log: a server's snapshots under its cells, and the
-//! vault's backups under all rows.
+//! backups under all rows.
 //!
 //! ```text
 //!   └─ snapshot e1·30 ────────┘▨▨      hatched: later writes that the fuzzy snapshot may include

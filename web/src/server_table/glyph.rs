@@ -1,4 +1,4 @@
-//! The marks of messages in flight, and the shared SVG fill patterns.
+//! The marks (small symbols) of messages in flight, and the shared SVG fill patterns.
 //!
 //! The colour shows what a message asserts: an ACK has the colour of data on disk. Shape and letter show the kind too.
 

@@ -1,4 +1,4 @@
-//! The server table, with one row per server: its clients, name plate, wire, log and disk.
+//! The server table, with one row per server: its clients, name plate, messages in flight, log and disk.
 
 mod band;
 mod cell;

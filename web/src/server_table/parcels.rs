@@ -1,6 +1,7 @@
-//! Data in transit between the disks and the vault, drawn as parcels over the server table.
+//! Data in transit between the disks and the vault (the simulated backup storage), drawn as parcels over the server
+//! table.
 //!
-//! Each parcel moves between a server's row and the row of the vault (the backup store), which is below all servers.
+//! Each parcel moves between a server's row and the row of the vault, which is below all servers.
 //!
 //! A parcel is animated like a message: its element holds the path, and the browser moves it (see `motion`). The layer
 //! covers the log columns of all rows, so positions are fractions of its size and nothing has to be measured. With

@@ -1,5 +1,5 @@
-//! A server's name plate: its icon and up to three lines of text. A click selects the server. In the cockpit, or if it
-//! is already selected, the click also inspects it.
+//! A server's name plate: its icon and up to three lines of text. A click selects the server. In the widest layout (the
+//! cockpit), or if it is already selected, the click also inspects it.
 
 use std::sync::Arc;
 

@@ -1,5 +1,4 @@
-//! The spotlight in the server table: the inspected object, or else the one to three targets that the chapter
-//! highlights.
+//! The spotlight in the server table: the inspected object, or else the one to three items that the chapter highlights.
 //!
 //! The style sheet turns it off during playback.
 

@@ -1,4 +1,5 @@
-//! The wire column: brackets between the rows, and the message marks that move along them.
+//! The wire column shows the network: bracket-shaped lines between the servers' rows, and the marks (message symbols)
+//! that move along them.
 //!
 //! Yew does not position a mark. Its element holds the path in `data-way`, and a browser animation moves it (see
 //! `motion`), so frames between two steps run none of our code. With reduced motion a mark has a fixed position (see

@@ -113,7 +113,7 @@ pub(super) fn span_label(lang: Lang, span: &SpanView) -> String {
     say!(lang, "snapshot {counter}", "快照 {counter}"; counter)
 }
 
-/// `B3: hot, from S2, to e1·86`.
+/// Describes a backup in the server table: `B3: hot, from S2, to e1·86`.
 pub(super) fn backup(lang: Lang, backup: &BackupView) -> String {
     let BackupView {
         name, source, zxid, ..

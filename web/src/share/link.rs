@@ -1,8 +1,8 @@
 //! Builds and parses links to a run, and copies them to the clipboard.
 //!
-//! An unchanged scenario needs only its id and a moment. An edited run is encoded in the link, as long as that stays
-//! short enough for programs that pass links on. So is a teacher's lesson or unit, unless the page's own site serves
-//! it.
+//! An unchanged bundled lesson needs only its id and a moment. An edited run is encoded in the link, as long as that
+//! stays short enough for programs that pass links on. So is a teacher's lesson or unit (sequence of lessons), unless
+//! the page's own site serves it.
 
 use wasm_bindgen_futures::JsFuture;
 use zablab_lab::{Action, LESSON_LINK_MAX, LINK_MAX, Lab, Shared};

@@ -1,4 +1,4 @@
-//! Saves the page as one HTML file, which works from disk, in a mail or in a sandboxed frame, without a network.
+//! Saves the page as one HTML file, which works from disk, in a mail or in a sandboxed `<iframe>`, without a network.
 //!
 //! ```text
 //!   served page   style, code, wasm and lessons are fetched and packed   ─┐

@@ -1,4 +1,5 @@
-//! A static HTML copy of the story view, shown in a saved file and on the page before its code has loaded.
+//! A static HTML copy of the story view (the page's mode for lessons), shown in a saved file and on the page before its
+//! code has loaded.
 //!
 //! It has no working controls. An empty `.loads` element for a loading message replaces the main button. Without a
 //! style sheet only the texts are visible.

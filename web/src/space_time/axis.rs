@@ -1,8 +1,9 @@
 //! The time axis of the space-time diagram: its direction, and the conversion of positions to SVG coordinates.
 //!
-//! Time is counted in halves, that is, half columns, so that the middle of a column is a whole number. Coordinates along
-//! the time axis are pixels from the start of the slab, the element that holds the rendered tiles. Coordinates across it
-//! are thousandths of a percent, so the diagram can change its height without being rendered again.
+//! Time is counted in halves, that is, half columns, so that the middle of a column is a whole number. Coordinates
+//! along the time axis are pixels from the start of the slab, the element that holds the rendered tiles (sections of
+//! the diagram). Coordinates across it are thousandths of a percent, so the diagram can change its height without being
+//! rendered again.
 
 use yew::prelude::*;
 use zablab_view::frame::EndView;

@@ -1,9 +1,9 @@
 //! Labels for events that affect the whole ensemble, such as a network partition or a restore. Each such event is drawn as
 //! a line across the diagram, called a fence.
 //!
-//! The labels of all tiles share one row and are laid out together. A label goes after its line, or before it if the next
-//! line is too close. It is left out if it would overlap an earlier label. The label of a future event never extends back
-//! across the cursor that marks the current moment.
+//! The labels of all tiles (sections of the diagram) share one row and are laid out together. A label goes after its
+//! line, or before it if the next line is too close. It is left out if it would overlap an earlier label. The label of
+//! a future event never extends back across the cursor that marks the current moment.
 
 use yew::prelude::*;
 use zablab_view::Lang;

@@ -1,4 +1,5 @@
-//! The stages of one write, such as proposed, on disk and committed, as a row of buttons. Each button goes to its step.
+//! The milestones in the life of one write, such as proposed, on disk and committed, as a row of buttons. Each button
+//! goes to its step.
 
 use yew::prelude::*;
 use zablab_lab::Action;

@@ -5,8 +5,8 @@
 //! rendered tiles are in one element, called the slab, which a CSS transform moves inside a fixed, clipping viewport. The
 //! slab holds the bands that name the leader, the plot with its cursor at the current moment, and a button for each event.
 //!
-//! Scrolling moves the slab, and requests other tiles from the lab only when the window needs them. A step moves the
-//! cursor, and renders again only the tiles that have a message in flight.
+//! Scrolling moves the slab, and requests other tiles from the simulator only when the window needs them. A step moves
+//! the cursor, and renders again only the tiles that have a message in flight.
 
 mod axis;
 mod bands;

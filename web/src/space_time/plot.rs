@@ -1,4 +1,5 @@
-//! Draws one tile of the space-time plot: the servers' lines, disk operations, message arrows and events.
+//! Draws one tile (a fixed number of columns) of the space-time plot: the servers' lines, disk operations, message
+//! arrows and events.
 //!
 //! A tile is rendered again only when its content, its layout or the highlight changes. Its layer of messages is also
 //! rendered at each step while one of those messages is in flight.

@@ -1,4 +1,4 @@
-//! The queries that the space-time diagram sends to the lab.
+//! The queries that the space-time diagram sends to the lab (the simulator's interface).
 
 use std::cell::RefCell;
 use std::ops::Range;

@@ -19,7 +19,6 @@ crate::words::words! {
 }
 
 crate::words::phrases! {
-    /// `Life of e1·3`.
     life_of(zxid: Zx): "Life of {zxid}", "{zxid} 的全过程";
     /// The tooltip of a quiet period that the diagram has collapsed into one column.
     fold(lasts: &str, quiet: u64): "nothing new for {lasts}, {quiet} heartbeat steps", "{lasts} 内没有新情况，只有 {quiet} 步心跳";

@@ -1,5 +1,5 @@
-//! Makes the objects on the stage clickable. A click pauses playback and opens a menu, and closing the menu without a
-//! choice resumes it.
+//! Makes the objects on the stage (the animated picture of a run) clickable. A click pauses playback and opens a menu,
+//! and closing the menu without a choice resumes it.
 //!
 //! The buttons are in a second `<svg>` over the picture, measured in pixels, so that a knob has the same size on every
 //! stage. Together they form one tab stop.

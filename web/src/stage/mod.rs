@@ -1,7 +1,9 @@
-//! The stage on the page. The library lays it out and draws it; this component measures its box and mounts it.
+//! The component that shows the stage (the animated picture of a run). The library lays it out and draws it; this
+//! component measures its box and mounts it.
 //!
-//! When a move begins, Yew renders the component and the move is laid out for the size of the box. In each animation frame
-//! after that, `Stages::follow` writes the SVG groups that have changed directly to the DOM, without Yew.
+//! When a move (a group of similar steps) begins, Yew renders the component and the move is laid out for the size of
+//! the box. In each animation frame after that, `Stages::follow` writes the SVG groups that have changed directly to
+//! the DOM, without Yew.
 
 mod drawing;
 mod hands;

@@ -1,4 +1,4 @@
-//! The story's controls: the answers to a question, the main button, and the secondary links beside it.
+//! The controls of a lesson: the answers to a question, the main button, and the secondary links beside it.
 
 use yew::prelude::*;
 use zablab_lab::{Group, Question, StoryView};

@@ -1,4 +1,5 @@
-//! The story view: the stage, one text and one main action.
+//! The story view is the page's mode for lessons. It has the stage (the animated picture), one text and one main
+//! action. The stage shows one move (a group of similar steps) at a time.
 //!
 //! ```text
 //!   Top      name, one sentence, lessons, language

@@ -1,6 +1,6 @@
 //! Lecture mode: a question in large type, the picture, and the answers in a row. A key reveals the right one.
 //!
-//! The story and the questions are the same as in the story view, but the whole audience answers and the speaker
+//! The lesson and its questions are the same as for a single reader, but the whole audience answers and the speaker
 //! advances.
 
 use yew::prelude::*;

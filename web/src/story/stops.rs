@@ -1,4 +1,4 @@
-//! The bar at the bottom of the story: a dot for each chapter, the back and forward buttons, and links to other views.
+//! The bar at the bottom of a lesson: a dot for each chapter, the back and forward buttons, and links to other views.
 
 use wasm_bindgen::JsCast;
 use web_sys::Element;

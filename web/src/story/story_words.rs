@@ -1,4 +1,4 @@
-//! The story view's texts in English and Chinese.
+//! The English and Chinese texts of the story view (the page's mode for lessons).
 
 use zablab_view::{Lang, Text};
 
@@ -72,7 +72,6 @@ crate::words::phrases! {
     step(done: usize, all: usize): ", step {done} of {all}", "，第 {done} 步，共 {all} 步";
     /// The link that goes to the next chapter one move at a time.
     step_by_step(moves: usize): "Step by step ({moves})", "逐步查看（{moves} 步）";
-    /// `This write differs after 18 ms`.
     first_difference(after: &str): "This write differs after {after}", "{after} 后，这次写入有了差别";
     /// At the end of a lesson.
     task(title: &str): "Task: {title}", "任务：{title}";

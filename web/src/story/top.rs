@@ -1,4 +1,4 @@
-//! The story's top bar: name, tagline, the lesson list and the tools.
+//! The bar above a lesson: name, tagline, the lesson list and the tools.
 
 use yew::prelude::*;
 use zablab_view::Text;

@@ -1,4 +1,5 @@
-//! The controls of a unit: a button that shows the reader's position, and the dialog with all lessons and the score.
+//! The controls of a unit (a sequence of lessons): a button that shows the reader's position, and the dialog with all
+//! lessons and the score.
 
 use std::rc::Rc;
 

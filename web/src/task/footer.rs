@@ -1,4 +1,5 @@
-//! The bar below a task: the actions so far, each of which rewinds to just before it, and buttons to restart or leave.
+//! The bar below a task (a lesson's exercise): the actions so far, each of which rewinds to just before it, and buttons
+//! to restart or leave.
 
 use yew::prelude::*;
 use zablab_lab::task::{ActionView, TaskAction};

@@ -1,4 +1,5 @@
-//! The screen of a task. It takes the place of the story while the learner is in the task.
+//! The screen of a task (a lesson's exercise). It replaces the lesson's chapters while the learner is in the task. In
+//! the sketch, the stage is the animated picture, and a move is a group of similar steps.
 //!
 //! ```text
 //!   Task  title                               goals      state, faults

@@ -1,4 +1,4 @@
-//! The goals of a task, whether it is solved, and the faults that are used and left.
+//! The goals of a task (a lesson's exercise), whether it is solved, and the faults that are used and left.
 
 use yew::prelude::*;
 use zablab_lab::task::{GoalView, TaskView};

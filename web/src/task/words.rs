@@ -1,4 +1,4 @@
-//! The task screen's texts in English and Chinese.
+//! The English and Chinese texts of the screen for a task (a lesson's exercise).
 
 use zablab_view::Lang;
 

@@ -1,4 +1,5 @@
-//! The tree of branches, in which each can be shown, renamed, compared with the current one or deleted.
+//! The tree of branches (the alternative histories of a run), in which each can be shown, renamed, compared with the
+//! current one or deleted.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

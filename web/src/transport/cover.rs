@@ -2,7 +2,7 @@
 //!
 //! Each backup is a bracket over the time in which it was copied. A hatched area marks the writes that are in no backup.
 //!
-//! The vault panel says the same in words, so this picture is hidden from screen readers.
+//! The panel that lists the backups says the same in words, so this picture is hidden from screen readers.
 
 use yew::prelude::*;
 use zablab_lab::{Cover, Transport};

@@ -1,11 +1,12 @@
-//! The playback bar: play, step, the slider, speed, branches, breakpoints, bookmarks and "go to".
+//! The playback bar: play, step, the slider, speed, branches, breakpoints, bookmarks and "go to". The sketch shows it
+//! in the widest layout (the cockpit), in an embedded page and on a phone.
 //!
 //! ```text
 //!   branch ⌄ | first  ◂◂  ◂  ▶  ▸  ▸▸ | slider | 44/68 | step ⌄ speed ⌄ undo ⚑ ★ link      cockpit
 //!              first  ◂  ▶  ▸  ▸▸     | slider | 44/68 | speed ⌄ link ⋮                    embed
 //!   slider 44/68  /  first ◂ ▶ ▸ ▸▸ speed ⋮                                                phone
 //! ```
-//! The `⋮` menu holds whatever does not fit in a narrow bar. A popover queries the lab only while it is open.
+//! The `⋮` menu holds whatever does not fit in a narrow bar. A popover queries the simulator only while it is open.
 
 mod bookmarks;
 mod branches;

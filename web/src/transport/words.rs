@@ -52,21 +52,13 @@ crate::words::words! {
 }
 
 crate::words::phrases! {
-    /// `step: message`.
     step_unit(name: &str): "step: {name}", "步长：{name}";
-    /// `reached 3 times on this branch`.
     met(hits: u32): "reached {hits} times on this branch", "在此分支上命中 {hits} 次";
-    /// `Go to step 44`.
     go_to_step(step: u64): "Go to step {step}", "跳转到第 {step} 步";
-    /// `Name of b2`.
     name_of(what: &str): "Name of {what}", "{what} 的名称";
-    /// `Remove step 44`.
     remove_of(what: &str): "Remove {what}", "移除{what}";
-    /// `Compare with b2`.
     compare_with(name: &str): "Compare with {name}", "与 {name} 对比";
-    /// `Delete b2`.
     delete_of(name: &str): "Delete {name}", "删除 {name}";
-    /// `+3 concurrent`.
     concurrent(n: u32): "+{n} concurrent", "另有 {n} 个同时发生";
 }
 
@@ -82,7 +74,7 @@ pub(super) fn unit(lang: Lang, unit: Unit) -> (&'static str, &'static str) {
     (name.get(lang), about.get(lang))
 }
 
-/// `from step 35, 120 steps`.
+/// Where a branch begins, and its length: `from step 35, 120 steps`.
 pub(super) fn extent(lang: Lang, branch: &Branch) -> String {
     let (from, total) = (branch.from, branch.total);
     match branch.parent {

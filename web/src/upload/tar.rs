@@ -1,4 +1,4 @@
-//! Passes the members of a dropped tar archive to the lab.
+//! Passes the members of a dropped tar archive to the simulator, which imports them as servers' disks.
 
 use std::collections::BTreeMap;
 

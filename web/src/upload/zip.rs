@@ -1,4 +1,4 @@
-//! Passes the members of a dropped zip to the lab.
+//! Passes the members of a dropped zip to the simulator, which imports them as servers' disks.
 //!
 //! Only the central directory at the end of a zip has every member's length, so it is read first. The members are then
 //! read piece by piece like any other file, because a zip of preallocated logs can be larger than the page's memory.

@@ -1,6 +1,8 @@
-//! Lays out the full view: the cockpit, which shows everything at once, and narrower layouts with one panel at a time.
+//! Lays out the full view (the page's detailed mode). Its widest layout, called the cockpit, shows everything at once,
+//! and the narrower ones show one panel at a time.
 //!
-//! This file only composes. [`Looks`] holds which panel is shown, and the lab supplies its content.
+//! This file only composes. [`Looks`] holds which panel is shown, and the lab (the simulator's interface) supplies its
+//! content.
 
 use std::sync::Arc;
 

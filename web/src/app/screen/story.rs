@@ -1,4 +1,5 @@
-//! Lays out the story view: on its own page, in a frame, in a lecture or as the editor's preview.
+//! Lays out the story view (the page's mode for lessons): on its own, in an `<iframe>`, in a lecture or as the editor's
+//! preview.
 
 use yew::prelude::*;
 

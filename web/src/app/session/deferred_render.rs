@@ -7,7 +7,8 @@
 //! Steps often come faster than anybody can read. A deferred pane lags by at most [`LEISURE_MS`]. Any change other than
 //! a playback step renders all panes at once, so a paused page is always up to date.
 //!
-//! On a slow machine the server table is throttled too, see [`DeferredRender::rest_us`]. Marks keep moving meanwhile.
+//! On a slow machine the server table is throttled too, see [`DeferredRender::rest_us`]. The symbols of messages in
+//! flight keep moving meanwhile.
 
 use std::cell::{Cell, RefCell};
 

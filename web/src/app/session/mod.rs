@@ -1,6 +1,7 @@
-//! The state that all features of the page share: the lab, its clock, the settings, the window and the notices.
+//! The state that all parts of the page share: the lab (the simulator's interface), its clock, the settings, the window
+//! and the notices.
 //!
-//! The features depend on this module, but it depends on none of them.
+//! Those parts, such as the editor or homework, depend on this module, but it depends on none of them.
 
 mod deferred_render;
 mod notices;

@@ -1,4 +1,4 @@
-//! The page's own notices, which are not part of the run, and the toast that shows them together with the lab's.
+//! The page's own notices, which are not part of the run, and the toast that shows them together with the simulator's.
 
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;

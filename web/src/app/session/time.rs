@@ -1,4 +1,4 @@
-//! Playback time: the clock advances the lab while the page is visible.
+//! Playback time: the clock advances the simulation while the page is visible.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;

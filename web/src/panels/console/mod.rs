@@ -1,7 +1,8 @@
 //! The console panel: a prompt like that of zkCli.sh for one client.
 //!
-//! Entered lines go to the lab, which adds them to the run, and the panel shows the output. The input is uncontrolled,
-//! so the browser keeps its text. Tab completes unless the line is empty; after Escape it moves the focus as usual.
+//! Entered lines go to the lab (the simulator's interface), which adds them to the run, and the panel shows the output.
+//! The input is uncontrolled, so the browser keeps its text. Tab completes unless the line is empty; after Escape it
+//! moves the focus as usual.
 
 mod words;
 

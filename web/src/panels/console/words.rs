@@ -19,6 +19,5 @@ crate::words::words! {
 }
 
 crate::words::phrases! {
-    /// `New client of S2`.
     new_client(server: ServerId): "New client of {server}", "新建连接 {server} 的客户端";
 }

@@ -125,7 +125,7 @@ pub(super) fn cell(lang: Lang, row: &PartRow) -> String {
     name
 }
 
-/// `5–8 / 12`.
+/// The range of items on the current page, and their total: `5–8 / 12`.
 pub(super) fn window(first: usize, last: usize, all: usize) -> String {
     format!("{first}–{last} / {all}")
 }

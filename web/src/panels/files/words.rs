@@ -33,9 +33,7 @@ crate::words::words! {
 }
 
 crate::words::phrases! {
-    /// `Disk of S2 at step 44`.
     disk_of(server: ServerId, step: u64): "Disk of {server} at step {step}", "第 {step} 步时 {server} 的磁盘";
-    /// `Disk for S2`.
     disk_for(server: usize): "Disk for S{server}", "S{server} 的磁盘";
     /// Why a member of an ensemble refuses the epochs.
     epochs_refused(why: &str): "In an ensemble this server does not start: {why}", "作为集群成员时无法启动：{why}";
@@ -43,13 +41,12 @@ crate::words::phrases! {
 }
 
 crate::words::plurals! {
-    /// `12 files, 218.4 KB`.
     files(n: usize, size: &str): "{n} file, {size}" | "{n} files, {size}", "{n} 个文件，{size}";
     /// The number of data tree digests that do not match.
     mismatches(n: usize): "{n} digest mismatch" | "{n} digest mismatches", "{n} 处摘要不符";
 }
 
-/// `snapshot.86, 13 transactions replayed, 0 digest mismatches, accepted epoch 1, current epoch 1`.
+/// What recovery found: `snapshot.86, 13 transactions replayed, 0 digest mismatches, accepted epoch 1, current epoch 1`.
 pub(super) fn facts(lang: Lang, disk: &DiskView, verdict: &VerdictView) -> String {
     let [accepted, current] = verdict.epochs.each_ref().map(Option::as_deref);
     let mut parts = Vec::new();
@@ -93,7 +90,7 @@ pub(super) fn choices(lang: Lang, view: &ImportView) -> Vec<(String, String)> {
     choices
 }
 
-/// `880 B`, `12.5 KB`, `64.0 MB`.
+/// Formats a size in a suitable unit: `880 B`, `12.5 KB`, `64.0 MB`.
 pub(super) fn size(bytes: u64) -> String {
     let tenths = |unit: u64| format!("{}.{}", bytes / unit, bytes % unit * 10 / unit);
     match bytes {

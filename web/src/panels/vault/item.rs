@@ -1,4 +1,5 @@
-//! One backup in the vault panel: its content, progress, verification result and actions.
+//! One backup in the panel for the vault (the simulated backup storage): its content, progress, verification result and
+//! actions.
 
 use yew::prelude::*;
 use zablab_view::Target;

@@ -4,7 +4,7 @@
 //! that the backups cover, and the list of backups. The restore wizard first tries a restore on copies of the run, and then
 //! applies it in a new branch.
 //!
-//! All data comes from the lab, and is not computed while the panel is closed.
+//! All data comes from the lab (the simulator's interface), and is not computed while the panel is closed.
 
 mod item;
 mod ruler;

@@ -1,4 +1,4 @@
-//! The vault panel's texts in English and Chinese.
+//! The English and Chinese texts of the panel for the vault (the simulated backup storage).
 
 use zablab_lab::ServerId;
 use zablab_lab::drill::{Outcome, Plan, Standing, TreeChange, Variation};
@@ -55,21 +55,14 @@ crate::words::words! {
 }
 
 crate::words::phrases! {
-    /// `the end of the backup, e1·60`.
     to_the_end(zxid: Zx): "the end of the backup, {zxid}", "备份末尾 {zxid}";
-    /// `e1·7 create /q, client a got OK`.
     write(zxid: Zx, request: &str, client: &str): "{zxid} {request}, client {client} got OK", "{zxid} {request}，已向客户端 {client} 返回成功";
-    /// `on the way, I1 is broken`.
     red(invariants: &str): "on the way, {invariants} is broken", "途中 {invariants} 不成立";
-    /// `empty the disk of S2`.
     resync(server: ServerId): "empty the disk of {server}", "清空 {server} 的磁盘";
-    /// `copy the files to S2`.
     copy_to(server: ServerId): "copy the files to {server}", "把文件复制到 {server}";
-    /// `the backup for S2`.
     backup_of(server: ServerId): "the backup for {server}", "{server} 用哪份备份";
     /// The label of a backup's action menu.
     deeds_of(name: &str): "Actions for {name}", "对 {name} 的操作";
-    /// `Restore b1`.
     restore_of(name: &str): "Restore {name}…", "恢复 {name}…";
 }
 
@@ -83,9 +76,7 @@ crate::words::plurals! {
     gets_lost(n: u64): "{n} write with OK is lost" | "{n} writes with OK are lost", "丢失 {n} 次已返回成功的写入";
     /// Writes that the restore loses as announced beforehand.
     given_up(n: u64): "{n} write with OK is given up, as listed" | "{n} writes with OK are given up, as listed", "按清单放弃 {n} 次已返回成功的写入";
-    /// `2 znodes differ: before and after`.
     differs(n: u64): "{n} znode differs: before and after" | "{n} znodes differ: before and after", "数据树有 {n} 个 znode 不同：前后对比";
-    /// `3 backups, 77,934 B`.
     backups(n: usize, bytes: &str): "{n} backup, {bytes} B" | "{n} backups, {bytes} B", "{n} 份备份，{bytes} B";
     /// Writes that came after the newest backup.
     gap_after(n: u64, after: Zx, lost: &str):
@@ -135,7 +126,7 @@ pub(super) fn lost(lang: Lang, outcome: &Outcome, declared: Option<u64>) -> Stri
     }
 }
 
-/// `served again after 2.140 s`.
+/// Says when service resumed in a trial restore: `served again after 2.140 s`.
 pub(super) fn serves(lang: Lang, outcome: &Outcome) -> String {
     match outcome.serves_after_us.map(crate::words::seconds) {
         Some(after) => say!(lang, "served again after {after}", "{after} 后恢复服务"; after),
@@ -143,7 +134,7 @@ pub(super) fn serves(lang: Lang, outcome: &Outcome) -> String {
     }
 }
 
-/// `S2 leads, at e2·1`.
+/// A server's state after a trial restore: `S2 leads, at e2·1`.
 pub(super) fn standing(lang: Lang, standing: &Standing) -> String {
     let server = standing.server;
     let does = match standing.role {
@@ -161,7 +152,7 @@ pub(super) fn standing(lang: Lang, standing: &Standing) -> String {
     }
 }
 
-/// `before, e2·2`, `after, e4·0`.
+/// The labels of the trees before and after a restore: `before, e2·2`, `after, e4·0`.
 pub(super) fn before_and_after(lang: Lang, tree: &TreeChange) -> [String; 2] {
     let [before, after] = tree.zxids;
     [
@@ -170,13 +161,13 @@ pub(super) fn before_and_after(lang: Lang, tree: &TreeChange) -> [String; 2] {
     ]
 }
 
-/// `Trial 2 of 4`.
+/// The progress of the trial restores: `trial 2 of 4`.
 pub(super) fn trial(lang: Lang, done: usize, all: usize) -> String {
     let now = (done + 1).min(all);
     say!(lang, "trial {now} of {all}", "第 {now}/{all} 次"; now, all)
 }
 
-/// `3 backups, 77,934 B of 128,000 B`.
+/// The number and total size of the backups: `3 backups, 77,934 B of 128,000 B`.
 pub(super) fn total(lang: Lang, view: &VaultView) -> String {
     let (n, bytes) = (view.backups.len(), grouped(view.bytes));
     match view.capacity.map(grouped) {
@@ -242,7 +233,7 @@ pub(super) fn recovery(lang: Lang, recovery: &RecoveryView) -> String {
     }
 }
 
-/// `log of S2 every 5.00 s, continues b3`.
+/// Describes the log shipping from one server: `log of S2 every 5.00 s, continues b3`.
 pub(super) fn ship(lang: Lang, ship: &ShipView) -> String {
     let every = crate::words::seconds(ship.every_us);
     let (server, last) = (ship.server, &ship.last);
@@ -254,7 +245,7 @@ pub(super) fn ship(lang: Lang, ship: &ShipView) -> String {
     )
 }
 
-/// `b1 to e1·60: files ready on 2 of 3; 4 writes with OK are given up, as listed`.
+/// The progress of a restore: `b1 to e1·60: files ready on 2 of 3; 4 writes with OK are given up, as listed`.
 pub(super) fn restoring(lang: Lang, restoring: &RestoringView) -> String {
     let RestoringView { backup, to, .. } = restoring;
     let (ready, all) = (restoring.staged.len(), restoring.servers.len());
@@ -267,7 +258,7 @@ pub(super) fn restoring(lang: Lang, restoring: &RestoringView) -> String {
     )
 }
 
-/// `14 writes after e1·86 are in no backup`.
+/// Describes the writes that no backup covers: `14 writes after e1·86 are in no backup`.
 pub(super) fn gap(lang: Lang, gap: GapView, lost: usize) -> String {
     let GapView { after, count, .. } = gap;
     let lost = match lost {
@@ -288,7 +279,7 @@ pub(super) fn gap(lang: Lang, gap: GapView, lost: usize) -> String {
     }
 }
 
-/// `incremental, from S2, needs b1`.
+/// A backup's kind, source server and parent: `incremental, from S2, needs b1`.
 pub(super) fn kind(lang: Lang, backup: &VaultBackup) -> String {
     let kind = match backup.kind {
         BackupKind::Full => lang.pick("full", "全量"),
@@ -305,7 +296,7 @@ pub(super) fn kind(lang: Lang, backup: &VaultBackup) -> String {
     }
 }
 
-/// `snapshot.100000050 + log.100000051`.
+/// Lists the files of a backup: `snapshot.100000050 + log.100000051`.
 pub(super) fn files(files: &[(String, u64)]) -> String {
     let names: Vec<&str> = files.iter().map(|(name, _)| name.as_str()).collect();
     names.join(" + ")
@@ -342,7 +333,7 @@ pub(super) fn sizes(lang: Lang, backup: &VaultBackup) -> String {
     }
 }
 
-/// `e1·61 … e1·80 · all files, copied`.
+/// The zxids that a backup covers, and how it was taken: `e1·61 … e1·80 · all files, copied`.
 pub(super) fn extent(lang: Lang, backup: &VaultBackup) -> String {
     let range = match backup.from {
         Some(from) => format!("{from} … {}", backup.to),
@@ -361,7 +352,7 @@ pub(super) fn extent(lang: Lang, backup: &VaultBackup) -> String {
     text
 }
 
-/// `12,288 of 41,890 B`.
+/// The number of bytes copied so far: `12,288 of 41,890 B`.
 pub(super) fn copied(lang: Lang, done: u64, all: u64) -> String {
     if all == 0 {
         return lang.pick("starting", "正在开始").to_owned();

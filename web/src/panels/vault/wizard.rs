@@ -1,6 +1,7 @@
 //! The restore wizard: the user chooses a method, tries it on copies of the current state, and only then applies it.
 //!
-//! All results come from the lab's drill. Nothing is estimated here.
+//! All results come from a *drill*, in which the simulator really runs the restore on those copies. Nothing is
+//! estimated here.
 
 use std::collections::BTreeMap;
 

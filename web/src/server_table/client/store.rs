@@ -1,4 +1,4 @@
-//! The status line of the external store.
+//! The status line of the external store, a service outside ZooKeeper that lock holders write to.
 
 use yew::prelude::*;
 use zablab_view::frame::StoreView;

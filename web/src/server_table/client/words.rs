@@ -1,4 +1,5 @@
-//! The texts of the client chips and of the external store's line.
+//! The texts of the clients' boxes in the server table, and of the line for the external store that lock holders write
+//! to.
 
 use zablab_view::Lang;
 use zablab_view::frame::{
@@ -108,9 +109,7 @@ pub(in crate::server_table) fn clock(
 }
 
 crate::words::plurals! {
-    /// `3 watches`.
     watches(n: u32): "{n} watch" | "{n} watches", "{n} 个监听";
-    /// `External store: 2 writes`.
     stored(n: u32): "External store: {n} write" | "External store: {n} writes", "外部存储：写入 {n} 次";
 }
 
@@ -166,7 +165,7 @@ pub(in crate::server_table) fn about(
     said.join("\n")
 }
 
-/// `External store: 4 writes, 1 refused`.
+/// The status line of the external store: `External store: 4 writes, 1 refused`.
 pub(in crate::server_table) fn store(lang: Lang, store: &StoreView) -> String {
     let StoreView {
         accepted, refused, ..
