@@ -1,5 +1,5 @@
-//! Writes the bundled lessons as the files that the page fetches. `library.rs` in the lab describes the format and
-//! reads it.
+//! Writes the bundled lessons as the files that the page fetches. `library.rs` in the crate `zablab-lab` describes the
+//! format and reads it.
 //!
 //! They end in `.txt`, because site generators turn every `.md` file of a copied folder into a web page.
 
