@@ -67,10 +67,14 @@ pub struct FollowedView {
     pub is_gone: bool,
     /// The servers on which a later write has deleted the znode.
     pub undone: Vec<ServerId>,
-    /// The state of the write on each server, in id order.
+    /// The state of the write on each machine, in id order. That includes the spare ones.
     pub places: Vec<Place>,
     /// The voters on whose disks the write would survive a power loss.
     pub durable_on: Vec<ServerId>,
+    /// The voters of the member list by which the write is counted.
+    pub voters: Vec<ServerId>,
+    /// The voters of a pending list, if the write needs a majority of them too.
+    pub next_voters: Option<Vec<ServerId>>,
     /// The server that answered OK.
     pub told_by: Option<ServerId>,
     /// The names of the backups that contain the write.
@@ -293,6 +297,8 @@ impl Followed {
                 _ => None,
             },
             backups: backups.map(|(name, _)| name.to_string()).collect(),
+            voters: write.lists.active.ensemble.voters.clone(),
+            next_voters: write.lists.change().map(|it| it.ensemble.voters.clone()),
             places: write.places,
             durable_on: write.durable_on,
         }
@@ -305,7 +311,8 @@ fn is_final(world: &World, write: &WriteState) -> bool {
     match write.fate {
         Fate::Kept => true,
         Fate::AtRisk => {
-            !config.protocol.has_leader() || config.ensemble.is_quorum(holders.map(|it| it.server))
+            let list = &write.lists.active.ensemble;
+            !config.protocol.has_leader() || list.is_quorum(holders.map(|it| it.server))
         }
         Fate::NotSent
         | Fate::OnItsWay

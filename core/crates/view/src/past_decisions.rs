@@ -61,7 +61,7 @@ pub(super) struct ElectionStep {
     at: u64,
     pub(super) server: ServerId,
     pub(super) decision: Decision,
-    /// Whether the server is a voter rather than an observer.
+    /// False for an observer, which only asks who leads.
     pub(super) votes: bool,
     /// The server's vote after this step.
     pub(super) vote: Vote,
@@ -158,7 +158,7 @@ impl PastDecisions {
                     at,
                     server,
                     decision: decision.clone(),
-                    votes: world.config().ensemble.is_voter(server),
+                    votes: !world.host(server).ensemble().observers.contains(&server),
                     vote: election.map_or(Vote::NOBODY, |e| e.vote),
                 });
             }

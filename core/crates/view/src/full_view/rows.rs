@@ -103,9 +103,7 @@ impl<'a> Source<'a> {
             role: status.map(|s| s.role),
             phase: status.map(|s| s.phase),
             leader: status.and_then(|s| s.leader),
-            claims: in_step
-                .as_ref()
-                .is_some_and(|set| set.len() < quorum::votes_needed(world)),
+            claims: in_step.is_some() && !quorum::is_followed(world, host.id),
             alone,
             accepted: accepted.0,
             current: current.0,

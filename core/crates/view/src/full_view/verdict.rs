@@ -12,7 +12,7 @@ use zablab_store::model::{TxnBody, Zxid};
 /// The summary of `write`, which is shown in the column of `zxid`.
 pub(crate) fn verdict(world: &World, zxid: Zxid, write: &WriteState) -> WriteVerdict {
     let voters = write.places.iter();
-    let voters = voters.filter(|it| world.config().ensemble.is_voter(it.server));
+    let voters = voters.filter(|it| write.lists.counts(it.server));
     WriteVerdict {
         zxid: zxid.into(),
         slots: voters.map(|place| Slot::of(place, world)).collect(),
@@ -50,7 +50,7 @@ fn stray(world: &World, write: &WriteState) -> Option<Text> {
 }
 
 fn fact(world: &World, write: &WriteState) -> Text {
-    let (held, all) = (write.durable_on.len(), world.config().ensemble.voters.len());
+    let (held, all) = (write.durable_on.len(), write.lists.voters().count());
     match write.fate {
         Fate::Lost(Gone::Declared) => text!("committed, but given up", "曾提交，现已放弃"),
         Fate::Lost(_) => text!(

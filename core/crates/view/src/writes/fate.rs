@@ -17,9 +17,9 @@ use super::place::Place;
 use crate::log_index::LogIndex;
 use crate::quorum;
 use crate::stamp::Stamp;
-use zablab_sim::protocol::Protocol;
 use zablab_sim::protocol::zab::Peer;
 use zablab_sim::protocol::zab::state::{Phase, Role};
+use zablab_sim::protocol::{Membership, Protocol};
 use zablab_sim::world::vault::Backup;
 use zablab_sim::world::{Host, RequestOutcome};
 use zablab_store::base::{Gather, ServerId, Text};
@@ -39,9 +39,11 @@ pub struct WriteState {
     pub fate: Fate,
     /// What the write's client knows about the outcome.
     pub told: Told,
-    /// The write's state on each server, in id order.
+    /// The write's state on each machine, in id order. That includes the spare ones.
     pub places: Vec<Place>,
-    /// The voters on whose disks the write would survive a power loss.
+    /// The member lists by which the write is counted. There are two only while it waits for a quorum of each.
+    pub lists: Membership,
+    /// The voters of `lists` on whose disks the write would survive a power loss.
     pub durable_on: Vec<ServerId>,
     /// Whether a different write with the same zxid is committed.
     pub has_committed_rival: bool,
@@ -199,28 +201,27 @@ impl<'a> Writes<'a> {
             Some(_) => self.place_without_leader(&self.holder(host.id, logs), id),
         };
         let places: Vec<Place> = self.world.hosts().iter().map(place).collect();
-        let ensemble = &self.world.config().ensemble;
         // Once a write is overwritten on all servers, replaying its records does not bring it back.
         let stands = places.iter().any(Place::stands);
         let durable = places.iter().filter(|it| it.durable && stands);
         let durable = durable.map(|it| it.server);
-        let durable_on: Vec<ServerId> = durable.filter(|it| ensemble.is_voter(*it)).collect();
         let records = self.notes.records(id, self.steps());
         let commits = records.iter().map(|(_, it)| key(&it.record));
         let commits = commits.filter_map(|key| self.notes.committed_in(key, self.steps()));
         let committed_in = commits.min();
+        let committed = committed_in.is_some() || txn.as_ref().is_some_and(|it| it.was_committed);
+        let lists = self.lists_for(id, committed);
+        let ensemble = &lists.active.ensemble;
+        let durable_on: Vec<ServerId> = durable.filter(|it| lists.counts(*it)).collect();
         let fate = match &txn {
             None => self.before_proposal(id),
-            Some(txn) => {
-                let committed = txn.was_committed || committed_in.is_some();
-                match self.gone(txn, &places) {
-                    Some(gone) if committed => Fate::Lost(gone),
-                    Some(gone) => Fate::Dropped(gone),
-                    None if !committed => Fate::Open,
-                    None if ensemble.is_quorum(durable_on.iter().copied()) => Fate::Kept,
-                    None => Fate::AtRisk,
-                }
-            }
+            Some(txn) => match self.gone(txn, &places) {
+                Some(gone) if committed => Fate::Lost(gone),
+                Some(gone) => Fate::Dropped(gone),
+                None if !committed => Fate::Open,
+                None if ensemble.is_quorum(durable_on.iter().copied()) => Fate::Kept,
+                None => Fate::AtRisk,
+            },
         };
         WriteState {
             id,
@@ -229,11 +230,34 @@ impl<'a> Writes<'a> {
             fate,
             told: self.told(id),
             places,
+            lists,
             durable_on,
             has_committed_rival: txn.is_some_and(|txn| self.has_committed_rival(&txn)),
             proposed_in: records.first().map(|(at, _)| *at),
             committed_in,
             answered_in: self.notes.answered_in(id, self.steps()),
+        }
+    }
+
+    /// The lists by which a write is counted. Until its commit, these are the lists under which it was proposed. Afterwards it
+    /// has to survive on the list in force, unless its leader still leads a second ensemble, whose list was written by hand.
+    fn lists_for(&self, id: WriteId, is_committed: bool) -> Membership {
+        let proposed = self.notes.records(id, self.steps()).first();
+        let proposed = proposed.map(|(_, it)| it);
+        if let Some(lists) = proposed.and_then(|it| it.lists.as_ref())
+            && !is_committed
+        {
+            return lists.clone();
+        }
+        let of_own_leader = proposed.and_then(|it| {
+            let peer = self.world.host(it.by?).process.as_ref()?;
+            let (status, list) = (peer.status(), &peer.membership().active);
+            let leads = (status.role, status.current) == (Role::Leading, it.record.zxid().epoch());
+            (leads && list.version == Zxid::ZERO).then(|| Arc::clone(list))
+        });
+        Membership {
+            active: of_own_leader.unwrap_or_else(|| Arc::new(self.world.members().clone())),
+            pending: None,
         }
     }
 
@@ -268,7 +292,8 @@ impl<'a> Writes<'a> {
         let mut all: Vec<&Arc<Record>> = self.with_zxid(zxid).collect();
         let first = all.pop();
         let is_everywhere = |record: &&Arc<Record>| {
-            let mut peers = self.world.hosts().iter().map(|it| it.process.as_ref());
+            let servers = self.world.hosts().iter().filter(|it| !it.is_spare);
+            let mut peers = servers.map(|it| it.process.as_ref());
             peers.all(|peer| peer.is_some_and(|peer| has_in_data(peer, record) == Some(true)))
         };
         let later = all
@@ -391,7 +416,7 @@ impl<'a> Writes<'a> {
             // When writes are ordered by timestamp, a server that has not received this write yet will still apply it on top of
             // the others, so the write is not gone yet.
             let is_awaited = self.world.config().protocol == Protocol::ByTimestamp
-                && !places.iter().all(Place::is_held);
+                && (places.iter()).any(|it| !it.is_held() && !self.world.host(it.server).is_spare);
             return match places.iter().any(|it| it.displaced) {
                 _ if is_anywhere => None,
                 true if is_awaited => None,

@@ -13,13 +13,14 @@ use super::holder::has_in_data;
 use super::id::WriteId;
 use super::transit::Unread;
 use crate::past_decisions::{PastDecisions, Recall};
+use crate::quorum;
 use crate::stamp::Stamp;
 use zablab_sim::check::Monitor;
 use zablab_sim::history::Timeline;
 use zablab_sim::history::classify::{self, Weight};
 use zablab_sim::protocol::zab::Peer;
 use zablab_sim::protocol::zab::state::Role;
-use zablab_sim::protocol::{Decision, Effect};
+use zablab_sim::protocol::{Decision, Effect, Membership};
 use zablab_sim::world::vault::VaultEvent;
 use zablab_sim::world::{Actor, Cause, Client, Command, Outcome, Step, World};
 use zablab_store::base::{Gather, ServerId, StepLog};
@@ -53,6 +54,8 @@ pub struct Notes {
 #[derive(Clone, Debug)]
 pub(super) struct Numbered {
     pub(super) by: Option<ServerId>,
+    /// The member lists that this server had when it proposed the transaction.
+    pub(super) lists: Option<Membership>,
     pub(super) record: Arc<Record>,
 }
 
@@ -106,7 +109,8 @@ impl Notes {
             match (outcome, step.actor) {
                 (Outcome::Effect(Effect::Propose(record)), Actor::Server(server)) => {
                     self.note_request(at, record, world);
-                    self.note_record(at, Some(server), record);
+                    let lists = quorum::lists_of(world, server).clone();
+                    self.note_record(at, Some((server, lists)), record);
                 }
                 (Outcome::Effect(Effect::Commit(zxid)), _) if leads => committing = Some(*zxid),
                 // Record the commit here, because the monitor keeps one transaction per zxid and would miss the commit of a
@@ -166,10 +170,13 @@ impl Notes {
         }
     }
 
-    fn note_record(&mut self, at: u64, by: Option<ServerId>, record: &Arc<Record>) {
+    fn note_record(&mut self, at: u64, by: Option<(ServerId, Membership)>, record: &Arc<Record>) {
+        let (by, lists) = by.unzip();
         let record = Arc::clone(record);
         let known = self.records.entry(self.id_of(Stamp::of(&record)));
-        known.or_default().push((at, Numbered { by, record }));
+        known
+            .or_default()
+            .push((at, Numbered { by, lists, record }));
     }
 
     /// Records the transactions found on a loaded disk, which were never proposed in this run.
