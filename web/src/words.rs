@@ -83,6 +83,8 @@ words! {
     Elected: "elected", "当选";
     Observer: "observer", "Observer";
     NoVote: "no vote", "无投票权";
+    ReadOnly: "read-only", "只读模式";
+    OwnList: "list", "列表";
     DiskIntact: "log is readable", "日志可读";
     DiskTorn: "half a record", "一条记录残缺";
     DiskCorrupt: "a damaged record", "一条记录损坏";

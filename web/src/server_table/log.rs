@@ -40,20 +40,14 @@ impl PartialEq for Props {
     fn eq(&self, other: &Self) -> bool {
         let drawn = |row: &ServerRow| {
             let up = row.power.has_memory();
-            (
-                row.id,
-                row.observer,
-                up,
-                row.fold,
-                row.reaches,
-                row.disk.file.is_some(),
-            )
+            (row.id, up, row.fold, row.reaches, row.disk.file.is_some())
         };
         let same = |(a, b): (&ServerRow, &ServerRow)| {
             drawn(a) == drawn(b) && a.cells == b.cells && a.spans == b.spans
         };
-        let key = |props: &Self| (props.metrics, props.majority(), props.rows().len());
+        let key = |props: &Self| (props.metrics, props.rows().len());
         key(self) == key(other)
+            && self.frame.deciders == other.frame.deciders
             && self.strip == other.strip
             && self.spot == other.spot
             && self.rows().iter().zip(other.rows()).all(same)
@@ -63,10 +57,6 @@ impl PartialEq for Props {
 impl Props {
     fn rows(&self) -> &[ServerRow] {
         &self.frame.servers
-    }
-
-    fn majority(&self) -> u8 {
-        self.frame.ensemble.majority
     }
 
     /// Whether a column is crossed out as lost. That is hidden while a question is open.
@@ -156,7 +146,8 @@ fn column_head(
     let (strip, rows) = (&*props.strip, props.rows());
     let open = strip.open.contains(&at);
     let cells = |row: &ServerRow| strip.cells(row).get(at).copied().unwrap_or_default();
-    let votes = quorum::slots(rows, cells);
+    let deciders = props.frame.deciders_of(zx).cloned().unwrap_or_default();
+    let votes = quorum::slots(&deciders, rows, cells);
     let holders = votes.iter().filter(|slot| slot.durable);
     let holders: Vec<ServerId> = holders.map(|slot| slot.server).collect();
     let lost = props
@@ -167,7 +158,7 @@ fn column_head(
         None if props.is_given_up(at, context) => {
             format!("{zx}: {}", say::Word::GivenUp.get(context.lang))
         }
-        None => say::column(context.lang, zx, &holders, props.majority(), open),
+        None => say::column(context.lang, zx, &holders, deciders.majority, open),
     };
     let hot = (strip.lens == Some(at)).then_some("hot");
     let (looked, onclick) = context.closely(Target::Transaction(zx));
@@ -176,7 +167,7 @@ fn column_head(
             data-kind="transaction" data-id={zx.to_string()} data-state={if open { "open" } else { "closed" }} {onclick}
             aria-pressed={looked.to_string()}>
             { zx.counter }
-            if let Some(lost) = lost { { " " }<small>{ lost }</small> } else if open { { quorum::compact(&votes, props.majority(), props.metrics.cell) } }
+            if let Some(lost) = lost { { " " }<small>{ lost }</small> } else if open { { quorum::compact(&votes, deciders.majority, props.metrics.cell) } }
         </button>
     }
 }

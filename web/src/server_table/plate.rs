@@ -27,10 +27,14 @@ impl PartialEq for Props {
             let state = (row.id, row.observer, row.role, row.phase, row.leader);
             let epochs = (row.claims, row.accepted, row.current, row.quorum);
             let holds = (row.snapshot, row.reaches, row.disk.lost, row.queued());
-            (state, epochs, holds, row.vote)
+            (state, epochs, holds, row.vote, row.counts, row.read_only)
         };
         let same = |a: &ServerRow, b: &ServerRow| {
-            is(a) == is(b) && a.power == b.power && a.ballot == b.ballot && a.sync == b.sync
+            is(a) == is(b)
+                && a.own_voters == b.own_voters
+                && a.power == b.power
+                && a.ballot == b.ballot
+                && a.sync == b.sync
         };
         let rows = self.row().zip(other.row());
         self.metrics == other.metrics
@@ -99,7 +103,7 @@ pub(super) fn Plate(props: &Props) -> Html {
 
 /// A short summary of the current phase, for plates with a single line: `→ S3 · 2/9`, `DIFF e1·7`.
 fn short(row: &ServerRow) -> Option<String> {
-    let ballot = row.ballot.as_ref().zip(row.vote);
+    let ballot = row.ballot.as_ref().zip(row.vote).filter(|_| !row.read_only);
     let vote = ballot.map(|(b, vote)| format!("→ {} · {}/{}", vote.leader, b.agree, b.heard.len()));
     vote.or_else(|| row.sync.as_ref().map(|sync| sync.what.clone()))
 }
@@ -119,11 +123,30 @@ pub(crate) fn lines(row: &ServerRow, lang: Lang) -> Vec<String> {
         (Power::NotStarted, _) => vec![word(Word::NotStarted), on_disk(row, lang)],
         (Power::Halted(why), _) => vec![word(Word::Halted), why.get(lang).to_owned()],
     };
+    mark_membership(&mut lines, row, lang);
     if let Some(SnapshotView { zxid, done, total }) = row.snapshot {
         lines.truncate(2);
         lines.push(words::snapshot(lang, done, total, zxid));
     }
     lines
+}
+
+/// Adds what the member lists and read-only mode mean for this server. A plate may show only its first line, so that line
+/// gets the mark.
+fn mark_membership(lines: &mut Vec<String>, row: &ServerRow, lang: Lang) {
+    let has_no_vote = row.power == Power::Up && !row.counts && !row.observer;
+    if row.read_only {
+        lines[0] = Word::ReadOnly.get(lang).to_owned();
+    } else if has_no_vote {
+        lines.insert(0, Word::NoVote.get(lang).to_owned());
+    }
+    // The third line of a ballot or a synchronisation says more than the list.
+    let is_free = row.ballot.is_none() && row.sync.is_none();
+    if let Some(voters) = row.own_voters.as_ref().filter(|_| is_free) {
+        lines.truncate(2);
+        let ids: Vec<String> = voters.iter().map(|id| id.0.to_string()).collect();
+        lines.push(format!("{} {}", Word::OwnList.get(lang), ids.join(",")));
+    }
 }
 
 fn running(row: &ServerRow, role: Role, lang: Lang) -> Vec<String> {

@@ -4,14 +4,19 @@
 //! transaction's state on that voter, and hatching shows that the voter is down.
 
 use yew::prelude::*;
-use zablab_view::frame::{Cell, CellState, ServerRow, Slot, counted_first};
+use zablab_view::frame::{Cell, CellState, Deciders, ServerRow, Slot, counted_first};
 
-/// The slots of one column.
-pub(super) fn slots(rows: &[ServerRow], cell: impl Fn(&ServerRow) -> Cell) -> Vec<Slot> {
-    let voters = rows.iter().filter(|row| !row.observer);
-    voters
-        .map(|row| Slot::new(row.id, cell(row), !row.power.has_memory()))
-        .collect()
+/// The slots of one column. A voter whose machine has not been added has no row, and counts as down.
+pub(super) fn slots(
+    deciders: &Deciders,
+    rows: &[ServerRow],
+    cell: impl Fn(&ServerRow) -> Cell,
+) -> Vec<Slot> {
+    let slot = |id| match rows.iter().find(|row| row.id == id) {
+        Some(row) => Slot::new(id, cell(row), !row.power.has_memory()),
+        None => Slot::new(id, Cell::default(), true),
+    };
+    deciders.voters.iter().copied().map(slot).collect()
 }
 
 /// The class of a slot.

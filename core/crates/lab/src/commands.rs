@@ -7,6 +7,7 @@ use zablab_sim::world::{Client, ClientState, Command, Endpoint, World};
 use zablab_store::base::{Duration, ServerId, Text};
 use zablab_store::model::Request;
 use zablab_view::inspect::{Operation, next_write};
+use zablab_view::machines;
 
 /// The session timeout that zkCli.sh asks for.
 pub(crate) const CONSOLE_TIMEOUT: Duration = Duration::from_s(30);
@@ -28,7 +29,7 @@ pub(crate) fn of_operation(world: &World, operation: &Operation) -> Vec<Command>
 /// Returns a partition with one server on one side and all other servers and clients on the other.
 fn isolation(world: &World, server: ServerId) -> Command {
     let me = Endpoint::Server(server);
-    let servers = world.hosts().iter().map(|h| Endpoint::Server(h.id));
+    let servers = machines::in_service(world).map(|h| Endpoint::Server(h.id));
     let clients = world
         .clients()
         .iter()

@@ -15,6 +15,7 @@ use serde::Serialize;
 use super::caption;
 use super::log_index::LogIndex;
 use super::writes::{Gone, Told, WriteId, Writes};
+use crate::quorum;
 use zablab_sim::protocol::zab::Peer;
 use zablab_sim::protocol::zab::broadcast::Leading;
 use zablab_sim::protocol::zab::peer::Part;
@@ -250,6 +251,17 @@ fn happened(step: Option<&Step>, what: impl Fn(&Outcome) -> bool) -> bool {
     step.is_some_and(|step| step.outcomes.iter().any(what))
 }
 
+/// While there are two ensembles, the leader of the one to which the client is connected.
+fn own_leader<'a>(world: &'a World, client: &world::Client) -> Option<&'a Leading> {
+    let peer = |id: ServerId| world.host(id).process.as_ref();
+    let leaders = quorum::two_ensembles(world)?;
+    let leader = peer(client.server?)?.status().leader;
+    match peer(leader.filter(|it| leaders.contains(it))?)?.part() {
+        Part::Leading(leading) => Some(leading),
+        _ => None,
+    }
+}
+
 /// The leader with the highest epoch that is in the broadcast phase and not paused.
 fn leading(world: &World) -> Option<&Leading> {
     let running = world.hosts().iter().filter(|host| !host.paused);
@@ -260,10 +272,10 @@ fn leading(world: &World) -> Option<&Leading> {
     leaders.max_by_key(|leading| leading.epoch)
 }
 
-fn view(
-    world: &World,
+fn view<'a>(
+    world: &'a World,
     client: &world::Client,
-    leading: Option<&Leading>,
+    leading: Option<&'a Leading>,
     step: Option<&Step>,
     loss: Option<Gone>,
 ) -> ClientView {
@@ -277,7 +289,9 @@ fn view(
     let watches = Some(&client.watches).filter(|_| !ended);
     let watched = watches.map(|all| all.paths()).unwrap_or_default();
     let server = place(client);
-    let session = session(client, leading);
+    // A local session is known only to its read-only server, and never expires there.
+    let leading = own_leader(world, client).or(leading);
+    let session = session(client, leading.filter(|_| !client.is_read_only));
     let over = session
         .as_ref()
         .is_some_and(|it| it.clock == ClockView::Over);
@@ -322,7 +336,10 @@ fn is_cut_off(world: &World, client: &world::Client, server: ServerId) -> bool {
         .server
         .filter(|_| client.state == ClientState::Connected);
     // A server closes the connection of a session that is over.
-    let knows = |peer: &Peer| peer.db().sessions.contains_key(&client.session);
+    let knows = |peer: &Peer| {
+        peer.db().sessions.contains_key(&client.session)
+            || client.is_read_only && peer.is_read_only()
+    };
     let gone =
         connected.is_some_and(|server| !world.host(server).process.as_ref().is_some_and(knows));
     // What a server sent before it died still arrives.

@@ -9,6 +9,7 @@ use serde::Serialize;
 
 use super::log_index::Snapshot;
 use super::past_decisions::Recall;
+use crate::machines;
 use zablab_sim::protocol::zab::Peer;
 use zablab_sim::world::vault::{Backup, BackupKind, Work};
 use zablab_sim::world::{End, Host, World};
@@ -163,7 +164,7 @@ pub fn gap(world: &World, committed: Zxid, behind: &dyn Fn(Zxid) -> u64) -> Opti
 
 /// Splits the servers into groups that can reach each other, directly or through other servers.
 pub(super) fn groups(world: &World) -> Vec<Vec<ServerId>> {
-    let mut left: Vec<ServerId> = world.hosts().iter().map(|host| host.id).collect();
+    let mut left: Vec<ServerId> = machines::in_service(world).map(|host| host.id).collect();
     let mut groups = Vec::new();
     while !left.is_empty() {
         let mut group = vec![left.remove(0)];

@@ -17,6 +17,7 @@
 //! - `text`: captions, messages and disk writes as lines of text.
 //! - `target`: names for the things on the page that a reader can inspect.
 //! - `past_decisions`: why votes changed, and how learners were brought up to date.
+//! - `machines`: which machines are shown, because they are no longer spare.
 //! - `followed`: the progress of one write, from its client to the disks.
 //!
 //! These are computed only when a panel asks for them:
@@ -43,6 +44,7 @@ mod full_view;
 pub mod guarantee;
 pub mod inspect;
 pub mod log_index;
+pub mod machines;
 pub mod moves;
 mod panels;
 pub mod past_decisions;

@@ -8,7 +8,7 @@
 use std::collections::BTreeSet;
 
 use zablab_sim::protocol::zab::Peer;
-use zablab_sim::protocol::zab::state::Role;
+use zablab_sim::protocol::zab::state::{Phase, Role};
 use zablab_sim::protocol::{Membership, Protocol, Switch};
 use zablab_sim::world::{End, Host, World};
 use zablab_store::base::{Gather, ServerId};
@@ -83,4 +83,33 @@ pub(super) fn followers(world: &World, leader: ServerId) -> BTreeSet<ServerId> {
     let lists = lists_of(world, leader);
     let voters = world.hosts().iter().filter(|h| lists.counts(h.id));
     voters.filter(follows).map(|host| host.id).gather()
+}
+
+/// The list in which these servers lack the most for a quorum. Among equals it is the active one. A bar that shows this list
+/// reaches its mark exactly when the servers are a quorum of both.
+pub(super) fn weakest<'a>(lists: &'a Membership, have: &[ServerId]) -> &'a Ensemble {
+    let lead =
+        |list: &&Ensemble| count_in(list, have).cast_signed() - list.majority_size().cast_signed();
+    let weakest = distinct(lists).min_by_key(lead);
+    weakest.unwrap_or(&lists.active.ensemble)
+}
+
+/// Whether a server's vote and ACKs count: for its leader if it has one, or else by its own lists.
+pub(super) fn is_counted(world: &World, server: ServerId) -> bool {
+    let peer = world.host(server).process.as_ref();
+    let leader = peer.and_then(|peer| peer.status().leader);
+    lists_of(world, leader.unwrap_or(server)).counts(server)
+}
+
+/// Two established leaders with different lists, if each is followed by a quorum of its own.
+pub(super) fn two_ensembles(world: &World) -> Option<[ServerId; 2]> {
+    let leads = |host: &&Host| {
+        let status = host.process.as_ref().map(Peer::status);
+        status.is_some_and(|it| (it.role, it.phase) == (Role::Leading, Phase::Broadcast))
+    };
+    let leaders = world.hosts().iter().filter(leads);
+    let mut leaders = leaders.filter(|host| is_followed(world, host.id));
+    let first = leaders.next()?;
+    let second = leaders.find(|host| host.ensemble() != first.ensemble())?;
+    Some([first.id, second.id])
 }

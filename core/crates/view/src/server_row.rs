@@ -15,6 +15,12 @@ pub struct ServerRow {
     pub id: ServerId,
     /// Whether the server is an observer, which follows the leader but never votes.
     pub observer: bool,
+    /// Whether the server's vote and ACKs count. That is false for an observer, a joiner and a removed server.
+    pub counts: bool,
+    /// The voters of the server's own list, if that is not the list in force or there are two ensembles.
+    pub own_voters: Option<Vec<ServerId>>,
+    /// Whether the server has no leader and serves reads.
+    pub read_only: bool,
     pub power: Power,
     /// The reason why the server refused to start, if it did.
     pub refusal: Option<Text>,
@@ -66,6 +72,9 @@ impl ServerRow {
         Self {
             id,
             observer: false,
+            counts: true,
+            own_voters: None,
+            read_only: false,
             power: Power::Up,
             refusal: None,
             role: Some(Role::Following),

@@ -10,6 +10,7 @@
 
 use super::caption;
 use crate::full_view::frame::Zx;
+use crate::machines;
 use zablab_sim::protocol::zab::Peer;
 use zablab_sim::world::World;
 use zablab_store::base::{ServerId, SessionId};
@@ -248,7 +249,7 @@ pub(super) fn utc(ms: i64) -> String {
 
 /// The process of a server, if it runs.
 pub(super) fn process(world: &World, server: ServerId) -> Option<&Peer> {
-    let host = world.hosts().iter().find(|host| host.id == server)?;
+    let host = machines::find(world, server)?;
     host.process.as_ref()
 }
 

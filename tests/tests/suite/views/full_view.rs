@@ -16,8 +16,12 @@ const SEEDS: u64 = 12;
 
 /// Calls `check` with the frame after each step of random runs, except for heartbeats.
 fn in_random_runs(mut check: impl FnMut(&Frame, &World, &str)) {
-    for seed in 1..=SEEDS {
-        let runner = generate::play(seed, Class::A).0;
+    let fixed = (1..=SEEDS).map(|seed| (format!("seed {seed}"), generate::play(seed, Class::A).0));
+    let changing = (1..=SEEDS / 2).map(|seed| {
+        let runner = generate::play_with_reconfigurations(seed).0;
+        (format!("seed {seed} with reconfigurations"), runner)
+    });
+    for (name, runner) in fixed.chain(changing) {
         let timeline = runner.timeline();
         let (notes, mut logs) = (Notes::of(timeline), LogIndex::default());
         let mut walk = timeline.walk(0);
@@ -34,7 +38,7 @@ fn in_random_runs(mut check: impl FnMut(&Frame, &World, &str)) {
                 until: None,
                 lamps: Vec::new(),
             };
-            let place = format!("seed {seed}, step {}", step.id.0);
+            let place = format!("{name}, step {}", step.id.0);
             check(&Frame::of(input, &mut logs), walk.world(), &place);
         }
     }
@@ -44,6 +48,15 @@ fn in_random_runs(mut check: impl FnMut(&Frame, &World, &str)) {
 fn what_is_said_of_elections_and_epochs_is_what_the_rows_show() {
     let (mut restarts, mut choices, mut discoveries) = (0, 0, 0);
     in_random_runs(|frame, world, place| {
+        let added = world.hosts().iter().filter(|it| !it.is_spare);
+        assert!(
+            frame
+                .servers
+                .iter()
+                .map(|it| it.id)
+                .eq(added.map(|it| it.id)),
+            "{place}"
+        );
         let reason = frame.phase.as_ref().map_or("", |it| &it.reason.en);
         let has_not_voted = |it: &&_| {
             matches!(

@@ -40,13 +40,26 @@ macro_rules! ensure {
     };
 }
 
+fn seeds() -> u64 {
+    std::env::var("ZABLAB_SEEDS").map_or(SEEDS, |it| it.parse().expect("a number"))
+}
+
 #[test]
 fn the_model_agrees_with_the_checker_and_the_views_in_random_runs() {
-    let seeds = std::env::var("ZABLAB_SEEDS").map_or(SEEDS, |it| it.parse().expect("a number"));
-    let runs = (1..=seeds).flat_map(|seed| [(seed, Class::A), (seed, Class::B)]);
+    let runs = (1..=seeds()).flat_map(|seed| [(seed, Class::A), (seed, Class::B)]);
     let wrong = runs.filter_map(|(seed, class)| {
         let why = check(generate::play(seed, class).0.timeline()).err()?;
         Some(format!("seed {seed} {class:?}: {why}"))
+    });
+    let wrong: Vec<String> = wrong.collect();
+    assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
+}
+
+#[test]
+fn the_model_agrees_with_the_checker_and_the_views_under_reconfigurations() {
+    let wrong = (1..=seeds() / 2).filter_map(|seed| {
+        let why = check(generate::play_with_reconfigurations(seed).0.timeline()).err()?;
+        Some(format!("seed {seed}: {why}"))
     });
     let wrong: Vec<String> = wrong.collect();
     assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
@@ -326,7 +339,8 @@ fn with_views(
         let Some(at) = at.filter(|_| !frame.servers[0].alone) else {
             continue;
         };
-        let voters = frame.servers.iter().filter(|it| !it.observer);
+        let lists = &now[&id].lists;
+        let voters = frame.servers.iter().filter(|it| lists.counts(it.id));
         let own = voters.map(|it| it.cells[at]).filter(|it| !it.rival);
         let is_shared = frame.servers.iter().any(|it| it.cells[at].rival);
         let durable = own.clone().filter(|it| it.durable).count();
@@ -365,8 +379,14 @@ fn with_views(
                 line.fact.en
             );
             let bar = counted_first(&line.slots, |it| it.durable);
+            let is_enough = match lists.change() {
+                Some(_) => lists
+                    .lists()
+                    .all(|it| it.is_quorum(now[&id].durable_on.iter().copied())),
+                None => row.durable >= line.majority,
+            };
             ensure!(
-                bar[usize::from(line.majority) - 1].durable == (row.durable >= line.majority),
+                bar[usize::from(line.majority) - 1].durable == is_enough,
                 "majority mark: {why}"
             );
             let is_gone = frame.followed.as_ref().is_some_and(|it| it.is_gone);

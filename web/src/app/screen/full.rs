@@ -252,7 +252,7 @@ impl FullView<'_> {
     /// The playback controls, and the URL that appears on a printout.
     fn transport(&self, transport: Transport, to_ask: LabHandle<u64>, frame: &Frame) -> Html {
         let (lab, lang) = (self.screen.lab, self.screen.context.lang);
-        let servers = u8::try_from(frame.servers.len()).unwrap_or(u8::MAX);
+        let servers = frame.servers.last().map_or(0, |row| row.id.0);
         let sentence = sentences(&frame.caption, lang, 1);
         let address = link::printed(lab, self.screen.context.lesson.unit.as_ref(), lang);
         html! {<>

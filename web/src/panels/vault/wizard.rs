@@ -103,7 +103,7 @@ pub(super) fn Wizard(props: &Props) -> Html {
             .map(|plan| lab.ask_mut(|lab| lab.risks(plan)))
             .unwrap_or_default()
     });
-    let voters = props.rows.iter().filter(|row| !row.observer).count();
+    let voters = props.rows.iter().filter(|row| row.counts).count();
     let means = match &plan {
         Some(plan) => words::meaning(plan, voters),
         None => Word::Nobody,

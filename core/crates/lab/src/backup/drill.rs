@@ -27,6 +27,7 @@ use zablab_store::tree::{DataTree, Database};
 use zablab_view::difference::{DifferenceRow, TreeDifference};
 use zablab_view::frame::Zx;
 use zablab_view::ledger::{Fate, LedgerRow, LedgerView};
+use zablab_view::machines;
 use zablab_view::{LogIndex, Text};
 
 use crate::notice::{NoticeKind, Status};
@@ -388,7 +389,9 @@ impl Before {
             still: still.len() as u64,
             named: named.take(NAMED).collect(),
             red: now_violated.difference(&self.violated).cloned().collect(),
-            servers: timeline.world().hosts().iter().map(standing).collect(),
+            servers: machines::in_service(timeline.world())
+                .map(standing)
+                .collect(),
             tree: self.change(timeline.world()),
         }
     }
@@ -453,7 +456,7 @@ fn all_serve(world: &World) -> bool {
 
 /// Returns the steps of a plan, in order.
 fn parts(plan: &Plan, world: &World) -> Vec<PlanStep> {
-    let all = || world.hosts().iter().map(|host| host.id);
+    let all = || machines::in_service(world).map(|host| host.id);
     let stop = |server: ServerId| {
         world.host(server).is_up().then_some(Command::Crash {
             server,
@@ -488,7 +491,7 @@ fn order(plan: &Plan, world: &World) -> Option<RestoreOrder> {
     let Plan::Joint { backup, until } = plan else {
         return None;
     };
-    let all = world.hosts().iter().map(|host| host.id).collect();
+    let all = machines::in_service(world).map(|host| host.id).collect();
     Some(RestoreOrder {
         until: until.map(|zx| Point::Zxid(zx.into())),
         ..RestoreOrder::whole(backup, all)
@@ -501,10 +504,11 @@ fn restore(order: RestoreOrder) -> Command {
 
 /// Lists the trials: the plan itself, and one for each additional server that could fail.
 fn variations(plan: &Plan, world: &World) -> Vec<Variation> {
-    let voters = &world.config().ensemble.voters;
+    let voters = &world.ensemble().voters;
     let fails = |id: &ServerId| match plan {
         // A standalone server has no peer that could fail.
         _ if voters.len() == 1 => None,
+        _ if world.host(*id).is_spare => None,
         Plan::Joint { .. } => None,
         Plan::Files { all_stop: true, .. } => Some(Variation::Late(*id)),
         Plan::Files { to, .. } if to.contains_key(id) => None,

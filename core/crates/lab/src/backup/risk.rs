@@ -147,7 +147,7 @@ impl RiskContext<'_> {
 
     /// Returns the last transaction on each voter's disk after the plan.
     fn ends(&self, puts: &[DiskEnd]) -> Vec<DiskEnd> {
-        let voters = self.frame.servers.iter().filter(|row| !row.observer);
+        let voters = self.frame.servers.iter().filter(|row| row.counts);
         let end = |row: &ServerRow| match puts.iter().find(|put| put.server == row.id) {
             Some(put) => put.clone(),
             None => {

@@ -20,6 +20,7 @@ use zablab_script::console::{Completion, Run as Effect, complete};
 use zablab_sim::world::{Client, Command, World};
 use zablab_store::base::{ClientId, ServerId};
 use zablab_store::model::Request;
+use zablab_view::machines;
 use zablab_view::{Text, status, tree};
 
 use self::terminal::Terminal;
@@ -361,7 +362,7 @@ impl ConsoleControl<'_> {
             return;
         };
         let server = server.or(client.server).unwrap_or(client.next_server());
-        let known = world.hosts().iter().any(|host| host.id == server);
+        let known = machines::find(world, server).is_some();
         let lines = known.then(|| status::answer(world, server, word));
         self.at_console(id, |terminal, _| match lines {
             Some(lines) => terminal.print(LineKind::Printed, lines),

@@ -114,6 +114,7 @@ impl Terminal {
         let state = match client.state {
             _ if self.proof_refused => "AUTH_FAILED",
             ClientState::Connecting => "CONNECTING",
+            ClientState::Connected if client.is_read_only => "CONNECTEDREADONLY",
             ClientState::Connected => "CONNECTED",
             ClientState::Closed | ClientState::Expired => "CLOSED",
         };

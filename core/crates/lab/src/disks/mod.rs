@@ -22,6 +22,7 @@ use zablab_store::storage::{
     scan,
 };
 use zablab_view::disk::{Cause, DiskView, FileAsk, FileView, Outlook, OutlookView, Pick, ends_of};
+use zablab_view::machines;
 
 use crate::run::Run;
 
@@ -142,7 +143,7 @@ impl DiskCache {
 }
 
 fn host(world: &World, server: ServerId) -> Option<&Host> {
-    world.hosts().iter().find(|host| host.id == server)
+    machines::find(world, server)
 }
 
 /// Picks the file to show: the requested one, else the log that holds the picked transaction, else the newest log.
@@ -232,7 +233,7 @@ fn lines(
         return Vec::new();
     };
     let line = |cause, recovery: &Recovery, files: &Files| {
-        let epochs = epochs_of(world, recovery, files);
+        let epochs = epochs_of(world, host, recovery, files);
         Outlook::of(cause, recovery, epochs.as_ref(), files)
     };
     let cause = match (host.is_up(), pending) {
@@ -252,11 +253,13 @@ fn lines(
 /// Returns the epochs that a server would read from its epoch files after this recovery.
 fn epochs_of(
     world: &World,
+    host: &Host,
     recovery: &Recovery,
     files: &Files,
 ) -> Option<Result<Epochs, EpochRefusal>> {
     let config = world.config();
-    let last = ends_of(recovery).filter(|_| !config.standalone)?;
+    let is_standalone = config.standalone && host.ensemble().servers().count() == 1;
+    let last = ends_of(recovery).filter(|_| !is_standalone)?;
     let resume = config.switches.on(Switch::ResumeSync);
     Some(epochs::read(files, last, resume))
 }

@@ -8,6 +8,7 @@ use zablab_sim::protocol::zab::state::Role;
 use zablab_sim::world::client::{ClientState, RequestOutcome};
 use zablab_store::base::{ServerId, Text};
 use zablab_store::model::ErrorCode;
+use zablab_view::{caption, machines};
 
 /// The longest znode data that a suggested fact may contain. Longer data would make the script line hard to read.
 const DATA_BYTES_MAX: usize = 24;
@@ -47,6 +48,7 @@ pub(super) fn true_facts(replay: &Checkpoint) -> Vec<TrueFact> {
     }
     list.add_clients();
     list.add_servers();
+    list.add_lists();
     list.offer(
         Fact::Lost(None),
         text!(
@@ -81,7 +83,7 @@ impl List<'_> {
             let fact = fact(On::Servers(vec![*server]));
             scene.holds(&Claim { not: false, fact })
         };
-        let all = scene.world.hosts().iter().map(|it| it.id);
+        let all = machines::in_service(scene.world).map(|it| it.id);
         let servers: Vec<ServerId> = all.filter(holds).collect();
         if !servers.is_empty() {
             let words = words(Text::list(&servers));
@@ -169,7 +171,7 @@ impl List<'_> {
     fn add_servers(&mut self) {
         let none = text!("There is no leader", "当前没有 Leader");
         self.offer(Fact::Leader(Some(None)), none);
-        for s in self.replay.scene().world.hosts().iter().map(|it| it.id) {
+        for s in machines::in_service(self.replay.scene().world).map(|it| it.id) {
             let leads = text!("{s} is the leader", "{s} 是 Leader"; s);
             self.offer(Fact::Leader(Some(Some(s))), leads);
             self.offer(Fact::Role(s, None), text!("{s} is down", "{s} 已宕机"; s));
@@ -177,6 +179,36 @@ impl List<'_> {
             self.offer(Fact::Role(s, Some(Role::Looking)), looks);
             let follows = text!("{s} is a follower", "{s} 是 Follower"; s);
             self.offer(Fact::Role(s, Some(Role::Following)), follows);
+            let reads = text!("{s} is in read-only mode", "{s} 处于只读模式"; s);
+            self.offer(Fact::ReadOnly(s), reads);
+        }
+    }
+
+    /// Suggests each active and each pending list, unless all servers have only the list with which the run began.
+    fn add_lists(&mut self) {
+        let world = self.replay.scene().world;
+        let (mut active, mut pending) = (Vec::new(), Vec::new());
+        for host in machines::in_service(world) {
+            let change = host.member_files.membership.change().map(|it| &it.ensemble);
+            pending.extend(change.filter(|it| !pending.contains(it)));
+            active.extend(Some(host.ensemble()).filter(|it| !active.contains(it)));
+        }
+        if pending.is_empty() && active == [&world.config().ensemble] {
+            return;
+        }
+        for list in active {
+            let names = caption::member_list(list);
+            self.offer_where(
+                |on| Fact::Members { list: list.clone(), version: None, on },
+                |on| text!("The member list of {on} is {names}", "{on} 的成员列表是 {names}"; on, names),
+            );
+        }
+        for list in pending {
+            let names = caption::member_list(list);
+            self.offer_where(
+                |on| Fact::Pending { list: Some(list.clone()), on },
+                |on| text!("The list {names} is pending at {on}", "在 {on} 上，列表 {names} 待定"; on, names),
+            );
         }
     }
 }

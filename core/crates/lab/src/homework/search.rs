@@ -149,6 +149,13 @@ impl<'a> VariantSearch<'a> {
                 "带有并排对照运行的课程不会生成变体。"
             ));
         }
+        let config = original.program().unwrap_or_default().config();
+        if config.reconfig || config.spare > 0 || !config.sites.is_empty() {
+            return Err(text!(
+                "A lesson with spare machines, sites or reconfiguration is not varied.",
+                "带有备用机器、机房或动态配置的课程不会生成变体。"
+            ));
+        }
         if !original.task().is_some_and(|it| it.has_solution()) {
             return Err(text!(
                 "Add a “zab solution” block, which proves that a variant can be solved.",

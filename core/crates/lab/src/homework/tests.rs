@@ -551,3 +551,18 @@ fn a_bundled_lesson_that_asks_for_variants_has_some() {
         );
     }
 }
+
+#[test]
+fn a_lesson_with_spare_machines_keeps_its_numbers() {
+    let variants = Variants::of(&lesson(&EXAMPLE.replacen(
+        "ensemble servers=",
+        "ensemble spare=1 servers=",
+        1,
+    )));
+    assert_eq!(variants.given().len(), 1);
+    assert!(
+        variants
+            .warning()
+            .is_some_and(|it| it.en.contains("spare machines"))
+    );
+}

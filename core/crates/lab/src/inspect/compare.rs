@@ -150,7 +150,8 @@ fn ends(sides: [&BranchState; 2]) -> Vec<FinalState> {
     let hosts = sides.map(|branch| branch.timeline.world().hosts());
     let mut ends = Vec::new();
     let mut add = |what, sides| ends.push(FinalState { what, sides });
-    for (a, b) in hosts[0].iter().zip(hosts[1]) {
+    let pairs = hosts[0].iter().zip(hosts[1]);
+    for (a, b) in pairs.filter(|(a, b)| !a.is_spare || !b.is_spare) {
         add(Text::same(a.id.to_string()), [a, b].map(server_state));
     }
     let writes = sides.map(confirmed);
@@ -172,6 +173,9 @@ fn ends(sides: [&BranchState; 2]) -> Vec<FinalState> {
 
 /// Describes a server's role, its epoch, and its last logged and last committed zxids.
 fn server_state(host: &Host) -> Text {
+    if host.is_spare {
+        return text!("not added", "未添加");
+    }
     let Some(process) = &host.process else {
         return text!("down", "已停止");
     };

@@ -20,6 +20,7 @@ use zablab_view::inspect::concern::{concerns, explains};
 use zablab_view::inspect::{
     Change, Inspection, Look, Menu, Offers, Operation, PastStep, Seen, offers,
 };
+use zablab_view::machines;
 use zablab_view::writes::WriteState;
 use zablab_view::{Target, Text};
 
@@ -151,7 +152,7 @@ impl InspectInput<'_> {
         };
         let world = self.run.world()?;
         let (writes, mut logs) = (self.run.branch().writes(world), self.screen.logs().clone());
-        let server = server.filter(|id| world.hosts().iter().any(|host| host.id == *id));
+        let server = server.filter(|id| machines::find(world, *id).is_some());
         let own = server.and_then(|server| writes.own(server, zx.into(), &mut logs));
         let id = own.map_or_else(|| writes.named_by(zx.into()), |own| own.id);
         Some(writes.state(id, &mut logs)).filter(|write| write.record.is_some())

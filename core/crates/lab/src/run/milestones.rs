@@ -69,8 +69,8 @@ fn serves(world: &World) -> bool {
         let process = world.host(id).process.as_ref()?;
         Some(process.status())
     };
-    let ensemble = &world.config().ensemble;
-    ensemble.servers().any(|leader| {
+    world.hosts().iter().any(|host| {
+        let (leader, ensemble) = (host.id, host.ensemble());
         let leads =
             status(leader).is_some_and(|s| s.role == Role::Leading && s.phase == Phase::Broadcast);
         let behind = |id: &ServerId| {

@@ -130,9 +130,20 @@ fn lost_an_answered_write(player: &Player) -> Option<Consequence> {
 }
 
 fn said(frame: &Frame, write: &FollowedView) -> Consequence {
-    let (have, all) = (write.durable_on.len(), frame.ensemble.voters);
+    let held = |voters: &[crate::ServerId]| {
+        write
+            .durable_on
+            .iter()
+            .filter(|id| voters.contains(*id))
+            .count()
+    };
+    let (have, all) = (held(&write.voters), write.voters.len());
     let up = electors(frame);
-    let is_on_majority = have * 2 > usize::from(all);
+    let is_on_majority = have * 2 > all
+        && write
+            .next_voters
+            .as_ref()
+            .is_none_or(|next| held(next) * 2 > next.len());
     let (head, text) = match write.fate {
         Fate::Lost(Gone::Declared) => (
             text!(
@@ -219,6 +230,6 @@ fn said(frame: &Frame, write: &FollowedView) -> Consequence {
 
 /// The number of voters that are up, and so could take part in an election.
 fn electors(frame: &Frame) -> usize {
-    let voters = frame.servers.iter().filter(|row| !row.observer);
+    let voters = frame.servers.iter().filter(|row| row.counts);
     voters.filter(|row| row.power == Power::Up).count()
 }

@@ -5,8 +5,8 @@ use zablab_script::scenario::print;
 use zablab_sim::world::{Command, DiskFault, End, Endpoint, Host, World};
 use zablab_store::base::{ServerId, Text};
 use zablab_store::storage::ReadFiles;
-use zablab_view::Target;
 use zablab_view::inspect::{Menu, MenuRow, Operation, Press};
+use zablab_view::{Target, machines};
 
 use crate::commands::{dry_run, of_operation};
 use crate::lesson::guide::Guide;
@@ -16,7 +16,7 @@ use crate::lesson::task::{Task, words};
 /// A submenu is inlined as long as the menu stays within this many rows.
 const ROWS_MAX: usize = 6;
 /// The verbs of the commands in a server's menu, apart from repairs and disk faults.
-const SERVER_VERBS: [&str; 9] = [
+const SERVER_VERBS: [&str; 11] = [
     "crash",
     "pause",
     "cut",
@@ -26,6 +26,8 @@ const SERVER_VERBS: [&str; 9] = [
     "snapshot",
     "purge",
     "clock",
+    "add",
+    "site",
 ];
 
 impl Task {
@@ -201,11 +203,11 @@ impl MenuContext<'_> {
                     return rows;
                 };
                 let is_cut = |it: &Host| self.world.is_cut(End::Client(*id), End::Server(it.id));
-                if self.world.hosts().iter().any(is_cut) {
+                if machines::in_service(self.world).any(is_cut) {
                     let label = text!("Heal all links", "恢复所有链路");
                     rows.push(row("heal", label, Text::default(), Command::Heal(None)));
                 }
-                if !self.world.hosts().iter().all(is_cut) {
+                if !machines::in_service(self.world).all(is_cut) {
                     rows.push(row(
                         "isolate",
                         text!("Cut it off", "隔离它"),
@@ -268,7 +270,7 @@ impl MenuContext<'_> {
         let effect = text!("Clients stay with their server", "客户端仍连着各自的服务器");
         let label = text!("Cut it off", "隔离它");
         let mut rows = vec![row("isolate", label, effect.clone(), split(&[id]))];
-        let hosts = self.world.hosts();
+        let hosts: Vec<&Host> = machines::in_service(self.world).collect();
         let others = hosts.iter().filter(|it| it.id != id && hosts.len() > 3);
         let pairs = others.map(|it| {
             let label =
@@ -288,7 +290,7 @@ impl MenuContext<'_> {
     /// Returns a partition that separates `apart` from all other servers. Clients that are not in `apart` stay with those
     /// servers.
     fn partition(&self, apart: Vec<Endpoint>) -> Command {
-        let servers = self.world.hosts().iter().map(|it| Endpoint::Server(it.id));
+        let servers = machines::in_service(self.world).map(|it| Endpoint::Server(it.id));
         let others = servers.filter(|it| !apart.contains(it)).collect();
         Command::Partition(vec![others, apart])
     }

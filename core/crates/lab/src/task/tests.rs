@@ -218,3 +218,10 @@ fn the_judge_trusts_only_the_replay() {
         assert!(why.en.contains(said), "{text}: {why:?}");
     }
 }
+
+#[test]
+fn a_task_can_allow_the_verbs_for_members_and_sites() {
+    let (_, problems) =
+        crate::lesson::task::rules::Allowed::read("add, members, site, reconfig, read-only");
+    assert_eq!(problems, []);
+}

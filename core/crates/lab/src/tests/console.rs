@@ -20,7 +20,7 @@ fn wait(lab: &mut Lab) {
 }
 
 /// Enters a line and returns what was printed for it.
-fn answered(lab: &mut Lab, line: &str) -> Vec<String> {
+pub(super) fn answered(lab: &mut Lab, line: &str) -> Vec<String> {
     let before = next_number(lab);
     enter(lab, line);
     wait(lab);

@@ -11,12 +11,14 @@ use std::collections::BTreeMap;
 use super::gallery::at_each_beat;
 use crate::scenarios::SCENARIOS;
 use crate::{Action, Lab};
+use zablab_script::scenario::{generate, print};
 use zablab_sim::protocol::zab::state::{Phase, Status};
 use zablab_sim::world::{End, Host, World};
 use zablab_store::model::{TxnBody, Zxid};
 use zablab_store::storage::scan::log_files;
 use zablab_store::storage::{LogFile, ReadFiles, recover};
 use zablab_store::tree::DataTree;
+use zablab_view::Target;
 use zablab_view::frame::{Cell, CellState, Frame, InLog, OutcomeView, ServerRow};
 use zablab_view::ledger::Fate;
 use zablab_view::writes::WriteId;
@@ -77,7 +79,8 @@ struct Chapter<'a> {
 impl Chapter<'_> {
     fn look(&mut self) {
         let world = self.world;
-        for (row, host) in self.frame.servers.iter().zip(world.hosts()) {
+        for row in &self.frame.servers {
+            let host = world.host(row.id);
             self.data(row, host);
             self.disk(row, host);
             self.role(row, host);
@@ -160,10 +163,10 @@ impl Chapter<'_> {
         let Some(said) = row.quorum else {
             return;
         };
-        let ensemble = &self.world.config().ensemble;
+        let lists = &host.member_files.membership;
         let count = |is: &dyn Fn(&Host, &Status) -> bool| {
             let voters = self.world.hosts().iter();
-            let voters = voters.filter(|other| ensemble.is_voter(other.id));
+            let voters = voters.filter(|other| lists.counts(other.id));
             let fits = |other: &&Host| {
                 let status = other.process.as_ref().map(|peer| peer.status());
                 status.is_some_and(|it| it.leader == Some(host.id) && is(other, &it))
@@ -185,28 +188,50 @@ impl Chapter<'_> {
     }
 }
 
+/// Returns where the picture differs from the data, disks and roles at the moment shown.
+fn untruths(lab: &mut Lab) -> Vec<String> {
+    let frame = lab.frame();
+    let timeline = &lab.run().branch().timeline;
+    let here = timeline.here().expect("a moment");
+    let monitor = timeline.monitor();
+    let shown = frame.columns.shown.iter().map(|zx| Zxid::from(*zx));
+    let bodies = shown.filter_map(|at| {
+        let record = monitor.transaction(at)?.record;
+        Some((at, record.txn.body.clone()))
+    });
+    let mut chapter = Chapter {
+        world: &here.world,
+        frame: &frame,
+        bodies: bodies.collect(),
+        wrong: Vec::new(),
+    };
+    chapter.look();
+    chapter.wrong
+}
+
+#[test]
+fn the_picture_and_the_menus_hold_in_random_runs_with_reconfigurations() {
+    for seed in 1..=6 {
+        let (runner, _) = generate::play_with_reconfigurations(seed);
+        let mut lab = super::at_end(&print::program(runner.program()));
+        let total = lab.transport().total;
+        for step in (0..=20).map(|part| total * part / 20) {
+            lab.dispatch(Action::Seek(step));
+            let wrong = untruths(&mut lab);
+            assert!(wrong.is_empty(), "seed {seed}, step {step}: {wrong:?}");
+            for row in &lab.frame().servers {
+                assert!(lab.menu(&Target::Server(row.id)).is_some());
+            }
+        }
+    }
+}
+
 #[test]
 fn the_picture_says_what_data_disks_and_roles_say() {
     let mut wrong = Vec::new();
     for scenario in SCENARIOS {
         at_each_beat(scenario.id, |beat, lab| {
-            let frame = lab.frame();
-            let timeline = &lab.run().branch().timeline;
-            let here = timeline.here().expect("a beat is a moment");
-            let monitor = timeline.monitor();
-            let shown = frame.columns.shown.iter().map(|zx| Zxid::from(*zx));
-            let bodies = shown.filter_map(|at| {
-                let record = monitor.transaction(at)?.record;
-                Some((at, record.txn.body.clone()))
-            });
-            let mut chapter = Chapter {
-                world: &here.world,
-                frame: &frame,
-                bodies: bodies.collect(),
-                wrong: Vec::new(),
-            };
-            chapter.look();
-            let found = chapter.wrong.into_iter();
+            let found = untruths(lab).into_iter();
             wrong.extend(found.map(|what| format!("{}: {beat}: {what}", scenario.id)));
         });
     }

@@ -147,6 +147,11 @@ pub(super) fn sentence(caption: &Caption) -> Text {
             "已收到 {voters} 台投票服务器中 {acks} 台对 {zxid} 的 ACK，过半。";
             acks, voters, zxid = z(*zxid)
         ),
+        Caption::QuorumOf { zxid, acks, rule } => super::members::quorum(*zxid, acks, *rule),
+        Caption::Activated { leader, zxid } => text!(
+            "{leader} commits {zxid} and sends COMMITANDACTIVATE.", "{leader} 提交 {zxid} 并发送 COMMITANDACTIVATE。";
+            leader, zxid = z(*zxid)
+        ),
         Caption::Committed {
             leader,
             run,

@@ -6,21 +6,21 @@
 use std::mem::discriminant;
 use std::sync::Arc;
 
-use super::{Caption, MessageRef, Run, answer};
-use crate::wire;
+use super::{Caption, MessageRef, QuorumRule, Run, answer, members};
+use crate::{machines, wire};
 use zablab_sim::history::classify::{self, Weight};
 use zablab_sim::protocol::zab::Peer;
 use zablab_sim::protocol::zab::election::Vote;
 use zablab_sim::protocol::zab::packet::Packet;
 use zablab_sim::protocol::zab::state::Role;
-use zablab_sim::protocol::{ClientPacket, Decision, Effect, ServerPacket, Timer};
+use zablab_sim::protocol::{ClientPacket, Decision, Effect, Protocol, ServerPacket, Switch, Timer};
 use zablab_sim::world::client::{PING_XID, SET_WATCHES_XID};
 use zablab_sim::world::{
     Actor, Cause, Client, Command, End, Endpoint, Invocation, Message, Outcome, Payload,
     RequestOutcome, Step, VaultEvent, World,
 };
 use zablab_store::base::{ClientId, ServerId};
-use zablab_store::model::{ReplyBody, Request, Zxid};
+use zablab_store::model::{ReplyBody, Request, TxnBody, Zxid};
 
 /// The captions of a step. `world` is any world of the same run at or after that step.
 pub fn captions(step: &Step, world: &World) -> Vec<Caption> {
@@ -40,8 +40,18 @@ pub fn captions(step: &Step, world: &World) -> Vec<Caption> {
 pub fn request(request: &Request) -> String {
     match request {
         Request::Multi(ops) => format!("multi ({})", ops.len()),
+        Request::ChangeMembers(change) => members::request(change),
         _ => subject(request.word(), request.path()),
     }
+}
+
+/// A transaction in short: `create /orders/2`.
+pub(crate) fn transaction(body: &TxnBody) -> String {
+    let list = match body {
+        TxnBody::Reconfig { data, .. } => data.as_deref().and_then(members::transaction),
+        _ => None,
+    };
+    list.unwrap_or_else(|| subject(body.word(), body.path()))
 }
 
 /// The text of an answered request, with the actual path of a sequential create.
@@ -115,9 +125,7 @@ impl<'a> Teller<'a> {
             Cause::Command(command) => self.command(command),
             Cause::Delivered(message) => self.delivered(message),
             Cause::Dropped(message) => self.say(Caption::Dropped(self.message_ref(message))),
-            Cause::Timer(Timer::HalfTick) if self.world.hosts().len() == 1 => {
-                self.say(Caption::TickedAlone(s))
-            }
+            Cause::Timer(Timer::HalfTick) if self.is_alone() => self.say(Caption::TickedAlone(s)),
             Cause::Timer(timer) => self.say(Caption::TimerFired(s, *timer)),
             Cause::Synced { records, .. } => match run(records.iter().map(|r| r.zxid())) {
                 Some(run) => self.say(Caption::Forced(s, run)),
@@ -357,6 +365,16 @@ impl<'a> Teller<'a> {
     fn effect(&mut self, effect: &Effect) {
         let s = self.actor();
         match effect {
+            Effect::Decide(decision) if members::is_first_version(decision) => {}
+            Effect::Decide(Decision::QuorumOfAcks { zxid, acks })
+                if machines::lists_can_differ(self.world) =>
+            {
+                self.say(Caption::QuorumOf {
+                    zxid: *zxid,
+                    acks: acks.clone(),
+                    rule: self.quorum_rule(*zxid),
+                });
+            }
             Effect::Decide(Decision::QuorumOfAcks { zxid, acks }) => self.say(Caption::Quorum {
                 zxid: *zxid,
                 acks: acks.len(),
@@ -364,7 +382,7 @@ impl<'a> Teller<'a> {
                 protocol: self.world.config().protocol,
             }),
             Effect::Decide(Decision::AdoptedVote { .. } | Decision::KeptVote { .. })
-                if !self.world.config().ensemble.is_voter(s) =>
+                if self.is_observer() =>
             {
                 let peer = self.world.host(s).process.as_ref();
                 if let Some(election) = peer.and_then(Peer::election) {
@@ -375,15 +393,24 @@ impl<'a> Teller<'a> {
             Effect::Propose(record) => self.say(Caption::Proposed {
                 leader: s,
                 zxid: record.zxid(),
-                what: subject(record.txn.body.word(), record.txn.body.path()),
+                what: transaction(&record.txn.body),
                 alone: !self.world.config().protocol.has_leader(),
             }),
             Effect::Append { record, .. } => {
                 self.grow(record.zxid(), |run| Caption::Appended(s, run));
             }
             Effect::Apply(record) => self.grow(record.zxid(), |run| Caption::Applied(s, run)),
+            Effect::Commit(zxid) if self.leads() && self.activates(*zxid) => {
+                self.say(Caption::Activated {
+                    leader: s,
+                    zxid: *zxid,
+                });
+            }
             Effect::Commit(zxid) if self.leads() => {
-                let observers = !self.world.config().ensemble.observers.is_empty();
+                let observers = match machines::lists_can_differ(self.world) {
+                    true => self.sends(|packet| matches!(packet, Packet::Inform(..))),
+                    false => !self.world.config().ensemble.observers.is_empty(),
+                };
                 self.grow(*zxid, |run| Caption::Committed {
                     leader: s,
                     run,
@@ -402,6 +429,44 @@ impl<'a> Teller<'a> {
             }),
             Effect::Halt(reason) => self.say(Caption::Halted(s, reason.clone())),
             _ => {}
+        }
+    }
+
+    fn sends(&self, is_it: impl Fn(&Packet) -> bool) -> bool {
+        self.step.outcomes.iter().any(|outcome| match outcome {
+            Outcome::Sent(message) => matches!(&message.payload, Payload::Peer(it) if is_it(it)),
+            _ => false,
+        })
+    }
+
+    fn is_alone(&self) -> bool {
+        let has_no_peer = || machines::lists_can_differ(self.world) && !self.sends(|_| true);
+        self.world.hosts().len() == 1 || has_no_peer()
+    }
+
+    /// Whether the actor is an observer and did not begin as a voter. The world may be later than the step, so the list that
+    /// the actor has there is not enough.
+    fn is_observer(&self) -> bool {
+        let (s, first) = (self.actor(), &self.world.config().ensemble);
+        !first.is_voter(s) && self.world.host(s).ensemble().observers.contains(&s)
+    }
+
+    /// Whether this step activates the member list that the transaction `zxid` has proposed.
+    fn activates(&self, zxid: Zxid) -> bool {
+        self.step.outcomes.iter().any(|outcome| {
+            matches!(outcome, Outcome::Effect(Effect::Decide(Decision::ActivatedMembers { members, .. })) if members.version == zxid)
+        })
+    }
+
+    fn quorum_rule(&self, zxid: Zxid) -> QuorumRule {
+        let config = self.world.config();
+        let mut rules = [Switch::StrictQuorum, Switch::ObserversDoNotCount].into_iter();
+        if config.protocol != Protocol::Zab || !rules.all(|it| config.switches.on(it)) {
+            QuorumRule::Other
+        } else if self.activates(zxid) {
+            QuorumRule::BothLists
+        } else {
+            QuorumRule::Majority
         }
     }
 
@@ -432,7 +497,7 @@ impl<'a> Teller<'a> {
                     run,
                 });
             }
-            Packet::Notification { vote, .. } => {
+            Packet::Notification { vote, members, .. } => {
                 let known = self.said.iter().any(|c| match c {
                     Caption::Voted(..) | Caption::NamedLeader(..) | Caption::Expects(..) => true,
                     Caption::Decided(_, d) | Caption::DecidedByHalf(_, d) => matches!(
@@ -448,7 +513,10 @@ impl<'a> Teller<'a> {
                 match settled.and_then(|after| after.leader) {
                     _ if known => {}
                     Some(leader) => self.say(Caption::NamedLeader(s, leader)),
-                    None if !self.world.config().ensemble.is_voter(s) => {
+                    None if members
+                        .as_ref()
+                        .map_or_else(|| self.is_observer(), |it| !it.ensemble.is_voter(s)) =>
+                    {
                         self.say(Caption::Voted(s, Vote::NOBODY));
                     }
                     None => self.say(Caption::Voted(s, *vote)),

@@ -1,11 +1,12 @@
 //! The sentences about member lists, data centres and read-only mode.
 
-use super::z;
+use super::{QuorumRule, z};
 use zablab_sim::check::ListsDiffer;
+use zablab_sim::protocol::Decision;
 use zablab_sim::protocol::decision::ReadOnlyRefusal;
 use zablab_sim::world::SiteChange;
 use zablab_store::base::{ServerId, Text};
-use zablab_store::model::{Ensemble, Members, Zxid};
+use zablab_store::model::{Ensemble, Member, MemberChange, Members, Zxid};
 
 /// A member list in a sentence, such as `{S1, S2, S3}`. Observers follow the voters.
 pub fn member_list(list: &Ensemble) -> Text {
@@ -22,6 +23,73 @@ pub fn member_list(list: &Ensemble) -> Text {
             text!("{voters} (observing: {observers})", "{voters}（Observer：{observers}）"; voters, observers)
         }
     }
+}
+
+/// A `reconfig` request in the notation of scripts, such as `reconfig add=4 remove=1`. A malformed line is shown as `?`.
+pub(super) fn request(change: &MemberChange) -> String {
+    let entries = |list: &str, entry: &dyn Fn(&str) -> String| {
+        let all = list.split([',', '\n']).map(str::trim);
+        let all: Vec<String> = all.filter(|it| !it.is_empty()).map(entry).collect();
+        all.join(",")
+    };
+    let member = |line: &str| Member::parse(line).map_or_else(|| "?".to_owned(), short);
+    let parts = match &change.members {
+        Some(all) => vec![("members", entries(all, &member))],
+        None => {
+            let (joining, leaving) = (change.joining.as_deref(), change.leaving.as_deref());
+            vec![
+                ("add", entries(joining.unwrap_or_default(), &member)),
+                (
+                    "remove",
+                    entries(leaving.unwrap_or_default(), &str::to_owned),
+                ),
+            ]
+        }
+    };
+    let parts = parts.into_iter().filter(|(_, list)| !list.is_empty());
+    parts.fold("reconfig".to_owned(), |text, (key, list)| {
+        format!("{text} {key}={list}")
+    })
+}
+
+/// A `reconfig` transaction, such as `reconfig members=2,3,4`. Returns `None` if its data is no member list.
+pub(super) fn transaction(data: &[u8]) -> Option<String> {
+    let members = Members::parse(data)?.ensemble.members();
+    let members: Vec<String> = members.into_iter().map(short).collect();
+    Some(format!("reconfig members={}", members.join(",")))
+}
+
+fn short(member: Member) -> String {
+    let role = if member.is_observer { ":observer" } else { "" };
+    format!("{}{role}", member.id.0)
+}
+
+/// Whether a decision only belongs to the first leader's giving a version to its unchanged list, which needs no sentence.
+pub(super) fn is_first_version(decision: &Decision) -> bool {
+    match decision {
+        Decision::NotedMembers { members }
+        | Decision::DroppedMembers { members }
+        | Decision::ActivatedMembers {
+            members,
+            from_vote: None,
+        } => members.version.is_epoch_start(),
+        _ => false,
+    }
+}
+
+pub(super) fn quorum(zxid: Zxid, acks: &[ServerId], rule: QuorumRule) -> Text {
+    let enough = match rule {
+        QuorumRule::Majority => text!("a majority", "过半"),
+        QuorumRule::BothLists => text!(
+            "a majority of both member lists",
+            "新旧两份成员列表都已过半"
+        ),
+        QuorumRule::Other => text!("enough in this run", "这次运行中已经够了"),
+    };
+    text!(
+        "ACKs for {zxid} are in from {acks}: {enough}.", "已收到 {acks} 对 {zxid} 的 ACK，{enough}。";
+        zxid = z(zxid), acks = Text::list(acks), enough
+    )
 }
 
 pub(super) fn added(s: ServerId, list: Option<&Ensemble>) -> Text {

@@ -22,7 +22,7 @@ use std::sync::Arc;
 pub(crate) use change::phase;
 pub use change::{change, role};
 pub(crate) use event::{halt_reason as halted, moment};
-pub(crate) use from_step::{answered, subject};
+pub(crate) use from_step::{answered, subject, transaction};
 pub use from_step::{captions, request};
 pub(crate) use members::lists_differ;
 pub use members::member_list;
@@ -121,6 +121,18 @@ pub enum Caption {
         voters: usize,
         /// The protocol, which decides how many acknowledgements are enough.
         protocol: Protocol,
+    },
+    /// Like [`Self::Quorum`], in a run whose members can change. A step does not say how many voters there were at its time,
+    /// so this names the servers.
+    QuorumOf {
+        zxid: Zxid,
+        acks: Vec<ServerId>,
+        rule: QuorumRule,
+    },
+    /// A leader commits a `reconfig`.
+    Activated {
+        leader: ServerId,
+        zxid: Zxid,
     },
     Committed {
         leader: ServerId,
@@ -243,6 +255,16 @@ pub enum Caption {
     DecidedByHalf(ServerId, Decision),
 }
 
+/// Why the ACKs of a proposal are enough.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum QuorumRule {
+    Majority,
+    /// They are a majority of the old and of the new member list.
+    BothLists,
+    /// The run has another protocol, or has switched off a rule of counting.
+    Other,
+}
+
 /// A range of consecutive transactions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Run {
@@ -335,6 +357,7 @@ impl Caption {
             | Self::Acked { .. }
             // A quorum is not a milestone, because the commit in the same step should be the main caption.
             | Self::Quorum { .. }
+            | Self::QuorumOf { .. }
             | Self::Applied(..)
             | Self::Told { .. }
             | Self::Notified { .. }
@@ -348,6 +371,7 @@ impl Caption {
             | Self::Died { .. }
             | Self::Halted(..)
             | Self::Committed { .. }
+            | Self::Activated { .. }
             | Self::Unknown { .. }
             | Self::NoServer { .. }
             | Self::Expired(_)

@@ -16,6 +16,7 @@ pub use self::file::{
 };
 pub use self::meaning::Group;
 pub use self::outlook::{Cause, Outlook, OutlookView, ends_of};
+use crate::machines;
 use zablab_sim::world::{Host, Outcome, Step, World};
 use zablab_store::base::{Order, ServerId};
 use zablab_store::storage::scan::zxid_in_name;
@@ -54,7 +55,7 @@ pub struct FileRow {
 impl DiskView {
     /// The disk of a server after a step.
     pub fn of(world: &World, server: ServerId, step: Option<&Step>) -> Option<Self> {
-        let host = world.hosts().iter().find(|host| host.id == server)?;
+        let host = machines::find(world, server)?;
         let loss = step.and_then(|step| loss(server, step));
         let mut names = host.disk.names();
         names.extend(vanished(&names, loss));

@@ -11,7 +11,7 @@ use super::{backup_transfers, phase, said, verdict};
 use crate::followed::{Followed, ReadView};
 use crate::log_index::LogIndex;
 use crate::writes::{Fate, Gone, Told, WriteState, Writes};
-use crate::{clients, cover, quorum, wire};
+use crate::{clients, cover, machines, quorum, wire};
 use zablab_sim::protocol::zab::state::{Phase, Role};
 use zablab_sim::world::{Cause, Message, Outcome, Step, World};
 use zablab_store::base::{Gather, Order, ServerId};
@@ -48,7 +48,7 @@ impl Frame {
         let FrameInput { writes, step, .. } = input;
         let world = writes.world();
         let until = input.until.unwrap_or(Zxid(i64::MAX));
-        let sources = world.hosts().iter().map(|host| {
+        let sources = machines::in_service(world).map(|host| {
             let tail = logs.tail(host.id, &host.disk, COLUMNS, until);
             Source::of(host, tail, writes, logs)
         });
@@ -86,13 +86,17 @@ impl Frame {
             now_us: world.now().0,
             digest: format!("{:#018x}", world.digest()),
             ensemble: ensemble(world),
+            deciders: states
+                .iter()
+                .map(|it| verdict::deciders(world, it))
+                .collect(),
             scale: scale(&servers),
             messages: messages(world),
             lost: lost(step)
                 .take(MESSAGES)
                 .map(|m| wire::view(m, world, frame::MessageFate::Lost))
                 .collect(),
-            cuts: world.cuts().collect(),
+            cuts: machines::cuts(world).collect(),
             groups: cover::groups(world),
             backups: cover::backups(world),
             // The writes that no backup covers are only shown in runs that have taken a backup.
@@ -117,8 +121,8 @@ fn ensemble(world: &World) -> EnsembleView {
     let count = |list: &[ServerId]| u8::try_from(list.len()).unwrap_or(u8::MAX);
     let own = config.profile.switches();
     EnsembleView {
-        voters: count(&config.ensemble.voters),
-        observers: count(&config.ensemble.observers),
+        voters: count(&world.ensemble().voters),
+        observers: count(&world.ensemble().observers),
         majority: u8::try_from(quorum::disks_needed(world)).unwrap_or(u8::MAX),
         protocol: config.protocol.name().to_owned(),
         tick_ms: config.tick.as_ms(),
@@ -253,6 +257,11 @@ fn columns(
         .collect();
     leaders.order();
     leaders.dedup();
+    if quorum::two_ensembles(world).is_some() {
+        // Two ensembles can be in the same epoch, and its columns then belong to neither leader alone.
+        let all = leaders.clone();
+        leaders.retain(|(epoch, _)| all.iter().filter(|it| it.0 == *epoch).count() == 1);
+    }
     // Use the accepted epoch only for a leader. A follower may have accepted an epoch from a leader that has since failed, and
     // that epoch will never begin.
     let coming = statuses().map(|s| {

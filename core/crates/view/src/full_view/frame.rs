@@ -40,12 +40,14 @@ pub struct Frame {
     pub now_us: u64,
     /// A hash of all steps of the run so far, in hex.
     pub digest: String,
-    /// The configuration of the ensemble, which is fixed for the run.
+    /// The size of the member list in force, and the settings of the run.
     pub ensemble: EnsembleView,
-    /// One row per server, in id order.
+    /// One row per server, in id order. A spare machine has none.
     pub servers: Vec<ServerRow>,
     /// The columns of the log table, one per zxid, which are the same for all servers.
     pub columns: Columns,
+    /// For each of [`Columns::shown`], the voters whose disks decide about its write.
+    pub deciders: Vec<Deciders>,
     /// The byte range that all disk bars show.
     pub scale: ByteScale,
     /// Messages on the wire, oldest first.
@@ -82,6 +84,12 @@ pub struct Frame {
 }
 
 impl Frame {
+    /// The voters that decide about the write in the column of `zx`.
+    pub fn deciders_of(&self, zx: Zx) -> Option<&Deciders> {
+        self.deciders
+            .get(self.columns.shown.binary_search(&zx).ok()?)
+    }
+
     /// Whether the transaction has a column, on its own or collapsed with others.
     pub fn has(&self, zx: Zx) -> bool {
         let folded = |fold: &Fold| fold.first <= zx && zx <= fold.last;
@@ -89,7 +97,7 @@ impl Frame {
     }
 }
 
-/// The configuration of the ensemble, which is fixed for the run.
+/// The size of the member list in force, and the settings of the run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct EnsembleView {
     pub voters: u8,
@@ -133,6 +141,14 @@ pub struct Columns {
     pub leaders: Vec<(i64, ServerId)>,
     /// An epoch that has begun and has no transaction yet.
     pub next_epoch: Option<i64>,
+}
+
+/// The voters of the list by which a write is counted. If it needs two lists, this is the one in which it lacks more.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+pub struct Deciders {
+    pub voters: Vec<ServerId>,
+    /// The number of them that must have the write on disk.
+    pub majority: u8,
 }
 
 /// A range of log columns that is collapsed into one.
@@ -183,7 +199,7 @@ pub struct Broken {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct WriteVerdict {
     pub zxid: Zx,
-    /// The state of the transaction on each voter, in id order.
+    /// The state of the transaction on each of its [`Deciders`], in id order.
     pub slots: Vec<Slot>,
     /// The number of voters needed for a quorum.
     pub majority: u8,

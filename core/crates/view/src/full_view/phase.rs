@@ -19,20 +19,21 @@ use super::election_step;
 use crate::past_decisions::{Plan, Recall};
 use crate::quorum::{self, followers};
 use crate::server_row::{Ballot, ServerRow, SyncView};
+use zablab_sim::protocol::Membership;
 use zablab_sim::protocol::zab::Peer;
 use zablab_sim::protocol::zab::broadcast::Leading;
 use zablab_sim::protocol::zab::peer::Part;
 use zablab_sim::protocol::zab::state::{Phase, Role};
 use zablab_sim::protocol::zab::sync_plan::{NoDiskLog, SyncMode, SyncReason};
 use zablab_sim::world::World;
-use zablab_store::base::{ServerId, Text};
-use zablab_store::model::{Zx, Zxid};
+use zablab_store::base::{Order, ServerId, Text};
+use zablab_store::model::{Ensemble, Zx, Zxid};
 
 /// The progress of an election, discovery or synchronisation.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct PhaseView {
     pub phase: Phase,
-    /// One box per voter, in id order.
+    /// One box per voter, in id order. While a change is pending, these are the voters of the list that lacks more.
     pub slots: Vec<Say>,
     /// The number of voters needed for a quorum.
     pub majority: u8,
@@ -87,9 +88,10 @@ pub(crate) fn phase(world: &World, rows: &[ServerRow], recall: Recall<'_>) -> Op
 }
 
 /// The votes that a LOOKING server has received, and the reason for its own.
-pub(crate) fn ballot(world: &World, peer: &Peer, recall: Recall<'_>) -> Option<Ballot> {
+pub(crate) fn ballot(peer: &Peer, recall: Recall<'_>) -> Option<Ballot> {
     let election = peer.election()?;
-    let voters = &world.config().ensemble.voters;
+    let mut voters: Vec<ServerId> = peer.membership().voters().collect();
+    voters.order();
     let heard = |voter: &ServerId| {
         let said = election.received.get(voter).or(election.settled.get(voter));
         (*voter, said.map(|h| h.vote.leader))
@@ -122,28 +124,63 @@ struct Scene<'a> {
     recall: Recall<'a>,
 }
 
-impl Scene<'_> {
-    fn slots(&self, say: impl Fn(&ServerRow) -> (String, bool)) -> Vec<Say> {
-        let voters = self.rows.iter().filter(|row| !row.observer);
-        let slot = |row: &ServerRow| {
-            let (says, counts) = say(row);
-            Say {
-                server: row.id,
-                says,
-                counts,
-                down: !row.power.has_memory(),
-            }
-        };
-        voters.map(slot).collect()
+/// The boxes of the quorum bar, and the place of its mark.
+struct Bar {
+    slots: Vec<Say>,
+    majority: usize,
+    /// The words that say which list is shown. They are empty unless a change is pending.
+    note: Text,
+}
+
+impl Bar {
+    fn counted(&self) -> usize {
+        self.slots.iter().filter(|slot| slot.counts).count()
     }
 
-    fn view(&self, phase: Phase, slots: Vec<Say>, fact: Text, reason: Text) -> PhaseView {
+    fn view(self, phase: Phase, fact: Text, reason: Text) -> PhaseView {
         PhaseView {
             phase,
-            slots,
-            majority: small(quorum::votes_needed(self.world)),
-            fact,
+            slots: self.slots,
+            majority: small(self.majority),
+            fact: text!("{fact}{note}", "{fact}{note}"; fact, note = self.note),
             reason,
+        }
+    }
+}
+
+impl Scene<'_> {
+    /// The boxes of one list. A member whose machine has not been added has no row, and counts as down.
+    fn bar_of(&self, list: &Ensemble, say: impl Fn(&ServerRow) -> (String, bool)) -> Bar {
+        let slot = |server: &ServerId| {
+            let row = self.rows.iter().find(|row| row.id == *server);
+            let (says, counts) = row.map(&say).unwrap_or_default();
+            Say {
+                server: *server,
+                says,
+                counts,
+                down: !row.is_some_and(|row| row.power.has_memory()),
+            }
+        };
+        Bar {
+            slots: list.voters.iter().map(slot).collect(),
+            majority: quorum::votes_needed_in(self.world, list),
+            note: Text::default(),
+        }
+    }
+
+    /// The boxes for a step that needs a quorum of each of these lists.
+    fn bar(&self, lists: &Membership, say: impl Fn(&ServerRow) -> (String, bool)) -> Bar {
+        let counted = self.rows.iter().filter(|row| say(row).1);
+        let counted: Vec<ServerId> = counted.map(|row| row.id).collect();
+        let list = quorum::weakest(lists, &counted);
+        let note = match lists.change() {
+            Some(next) if next.ensemble == *list => text!(" (pending list)", "（待定列表）"),
+            Some(_) => text!(" (old list)", "（旧列表）"),
+            None => Text::default(),
+        };
+        Bar {
+            note,
+            ..self.bar_of(list, say)
         }
     }
 
@@ -163,25 +200,31 @@ impl Scene<'_> {
             let vote = row.vote.map(|vote| vote.leader);
             vote.or(row.leader.filter(|id| chosen(row) || !looks(*id)))
         };
-        let voters = self.rows.iter().filter(|row| !row.observer);
+        let voters = self.rows.iter().filter(|row| row.counts);
         let votes: Vec<ServerId> = voters.filter_map(vote_of).collect();
         let count = |id: &ServerId| votes.iter().filter(|vote| *vote == id).count();
-        let favourite = votes.iter().map(|id| (count(id), *id)).max()?;
-        let slots = self.slots(|row| {
-            let vote = vote_of(row);
-            let says = vote.map_or_else(String::new, |id| id.to_string());
-            (says, vote == Some(favourite.1))
-        });
-        let majority = quorum::votes_needed(self.world);
+        let (_, mut favourite) = votes.iter().map(|id| (count(id), *id)).max()?;
         let decided = voting
             .clone()
             .find(|row| row.ballot.as_ref().is_some_and(|b| b.decided));
+        // A server with another list may have a quorum for a candidate that most servers do not vote for.
+        let lists = |id: ServerId| quorum::lists_of(self.world, id);
+        if let Some(row) = decided.filter(|row| lists(row.id) != lists(favourite)) {
+            favourite = vote_of(row).unwrap_or(favourite);
+        }
+        let counter = decided.map_or(favourite, |row| row.id);
+        let bar = self.bar(lists(counter), |row| {
+            let vote = vote_of(row);
+            let says = vote.map_or_else(String::new, |id| id.to_string());
+            (says, vote == Some(favourite))
+        });
+        let (all, majority) = (bar.slots.len(), bar.majority);
         let fact = match (decided, leader) {
-            (Some(row), _) => election_step::decided(row.id, favourite.1, slots.len(), majority),
+            (Some(row), _) => election_step::decided(row.id, favourite, all, majority),
             (None, Some(leader)) => {
                 election_step::finds(looking.clone().map(|row| row.id).next(), leader)
             }
-            (None, None) => election_step::votes(favourite, slots.len(), majority),
+            (None, None) => election_step::votes((bar.counted(), favourite), all, majority),
         };
         // Ignore servers that have restarted and not voted yet, because their last election step belongs to an earlier election.
         let has_begun = |id| {
@@ -190,11 +233,12 @@ impl Scene<'_> {
                 .any(|row| row.id == id && row.ballot.is_some())
         };
         let reason = election_step::newest(self.recall, has_begun).unwrap_or_default();
-        Some(self.view(Phase::Election, slots, fact, reason))
+        Some(bar.view(Phase::Election, fact, reason))
     }
 
     fn discovery(&self, id: ServerId, leading: &Leading) -> PhaseView {
-        let slots = self.slots(|row| {
+        // Discovery is the only phase that does not need a quorum of a pending list.
+        let bar = self.bar_of(self.world.host(id).ensemble(), |row| {
             let announced = leading.announced.get(&row.id);
             let counts = match leading.epoch {
                 Some(_) => leading.epoch_acks.contains(&row.id),
@@ -204,8 +248,7 @@ impl Scene<'_> {
             let says = accepted.map_or_else(String::new, |epoch| format!("e{epoch}"));
             (says, counts)
         });
-        let count = slots.iter().filter(|slot| slot.counts).count();
-        let all = slots.len();
+        let (count, all) = (bar.counted(), bar.slots.len());
         let highest = leading.announced.values().max();
         let highest = highest.copied().unwrap_or_default();
         let (fact, reason) = match leading.epoch {
@@ -218,7 +261,7 @@ impl Scene<'_> {
                 text!(
                     "with {needed} of them, the new epoch is the highest plus one",
                     "满 {needed} 台即定下新 epoch：最高者加一";
-                    needed = quorum::votes_needed(self.world)
+                    needed = bar.majority
                 ),
             ),
             Some(epoch) => (
@@ -234,13 +277,13 @@ impl Scene<'_> {
                 ),
             ),
         };
-        self.view(Phase::Discovery, slots, fact, reason)
+        bar.view(Phase::Discovery, fact, reason)
     }
 
     fn synchronization(&self, id: ServerId, leading: &Leading) -> PhaseView {
-        let slots = self.sync_slots(id, leading, |row| leading.newleader_acks.contains(row));
-        let count = slots.iter().filter(|slot| slot.counts).count();
-        let (all, epoch) = (slots.len(), leading.epoch.unwrap_or_default());
+        let bar = self.sync_bar(id, leading, |row| leading.newleader_acks.contains(row));
+        let count = bar.counted();
+        let (all, epoch) = (bar.slots.len(), leading.epoch.unwrap_or_default());
         let fact = text!(
             "e{epoch}: ACKs for NEWLEADER are in from {count} of {all} voters",
             "e{epoch}：{all} 台投票服务器中 {count} 台已对 NEWLEADER 回复 ACK";
@@ -248,7 +291,7 @@ impl Scene<'_> {
         );
         let plan = self.newest_plan(id, leading).map(|sync| sync.told);
         let reason = plan.unwrap_or_default();
-        self.view(Phase::Synchronization, slots, fact, reason)
+        bar.view(Phase::Synchronization, fact, reason)
     }
 
     /// Describes a learner that joins an ensemble that is already in broadcast.
@@ -262,7 +305,7 @@ impl Scene<'_> {
         let serving = |row: &ServerId| {
             reached.contains(row) && leading.learners.get(row).is_some_and(|l| l.serving)
         };
-        let slots = self.sync_slots(id, leading, |row| *row == id || serving(row));
+        let bar = self.sync_bar(id, leading, |row| *row == id || serving(row));
         let (learner, epoch) = (row.id, leading.epoch.unwrap_or_default());
         let fact = match row.phase {
             // The learner may still refuse the epoch, so the text says "contacts" instead of "joins".
@@ -275,17 +318,12 @@ impl Scene<'_> {
         };
         let plan = row.sync.as_ref().map(|sync| sync.told.clone());
         let reason = plan.unwrap_or_default();
-        Some(self.view(Phase::Synchronization, slots, fact, reason))
+        Some(bar.view(Phase::Synchronization, fact, reason))
     }
 
-    fn sync_slots(
-        &self,
-        id: ServerId,
-        leading: &Leading,
-        counts: impl Fn(&ServerId) -> bool,
-    ) -> Vec<Say> {
+    fn sync_bar(&self, id: ServerId, leading: &Leading, counts: impl Fn(&ServerId) -> bool) -> Bar {
         let reached = followers(self.world, id);
-        self.slots(|row| {
+        self.bar(quorum::lists_of(self.world, id), |row| {
             let known = leading.learners.get(&row.id);
             let known = known.filter(|_| reached.contains(&row.id));
             let planned = known.filter(|l| l.forwarding && !l.serving);

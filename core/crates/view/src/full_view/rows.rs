@@ -95,9 +95,14 @@ impl<'a> Source<'a> {
         let in_step = status
             .filter(|s| !alone && s.role == Role::Leading && s.phase == Phase::Broadcast)
             .map(|_| quorum::followers(world, host.id));
+        let differs = host.ensemble().voters != world.ensemble().voters
+            || quorum::two_ensembles(world).is_some();
         ServerRow {
             id: host.id,
-            observer: !world.config().ensemble.is_voter(host.id),
+            observer: host.ensemble().observers.contains(&host.id),
+            counts: quorum::is_counted(world, host.id),
+            own_voters: differs.then(|| host.ensemble().voters.clone()),
+            read_only: peer.is_some_and(Peer::is_read_only),
             power: power(host),
             refusal: refusal(host),
             role: status.map(|s| s.role),
@@ -110,7 +115,7 @@ impl<'a> Source<'a> {
             vote: peer.filter(|p| p.role() == Role::Looking).and_then(vote),
             ballot: peer
                 .filter(|p| p.role() == Role::Looking)
-                .and_then(|p| phase::ballot(world, p, recall)),
+                .and_then(|p| phase::ballot(p, recall)),
             sync: peer.and_then(|p| phase::syncing(p, recall)),
             quorum: in_step.map(|set| {
                 let whole = set.iter().filter(|id| has_acked(peer, **id));

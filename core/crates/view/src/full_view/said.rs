@@ -36,6 +36,9 @@ fn heading(world: &World) -> Text {
             "没有 Leader，各服务器独自工作"
         );
     }
+    if let Some([a, b]) = quorum::two_ensembles(world) {
+        return text!("Two ensembles, led by {a} and {b}", "两个集群，Leader 分别是 {a} 和 {b}"; a, b);
+    }
     let running = world.hosts().iter();
     let running = running.filter_map(|h| Some((h.process.as_ref()?.status(), h.id)));
     let leader = running

@@ -1,22 +1,32 @@
 //! The summary (verdict) of the highlighted transaction: which servers hold it, and whether it is committed, at risk or lost.
 
-use super::frame::{CellState, Slot, WriteVerdict};
-use crate::quorum::disks_needed;
+use super::frame::{CellState, Deciders, Slot, WriteVerdict};
+use crate::quorum::{self, count_in, disks_needed_in};
 use crate::writes::{Fate, Gone, Place, Told, WriteState};
 use zablab_sim::protocol::Protocol;
 use zablab_sim::protocol::zab::peer::Part;
 use zablab_sim::world::World;
-use zablab_store::base::Text;
-use zablab_store::model::{TxnBody, Zxid};
+use zablab_store::base::{ServerId, Text};
+use zablab_store::model::{Ensemble, TxnBody, Zxid};
+
+pub(super) fn deciders(world: &World, write: &WriteState) -> Deciders {
+    let list = quorum::weakest(&write.lists, &write.durable_on);
+    Deciders {
+        voters: list.voters.clone(),
+        majority: u8::try_from(disks_needed_in(world, list)).unwrap_or(u8::MAX),
+    }
+}
 
 /// The summary of `write`, which is shown in the column of `zxid`.
 pub(crate) fn verdict(world: &World, zxid: Zxid, write: &WriteState) -> WriteVerdict {
-    let voters = write.places.iter();
-    let voters = voters.filter(|it| write.lists.counts(it.server));
+    let Deciders { voters, majority } = deciders(world, write);
     WriteVerdict {
         zxid: zxid.into(),
-        slots: voters.map(|place| Slot::of(place, world)).collect(),
-        majority: u8::try_from(disks_needed(world)).unwrap_or(u8::MAX),
+        slots: voters
+            .iter()
+            .map(|id| Slot::of(&write.on(*id), world))
+            .collect(),
+        majority,
         fact: stray(world, write).unwrap_or_else(|| fact(world, write)),
         reason: match write.fate {
             Fate::Kept | Fate::AtRisk | Fate::Lost(Gone::NoDisk) => answer(write),
@@ -50,7 +60,8 @@ fn stray(world: &World, write: &WriteState) -> Option<Text> {
 }
 
 fn fact(world: &World, write: &WriteState) -> Text {
-    let (held, all) = (write.durable_on.len(), write.lists.voters().count());
+    let list = quorum::weakest(&write.lists, &write.durable_on);
+    let (held, all) = (count_in(list, &write.durable_on), list.voters.len());
     match write.fate {
         Fate::Lost(Gone::Declared) => text!("committed, but given up", "曾提交，现已放弃"),
         Fate::Lost(_) => text!(
@@ -61,7 +72,16 @@ fn fact(world: &World, write: &WriteState) -> Text {
         Fate::Dropped(Gone::Overruled { .. } | Gone::Declared) => {
             text!("on {held} of {all} disks: no effect", "{held}/{all} 台已落盘，未生效"; held, all)
         }
-        Fate::Open if !write.has_committed_rival => progress(world, held, all),
+        Fate::Open if !write.has_committed_rival => match write.lists.change() {
+            Some(next) => {
+                let share = |list| share(list, &write.durable_on);
+                text!(
+                    "on {old} old and {new} new disks", "已落盘：旧列表 {old}，新列表 {new}";
+                    old = share(&write.lists.active.ensemble), new = share(&next.ensemble)
+                )
+            }
+            None => progress(world, list, held),
+        },
         Fate::Dropped(Gone::NoDisk | Gone::Replaced | Gone::Displaced)
         | Fate::Open
         | Fate::NotSent
@@ -75,9 +95,15 @@ fn fact(world: &World, write: &WriteState) -> Text {
     }
 }
 
-fn progress(world: &World, held: usize, all: usize) -> Text {
+/// How many voters of a list are among `have`, as in `2/3`.
+fn share(list: &Ensemble, have: &[ServerId]) -> String {
+    format!("{}/{}", count_in(list, have), list.voters.len())
+}
+
+fn progress(world: &World, list: &Ensemble, held: usize) -> Text {
+    let all = list.voters.len();
     let waits_for_all = world.config().protocol == Protocol::WaitForAll;
-    match held >= disks_needed(world) {
+    match held >= disks_needed_in(world, list) {
         true if waits_for_all => text!("on all {all} disks", "{all} 台全部落盘"; all),
         false if waits_for_all => {
             text!("on {held} of {all} disks: all are needed", "{held}/{all} 台已落盘，须全部落盘"; held, all)
@@ -117,7 +143,8 @@ fn answer(write: &WriteState) -> Text {
 
 /// Describes what an uncommitted write is waiting for.
 fn waiting(world: &World, zxid: Zxid, write: &WriteState) -> Text {
-    let needed = disks_needed(world);
+    let list = quorum::weakest(&write.lists, &write.durable_on);
+    let needed = disks_needed_in(world, list);
     let leading = world.hosts().iter().find_map(|host| {
         let Part::Leading(leading) = host.process.as_ref()?.part() else {
             return None;
@@ -125,7 +152,12 @@ fn waiting(world: &World, zxid: Zxid, write: &WriteState) -> Text {
         let proposal = leading.outstanding.get(&zxid)?;
         (Some(&proposal.record) == write.record.as_ref()).then_some((host.id, proposal.acks.len()))
     });
-    match (leading, write.durable_on.len() >= needed) {
+    match (leading, count_in(list, &write.durable_on) >= needed) {
+        (Some((leader, _)), _) if write.lists.change().is_some() => text!(
+            "{leader} needs ACKs from a majority of each member list",
+            "{leader} 需要新旧两份成员列表各有过半的 ACK";
+            leader
+        ),
         (Some((leader, acks)), _) => text!(
             "{leader} has {acks} of {needed} ACKs; the client still waits",
             "{leader} 收到 {acks}/{needed} 个 ACK，客户端还在等";

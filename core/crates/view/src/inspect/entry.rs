@@ -50,13 +50,20 @@ pub(super) fn everywhere(zx: Zx, look: &Look<'_>) -> Option<Inspection> {
     let write = look.write?;
     let mut it = Inspection::new(Text::same(zx.to_string()), heading(write));
     general(&mut it, zx, write.record.as_ref()?, write);
-    for place in &write.places {
+    let places = write.places.iter();
+    for place in places.filter(|it| !look.world.host(it.server).is_spare) {
         let cell = place.cell(write.told);
         it.row(Text::same(place.server.to_string()), words::cell(cell));
     }
     holders(&mut it, look, write);
     it.because(
-        rule(look.world),
+        match write.lists.change() {
+            Some(_) => text!(
+                "A change of the member list was pending when it was proposed. So it needs ACKs from a majority of the old list and from a majority of the new one.",
+                "提出它时有一份成员列表待定，所以新旧两份列表都要有过半的 ACK，它才能提交。"
+            ),
+            None => rule(look.world),
+        },
         Source::of_phase("Leader.tryToCommit", Paper::Broadcast),
     );
     for row in &look.frame.servers {
@@ -134,16 +141,22 @@ fn general(it: &mut Inspection, zx: Zx, record: &Record, write: &WriteState) {
 
 /// Adds rows for the disks that hold the write, and for the acknowledgements that a leader has.
 fn holders(it: &mut Inspection, look: &Look<'_>, write: &WriteState) {
-    let (count, needed) = (write.durable_on.len(), look.frame.ensemble.majority);
-    let names = words::list(write.durable_on.iter());
-    it.row(
+    let labels = [
         text!("on disk at", "已落盘的服务器"),
-        text!(
-            "{names} ({count}; {needed} are needed)",
-            "{names}（{count} 台，需要 {needed} 台）";
-            names, count, needed
-        ),
-    );
+        text!("in the pending list", "待定列表中已落盘的"),
+    ];
+    for (label, list) in labels.into_iter().zip(quorum::distinct(&write.lists)) {
+        let holders = write.durable_on.iter().filter(|id| list.is_voter(**id));
+        let (count, names) = (holders.clone().count(), words::list(holders));
+        it.row(
+            label,
+            text!(
+                "{names} ({count}; {needed} are needed)",
+                "{names}（{count} 台，需要 {needed} 台）";
+                names, count, needed = quorum::disks_needed_in(look.world, list)
+            ),
+        );
+    }
     for host in look.world.hosts() {
         let Some(Part::Leading(leading)) = host.process.as_ref().map(|p| p.part()) else {
             continue;

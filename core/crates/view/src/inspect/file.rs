@@ -2,12 +2,13 @@
 
 use super::source::Source;
 use super::{Inspection, Look, words};
+use crate::machines;
 use crate::target::Target;
 use zablab_sim::world::BackupKind;
 use zablab_store::base::{ServerId, Text};
 
 pub(super) fn inspect(server: ServerId, name: &str, look: &Look<'_>) -> Option<Inspection> {
-    let host = look.world.hosts().iter().find(|host| host.id == server)?;
+    let host = machines::find(look.world, server)?;
     let file = host.disk.file(name)?;
     let title = text!("{name} on {server}", "{server} 上的 {name}"; name, server);
     let durable = host.disk.name_is_durable(name);

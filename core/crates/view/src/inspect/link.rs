@@ -2,6 +2,7 @@
 
 use super::source::Source;
 use super::{Inspection, Look, message, words};
+use crate::machines;
 use crate::target::Target;
 use crate::text::packet;
 use zablab_sim::world::End;
@@ -11,7 +12,7 @@ use zablab_store::base::{Order, ServerId, Text};
 const MESSAGES: usize = 8;
 
 pub(super) fn inspect(a: ServerId, b: ServerId, look: &Look<'_>) -> Option<Inspection> {
-    let there = |id: ServerId| look.world.hosts().iter().any(|host| host.id == id);
+    let there = |id: ServerId| machines::find(look.world, id).is_some();
     if a == b || !there(a) || !there(b) {
         return None;
     }

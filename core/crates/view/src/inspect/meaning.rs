@@ -126,6 +126,17 @@ fn peer(packet: &Packet) -> (Text, Source) {
             ),
             Source::of_phase("SendAckRequestProcessor.processRequest", Paper::Broadcast),
         ),
+        Packet::Commit {
+            next_leader: Some(_),
+            ..
+        }
+        | Packet::Inform(_, Some(_)) => (
+            text!(
+                "A majority of the old and of the new member list has the change. The receiver now counts by the new list, under the leader that this message names.",
+                "新旧两份成员列表都有过半的服务器收到了这次变更。接收方从此按新列表计数，并跟随消息中指定的 Leader。"
+            ),
+            Source::code("Leader.commitAndActivate"),
+        ),
         Packet::Commit { .. } => (
             text!(
                 "The leader has ACKs from a majority, so the followers can apply the write.",

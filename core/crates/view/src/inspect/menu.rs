@@ -7,6 +7,7 @@
 use super::operation::{Offer, Offers, Operation};
 use super::{Inspection, Look, offers, vault};
 use crate::full_view::frame::{Phase, Power};
+use crate::machines;
 use crate::target::Target;
 use zablab_sim::protocol::zab::state::Role;
 use zablab_sim::world::End;
@@ -157,7 +158,7 @@ impl Stock<'_> {
         let mut rows = self.possible(&["restart", "resume"]);
         let is_cut = |peer| look.world.is_cut(End::Server(id), End::Server(peer));
         let heal = self.take("heal");
-        rows.extend(heal.filter(|_| look.world.hosts().iter().any(|it| is_cut(it.id))));
+        rows.extend(heal.filter(|_| machines::in_service(look.world).any(|it| is_cut(it.id))));
         rows.extend(self.possible(&["crash-power", "crash-process", "pause"]));
         let mut links = self.listed(&["isolate"]);
         links
@@ -179,6 +180,23 @@ impl Stock<'_> {
                 "变慢、写满、谎报、比特翻转"
             ),
             self.group_with(&|it| it.id == "disk-full"),
+        ));
+        if let Some(site) = look.world.config().site_of(id) {
+            rows.extend(page(
+                "site",
+                text!("Site {name}", "机房 {name}"; name = site.name),
+                text!("Its power and its network", "整个机房的供电和网络"),
+                self.group_with(&|it| it.id.starts_with("site-")),
+            ));
+        }
+        rows.extend(page(
+            "add",
+            text!("Add a machine", "添加机器"),
+            text!(
+                "A spare one, with an empty disk",
+                "启用一台磁盘为空的备用机器"
+            ),
+            self.group_with(&|it| it.id.starts_with("add-")),
         ));
         rows
     }

@@ -15,6 +15,7 @@ mod file;
 mod invariant;
 mod link;
 mod meaning;
+mod members;
 mod menu;
 mod message;
 pub mod offers;

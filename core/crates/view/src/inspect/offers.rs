@@ -4,9 +4,10 @@
 use std::sync::Arc;
 
 use super::operation::{Change, Offer, Offers, Operation};
-use super::{Look, vault, znode};
+use super::{Look, members, vault, znode};
 use crate::caption;
 use crate::full_view::frame::Zx;
+use crate::machines;
 use crate::target::Target;
 use zablab_sim::protocol::zab::state::Role;
 use zablab_sim::world::command::{Argument, FAULTS, Fault, MenuEntry, MenuSection, Syntax};
@@ -108,7 +109,7 @@ fn server(id: ServerId, look: &Look<'_>) -> Vec<Offers> {
         ),
     ]);
     operations.extend(faults(MenuSection::Host, id, None, look));
-    vec![
+    let mut groups = vec![
         Offers::new(text!("Server", "服务器"), operations),
         points(
             text!("Lose power …", "在以下时刻断电……"),
@@ -122,7 +123,10 @@ fn server(id: ServerId, look: &Look<'_>) -> Vec<Offers> {
             id,
             CrashKind::Process,
         ),
-    ]
+    ];
+    groups.extend(members::site(id, look.world));
+    groups.push(members::spare(look.world));
+    groups
 }
 
 /// Offers to schedule a crash of the server at each crash point, such as "after the fsync".
@@ -183,7 +187,7 @@ fn faults(
 
 /// A bit ten bytes before the end of a file's data, which in a log is inside the last record.
 fn bit_near_end<'a>(server: ServerId, file: &'a str, look: &Look<'_>) -> Option<Argument<'a>> {
-    let host = look.world.hosts().iter().find(|host| host.id == server)?;
+    let host = machines::find(look.world, server)?;
     let offset = host.disk.file(file)?.content().data_end().checked_sub(10)?;
     Some(Argument::Bit {
         file,
@@ -194,7 +198,7 @@ fn bit_near_end<'a>(server: ServerId, file: &'a str, look: &Look<'_>) -> Option<
 
 /// Offers to cut or heal each link of a server.
 fn links(id: ServerId, look: &Look<'_>) -> Offers {
-    let others = look.world.hosts().iter().filter(|host| host.id != id);
+    let others = machines::in_service(look.world).filter(|host| host.id != id);
     let one = |peer: ServerId| {
         let (a, b) = (Endpoint::Server(id), Endpoint::Server(peer));
         if look.world.is_cut(End::Server(id), End::Server(peer)) {

@@ -1,9 +1,10 @@
 //! Inspects a server: its role, epochs and zxids, timers and disk.
 
 use super::source::{Paper, Source};
-use super::{Inspection, Look, words};
+use super::{Inspection, Look, members, words};
 use crate::caption;
 use crate::full_view::frame::{Power, ServerRow, Zx};
+use crate::machines;
 use crate::target::Target;
 use crate::wire;
 use zablab_sim::protocol::Timer;
@@ -20,9 +21,10 @@ const FILES: usize = 3;
 
 pub(super) fn inspect(id: ServerId, look: &Look<'_>) -> Option<Inspection> {
     let row = look.frame.servers.iter().find(|row| row.id == id)?;
-    let host = look.world.hosts().iter().find(|host| host.id == id)?;
+    let host = machines::find(look.world, id)?;
     let mut it = Inspection::new(Text::same(id.to_string()), about(row));
     numbers(&mut it, row, host);
+    members::rows(&mut it, host, look.world);
     if let Some(peer) = &host.process {
         memory(&mut it, look, host, peer);
     }
@@ -58,6 +60,10 @@ fn about(row: &ServerRow) -> Text {
         (Power::NotStarted, ..) => text!("not started", "未启动"),
         (Power::Halted(why), ..) => text!("stopped itself: {why}", "自行停止：{why}"; why),
         (Power::Paused, ..) => text!("frozen (SIGSTOP)", "已冻结（SIGSTOP）"),
+        (Power::Up, ..) if row.read_only => text!("no leader, read-only", "没有 Leader，只读模式"),
+        (Power::Up, Some(Role::Following), Some(phase)) if !row.counts => {
+            text!("follower without a vote, {phase}", "没有投票权的 Follower，{phase}"; phase = caption::phase(phase))
+        }
         (Power::Up, Some(role), Some(phase)) => {
             let (role, phase) = (words::role(role), caption::phase(phase));
             text!("{role}, {phase}", "{role}，{phase}"; role, phase)
@@ -180,6 +186,20 @@ fn reason(it: &mut Inspection, row: &ServerRow) {
                 "它没有运行。内存已丢失，只剩磁盘上的内容。"
             ),
             Source::code("QuorumPeerMain.runFromConfig"),
+        ),
+        (Some(_), _) if row.read_only => (
+            text!(
+                "It has no leader and goes on voting. Meanwhile it serves reads from its own tree, which may be out of date, and refuses writes.",
+                "它没有 Leader，仍在参加选举。在此期间它用自己的数据树回答读请求，数据可能过时；写请求一律拒绝。"
+            ),
+            Source::code("ReadOnlyZooKeeperServer"),
+        ),
+        (Some(Role::Following), Some(Phase::Broadcast)) if !row.counts => (
+            text!(
+                "It is no voter in the member list of its leader. It logs proposals and serves clients, but its ACKs do not count.",
+                "在 Leader 的成员列表里，它不是投票服务器。它照常记录提案、服务客户端，但它的 ACK 不算数。"
+            ),
+            Source::code("SyncedLearnerTracker.addAck"),
         ),
         (Some(Role::Looking), _) => (
             text!(

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use super::operation::{Offer, Offers};
 use super::{Inspection, Look, Source, words};
 use crate::caption;
+use crate::machines;
 use crate::target::Target;
 use zablab_sim::world::vault::{
     BackupKind, CopyOrder, Declared, Point, PolicyOrder, RATE, RestoreOrder, ShipOrder, TakeOrder,
@@ -54,11 +55,7 @@ pub fn vault_is_ours() -> Text {
 
 /// The offers for the vault: each way to back up each server, and the vault's faults.
 pub(super) fn all(look: &Look<'_>) -> Vec<Offers> {
-    let servers = look
-        .world
-        .hosts()
-        .iter()
-        .map(|host| ways_to_take(host, look));
+    let servers = machines::in_service(look.world).map(|host| ways_to_take(host, look));
     servers.chain([faults(look)]).collect()
 }
 
@@ -231,7 +228,9 @@ fn faults(look: &Look<'_>) -> Offers {
 
 /// The offers for a backup: verify, restore, resume, copy to one server, or damage it.
 pub(super) fn backup(name: &str, look: &Look<'_>) -> Vec<Offers> {
-    let servers: Vec<ServerId> = look.world.hosts().iter().map(|host| host.id).collect();
+    let servers: Vec<ServerId> = machines::in_service(look.world)
+        .map(|host| host.id)
+        .collect();
     let order = |order| Command::Vault(order);
     let mut whole = vec![
         Offer::command(

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use super::operation::{Offer, Offers, Operation};
 use super::{Inspection, Look};
+use crate::machines;
 use crate::target::Target;
 use zablab_sim::world::World;
 use zablab_store::base::{ServerId, Text};
@@ -29,7 +30,7 @@ pub fn next_write(world: &World) -> Request {
 
 /// The znode's data version, if this server has the znode.
 fn version(server: ServerId, path: &str, look: &Look<'_>) -> Option<i32> {
-    let host = look.world.hosts().iter().find(|it| it.id == server)?;
+    let host = machines::find(look.world, server)?;
     Some(host.process.as_ref()?.db().tree.node(path)?.stat.version)
 }
 

@@ -158,6 +158,10 @@ fn row(world: &World, listed: &Listed<'_>, write: &WriteState) -> LedgerRow {
         true => Slot::of(place, world),
         false => Slot::of(&Place::missing(place.server), world),
     };
+    let shown = write
+        .places
+        .iter()
+        .filter(|it| !world.host(it.server).is_spare);
     let record = write.record.as_ref();
     LedgerRow {
         client: listed.client.id,
@@ -171,9 +175,9 @@ fn row(world: &World, listed: &Listed<'_>, write: &WriteState) -> LedgerRow {
         },
         at_us: listed.at.0,
         fate: write.fate,
-        slots: write.places.iter().map(slot).collect(),
+        slots: shown.map(slot).collect(),
         durable: u8::try_from(write.durable_on.len()).unwrap_or(u8::MAX),
-        voters: u8::try_from(world.config().ensemble.voters.len()).unwrap_or(u8::MAX),
+        voters: u8::try_from(write.lists.voters().count()).unwrap_or(u8::MAX),
         deleted: record.is_some_and(|record| is_deleted(world, record, &applied)),
         applied,
     }

@@ -12,6 +12,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
+use crate::machines;
 use crate::wire;
 use zablab_sim::protocol::zab::Peer;
 use zablab_sim::protocol::zab::connections::Connection;
@@ -25,7 +26,7 @@ const NOT_SERVING: &str = "This ZooKeeper instance is not currently serving requ
 /// The lines that `server` answers to a four-letter word. If the server is down, the result is the
 /// error that `nc` would print.
 pub fn answer(world: &World, server: ServerId, word: &str) -> Vec<String> {
-    let Some(host) = world.hosts().iter().find(|host| host.id == server) else {
+    let Some(host) = machines::find(world, server) else {
         return vec![format!("there is no server {}", server.0)];
     };
     let Some(peer) = &host.process else {
@@ -35,13 +36,14 @@ pub fn answer(world: &World, server: ServerId, word: &str) -> Vec<String> {
     match word {
         "ruok" => return vec!["imok".to_owned()],
         "conf" => return status.conf(),
-        _ if !peer.serves() => return vec![NOT_SERVING.to_owned()],
+        _ if !peer.serves() && !peer.is_read_only() => return vec![NOT_SERVING.to_owned()],
         _ => {}
     }
     match word {
         "srvr" => status.srvr(false),
         "stat" => status.srvr(true),
         "mntr" => status.mntr(),
+        "isro" if peer.is_read_only() => vec!["ro".to_owned()],
         "isro" => vec!["rw".to_owned()],
         "cons" => status.cons(true),
         "dump" => status.dump(),
@@ -63,6 +65,7 @@ struct Status<'a> {
 impl Status<'_> {
     fn mode(&self) -> &'static str {
         match self.peer.role() {
+            _ if self.peer.is_read_only() => "read-only",
             Role::Leading if self.peer.is_standalone() => "standalone",
             Role::Leading => "leader",
             Role::Observing => "observer",
@@ -92,6 +95,9 @@ impl Status<'_> {
 
     fn srvr(&self, clients: bool) -> Vec<String> {
         let mut lines = vec![format!("Zookeeper version: {}", self.version())];
+        if self.peer.is_read_only() {
+            lines.push("READ-ONLY mode; serving only read-only clients".to_owned());
+        }
         if clients {
             lines.push("Clients:".to_owned());
             lines.extend(self.cons(false));
@@ -262,9 +268,14 @@ impl Status<'_> {
             format!("maxSessionTimeout={most}"),
             format!("serverId={}", self.host.id.0),
         ];
-        if !config.standalone {
+        if !self.peer.is_standalone() {
             lines.push(format!("initLimit={}", config.init_limit));
             lines.push(format!("syncLimit={}", config.sync_limit));
+            if machines::lists_can_differ(self.world) {
+                lines.push("membership: ".to_owned());
+                let list = self.peer.membership().active.text();
+                lines.extend(list.lines().map(str::to_owned));
+            }
         }
         lines
     }

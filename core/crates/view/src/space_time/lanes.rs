@@ -6,6 +6,7 @@
 
 use super::Lane;
 use crate::full_view::frame::EndView;
+use crate::machines;
 use zablab_sim::world::World;
 use zablab_store::base::ServerId;
 
@@ -26,7 +27,7 @@ type Who = (EndView, String);
 
 /// The lanes for the servers and clients of `world`.
 pub fn lay_out(world: &World) -> Vec<Lane> {
-    let servers: Vec<ServerId> = world.hosts().iter().map(|host| host.id).collect();
+    let servers: Vec<ServerId> = machines::in_service(world).map(|host| host.id).collect();
     let upper = servers.len().div_ceil(2);
     let (mut top, mut bottom) = (Vec::new(), Vec::new());
     for client in world.clients() {

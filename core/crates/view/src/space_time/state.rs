@@ -9,6 +9,7 @@ use std::collections::BTreeMap;
 use super::super::quorum;
 use super::{Era, Standing};
 use crate::full_view::frame::{Phase, Role};
+use crate::machines;
 use zablab_sim::history::{StepIndex, classify};
 use zablab_sim::world::{Host, Message, World};
 use zablab_store::base::{ServerId, StepId};
@@ -49,7 +50,7 @@ impl State {
             era: era(world),
             wire: BTreeMap::new(),
         };
-        for host in world.hosts() {
+        for host in machines::in_service(world) {
             state.servers.insert(host.id, server(host, world));
         }
         for message in world.in_flight() {
@@ -95,7 +96,9 @@ fn standing(host: &Host, world: &World) -> Standing {
                     && other.phase == Phase::Broadcast
                     && other.current > status.current
             });
-            if overtaken {
+            let has_own_ensemble =
+                || quorum::two_ensembles(world).is_some_and(|it| it.contains(&host.id));
+            if overtaken && !has_own_ensemble() {
                 Standing::Claims
             } else {
                 Standing::Leading

@@ -13,6 +13,7 @@ use super::{
     place,
 };
 use crate::full_view::frame::{EndView, Zx};
+use crate::machines;
 use zablab_sim::history::{StepIndex, classify};
 use zablab_sim::world::{Actor, Cause, Message, Outcome, Step, World};
 use zablab_store::base::{Instant, ServerId};
@@ -77,7 +78,7 @@ impl Weaver {
         }
         self.column(step, brief.actor, at, world);
         self.messages(step, at, world);
-        for host in world.hosts() {
+        for host in machines::in_service(world) {
             let now = state::server(host, world);
             self.server(host.id, now, at, step);
         }
@@ -172,9 +173,13 @@ impl Weaver {
     }
 
     fn server(&mut self, id: ServerId, now: Server, at: u64, step: &Step) {
-        let (Some(before), Some(since)) =
-            (self.state.servers.insert(id, now), self.since.get_mut(&id))
-        else {
+        // The line of a machine begins when it is added.
+        let since = self.since.entry(id).or_insert(Since {
+            life: at,
+            written: at,
+            snapshot: at,
+        });
+        let Some(before) = self.state.servers.insert(id, now) else {
             return;
         };
         if before.life != now.life {

@@ -183,7 +183,10 @@ pub fn of_caption(caption: &Caption) -> Option<Kind> {
         Caption::Expects(..) => Kind::Choice,
         Caption::Vault(_) => Kind::Reason,
         Caption::Proposed { .. } => Kind::Propose,
-        Caption::Quorum { .. } | Caption::Committed { .. } => Kind::Commit,
+        Caption::Quorum { .. }
+        | Caption::QuorumOf { .. }
+        | Caption::Committed { .. }
+        | Caption::Activated { .. } => Kind::Commit,
         Caption::Applied(..) => Kind::Apply,
         Caption::Forced(..) => Kind::Disk,
         Caption::Died { .. } | Caption::Halted(..) => Kind::Crash,

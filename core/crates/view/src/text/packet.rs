@@ -1,5 +1,6 @@
 //! Messages, transactions and replies in a few words.
 
+use crate::caption;
 use zablab_sim::protocol::zab::election::Vote;
 use zablab_sim::protocol::zab::packet::Packet;
 use zablab_sim::protocol::zab::state::Role;
@@ -64,6 +65,11 @@ fn peer(packet: &Packet) -> String {
             Some(epoch) => format!("currentEpoch={epoch} last={last_zxid}"),
             None => format!("does not count, last={last_zxid}"),
         },
+        Packet::Commit {
+            zxid,
+            next_leader: Some(leader),
+        } => format!("{zxid}, led by {leader}"),
+        Packet::Inform(record, Some(leader)) => format!("{}, led by {leader}", txn(record)),
         Packet::Diff { zxid }
         | Packet::Trunc { zxid }
         | Packet::Commit { zxid, .. }
@@ -103,6 +109,7 @@ pub fn error(code: i64) -> String {
 
 fn body(body: &TxnBody) -> String {
     match (body, body.path()) {
+        (TxnBody::Reconfig { .. }, _) => caption::transaction(body),
         (TxnBody::Multi(operations), _) => {
             let inner = operations.iter().map(self::body);
             format!("multi [{}]", inner.collect::<Vec<_>>().join(", "))
@@ -126,6 +133,7 @@ pub fn request(request: &Request) -> String {
             | Request::GetChildren { path, watch: true },
             _,
         ) => format!("{} {path} watch", request.word()),
+        (Request::ChangeMembers(_), _) => caption::request(request),
         (Request::SetWatches { watches, .. }, _) => format!("setWatches of {}", watches.len()),
         (_, Some(path)) => format!("{} {path}", request.word()),
         (_, None) => request.word().to_owned(),

@@ -15,6 +15,7 @@ use super::id::WriteId;
 use super::notes::{Leader, key};
 use super::place::Place;
 use crate::log_index::LogIndex;
+use crate::machines;
 use crate::quorum;
 use crate::stamp::Stamp;
 use zablab_sim::protocol::zab::Peer;
@@ -292,7 +293,7 @@ impl<'a> Writes<'a> {
         let mut all: Vec<&Arc<Record>> = self.with_zxid(zxid).collect();
         let first = all.pop();
         let is_everywhere = |record: &&Arc<Record>| {
-            let servers = self.world.hosts().iter().filter(|it| !it.is_spare);
+            let servers = machines::in_service(self.world);
             let mut peers = servers.map(|it| it.process.as_ref());
             peers.all(|peer| peer.is_some_and(|peer| has_in_data(peer, record) == Some(true)))
         };

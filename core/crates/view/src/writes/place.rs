@@ -12,6 +12,7 @@ use super::id::WriteId;
 use crate::log_index::{Damage, LogIndex};
 use crate::server_row::{Cell, CellState, InLog};
 use crate::stamp::Stamp;
+use zablab_sim::protocol::zab::Peer;
 use zablab_sim::protocol::zab::state::Phase;
 use zablab_sim::world::World;
 use zablab_store::base::{Gather, ServerId};
@@ -85,7 +86,8 @@ impl Place {
     /// Whether a client can read the write from this server now.
     pub fn is_served(&self, world: &World) -> bool {
         let peer = world.host(self.server).process.as_ref();
-        self.in_data && peer.is_some_and(|peer| peer.status().phase == Phase::Broadcast)
+        let serves = |peer: &Peer| peer.status().phase == Phase::Broadcast || peer.is_read_only();
+        self.in_data && peer.is_some_and(serves)
     }
 
     /// The cell that shows this state in the server's row of the log table.

@@ -19,7 +19,7 @@ use crate::tools::Tool;
 use zablab_script::scenario::book::writes_to;
 use zablab_script::scenario::{Action, Options, Program, Progress, Runner, parse};
 use zablab_sim::world::Command;
-use zablab_store::model::Ensemble;
+use zablab_sim::world::config::Config;
 use zablab_view::Lang;
 use zablab_view::followed::Follow;
 
@@ -34,7 +34,7 @@ pub fn check_lesson(script: &str, texts: &str) -> Vec<Flaw> {
         Err(flaw) => return vec![flaw],
     };
     keys::flaws(&entries, |key, what| found.key(key, what));
-    found.texts(&entries, &program.config().ensemble);
+    found.texts(&entries, &program.config());
     found.chapters(&entries, &program);
     match guide(&entries) {
         Some(lesson) => found.lesson(&entries, &lesson, &program),
@@ -72,8 +72,8 @@ impl Check {
     }
 
     /// Checks that each text exists in both languages, is short enough, and marks only known terms and servers.
-    fn texts(&mut self, entries: &Entries, ensemble: &Ensemble) {
-        let servers: BTreeSet<String> = ensemble.servers().map(|id| id.to_string()).collect();
+    fn texts(&mut self, entries: &Entries, config: &Config) {
+        let servers: BTreeSet<String> = config.machines().map(|id| id.to_string()).collect();
         for key in entries.keys() {
             let said = entries.get(key).unwrap_or_default();
             let (bare, lang, other) = match (key.strip_suffix(".en"), key.strip_suffix(".zh")) {
@@ -200,8 +200,8 @@ impl Check {
             if question.head.en.is_empty() {
                 self.key(&format!("{key}.head"), "missing: the truth in one line");
             }
-            let servers = &program.config().ensemble;
-            let there = |name: &String| servers.servers().any(|id| id.to_string() == *name);
+            let config = program.config();
+            let there = |name: &String| config.machines().any(|id| id.to_string() == *name);
             for server in question.joins.iter().filter(|name| !there(name)) {
                 self.key(
                     &format!("{key}.joins"),
@@ -226,7 +226,7 @@ impl Check {
                     format!("expected one of {all}, found {fate:?}"),
                 );
             }
-            let servers = program.config().ensemble.servers().count();
+            let servers = program.config().machines().count();
             if let Err(what) = read_claims(entries.get(&key("when")).unwrap_or_default(), servers) {
                 self.key(&key("when"), what);
             }
@@ -408,7 +408,8 @@ fn read_claims(lines: &str, servers: usize) -> Result<(), String> {
         .map(|name| format!("client {name}\n"))
         .collect();
     let program = parse(&format!(
-        "zablab 1\nensemble servers={servers}\n{clients}{lines}\n"
+        "zablab 1\nensemble servers=1 spare={}\n{clients}{lines}\n",
+        servers - 1
     ));
     program.map(drop).map_err(|error| error.problem.to_string())
 }

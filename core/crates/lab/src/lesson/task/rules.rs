@@ -71,6 +71,7 @@ fn unknown(word: &str) -> Option<Text> {
         VERBS
             .into_iter()
             .chain(CLIENT_VERBS)
+            .chain(["add", "members", "site"])
             .chain(FAULTS.iter().map(Fault::verb))
     };
     if known().any(|it| it == word) {
@@ -96,6 +97,7 @@ pub(crate) fn verb(command: &Command) -> String {
     let mut words = line.split([' ', '=', '\n']);
     let word = match command {
         Command::Invoke { .. }
+        | Command::AcceptReadOnly { .. }
         | Command::Close { .. }
         | Command::Drop { .. }
         | Command::Recipe { .. }

@@ -4,7 +4,7 @@
 use zablab_script::scenario::ast::{Claim, Fact, On, ReplyOutcome, Target};
 use zablab_script::scenario::print;
 use zablab_sim::world::vault::VaultOrder;
-use zablab_sim::world::{Command, CrashKind, DiskFault, Endpoint};
+use zablab_sim::world::{Command, CrashKind, DiskFault, Endpoint, SiteChange};
 use zablab_store::base::Text;
 use zablab_store::model::{ErrorCode, Request};
 use zablab_view::{Lang, caption};
@@ -27,6 +27,17 @@ pub(crate) fn goal(claim: &Claim) -> Text {
         (Fact::Leader(Some(None)), false) => text!("No server leads", "没有 Leader"),
         (Fact::Leader(Some(Some(id))), false) => text!("{id} leads", "{id} 是 Leader"; id),
         (Fact::Synced(id), false) => text!("{id} serves clients", "{id} 在提供服务"; id),
+        (
+            Fact::Members {
+                list,
+                version: None,
+                on,
+            },
+            false,
+        ) => {
+            text!("The member list is {list}{on}", "{on}成员列表是 {list}"; list = caption::member_list(list), on = place(on))
+        }
+        (Fact::ReadOnly(id), false) => text!("{id} is read-only", "{id} 处于只读模式"; id),
         (Fact::Quiet, false) => text!("All running servers serve", "运行中的服务器都在服务"),
         (Fact::Sync(id, mode), false) => {
             text!("{id} receives {mode}", "{id} 收到 {mode}"; id, mode = mode.word())
@@ -157,6 +168,24 @@ pub(crate) fn action(command: &Command, guide: &Guide) -> Text {
                 false => text!("Cut off the client", "隔离客户端"),
             }
         }
+        Command::AddMachine { server, list: None } => {
+            text!("Add {server}", "添加 {server}"; server)
+        }
+        Command::AddMachine {
+            server,
+            list: Some(list),
+        } => {
+            text!("Add {server} with {list}", "添加 {server}，列表为 {list}"; server, list = caption::member_list(list))
+        }
+        Command::EditMembers { server, members } => text!(
+            "Give {server} the list {list}", "把 {server} 的列表改为 {list}"; server, list = caption::member_list(&members.ensemble)
+        ),
+        Command::Site { name, change } => match change {
+            SiteChange::PowerOff => text!("Power off {name}", "机房 {name} 断电"; name),
+            SiteChange::PowerOn => text!("Power on {name}", "机房 {name} 恢复供电"; name),
+            SiteChange::Cut => text!("Cut off {name}", "机房 {name} 断网"; name),
+            SiteChange::Heal => text!("Connect {name}", "机房 {name} 恢复网络"; name),
+        },
         Command::Heal(_) => text!("Heal", "恢复链路"),
         Command::Copy { name, to } => {
             text!("Copy {name} to {to}", "把 {name} 复制到 {to}"; name, to)

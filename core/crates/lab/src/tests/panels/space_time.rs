@@ -350,3 +350,18 @@ fn an_edit_keeps_the_tiles_before_it_and_no_others() {
         assert_eq!(after, tiles(&mut fresh), "{at}");
     }
 }
+
+#[test]
+fn the_line_of_a_machine_begins_when_it_is_added() {
+    let mut lab =
+        at_end("ensemble servers=3 spare=2\nuntil quiet\nadd 4\nstart 4\nuntil synced 4\n");
+    assert_eq!(window(&mut lab, 0..1).lanes.len(), 4);
+    let tiles = tiles(&mut lab);
+    let begins = |id| {
+        let spans = tiles.iter().flat_map(|tile| &tile.spans);
+        let own = spans.filter(|span| span.server == ServerId(id));
+        own.map(|span| span.from).min()
+    };
+    assert_eq!((begins(1), begins(5)), (Some(0), None));
+    assert!(begins(4) > Some(0));
+}
