@@ -35,6 +35,8 @@ fn touched(body: &TxnBody) -> Vec<(String, bool)> {
     match body {
         TxnBody::Multi(parts) => parts.iter().flat_map(touched).collect(),
         TxnBody::Check { .. } | TxnBody::Error { .. } => Vec::new(),
+        // `/zookeeper/config` shows the list in a server's files, which may come from a vote and not from a transaction.
+        TxnBody::Reconfig { .. } => Vec::new(),
         body => body
             .paths()
             .into_iter()

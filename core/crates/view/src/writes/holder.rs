@@ -148,7 +148,10 @@ fn queued(peer: &Peer) -> BTreeMap<Zxid, Arc<Record>> {
 /// this one or because this kind of write leaves no trace in the tree.
 pub(super) fn has_in_data(peer: &Peer, record: &Record) -> Option<bool> {
     let (header, body) = (&record.txn.header, &record.txn.body);
-    let data = body.data()?;
+    // A server overwrites `/zookeeper/config` with the list in its files, whether or not it has the transaction.
+    let data = body
+        .data()
+        .filter(|_| !matches!(body, TxnBody::Reconfig { .. }))?;
     // A znode that is missing may have been deleted since.
     let node = peer.db().tree.node(body.path()?)?;
     let stat = &node.stat;
