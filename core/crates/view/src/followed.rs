@@ -311,8 +311,9 @@ fn is_final(world: &World, write: &WriteState) -> bool {
     match write.fate {
         Fate::Kept => true,
         Fate::AtRisk => {
-            let list = &write.lists.active.ensemble;
-            !config.protocol.has_leader() || list.is_quorum(holders.map(|it| it.server))
+            let mut lists = [&write.lists.active.ensemble, world.ensemble()].into_iter();
+            let holders = holders.map(|it| it.server);
+            !config.protocol.has_leader() || lists.all(|list| list.is_quorum(holders.clone()))
         }
         Fate::NotSent
         | Fate::OnItsWay

@@ -67,7 +67,7 @@ pub enum Fate {
     NeverProposed,
     /// The write is not committed yet, and a leader may still commit it.
     Open,
-    /// The write is committed but durable on too few disks, so a power loss may lose it.
+    /// The write is committed but durable on too few disks of the list in force, so a power loss or another leader may lose it.
     AtRisk,
     /// The write is committed and durable on a majority of disks.
     Kept,
@@ -212,7 +212,10 @@ impl<'a> Writes<'a> {
         let committed_in = commits.min();
         let committed = committed_in.is_some() || txn.as_ref().is_some_and(|it| it.was_committed);
         let lists = self.lists_for(id, committed);
-        let ensemble = &lists.active.ensemble;
+        // A write of a second ensemble is not safe on its own majority, because the list in force can elect a leader without it.
+        let is_kept = [&lists.active.ensemble, self.world.ensemble()]
+            .iter()
+            .all(|list| list.is_quorum(durable.clone()));
         let durable_on: Vec<ServerId> = durable.filter(|it| lists.counts(*it)).collect();
         let fate = match &txn {
             None => self.before_proposal(id),
@@ -220,7 +223,7 @@ impl<'a> Writes<'a> {
                 Some(gone) if committed => Fate::Lost(gone),
                 Some(gone) => Fate::Dropped(gone),
                 None if !committed => Fate::Open,
-                None if ensemble.is_quorum(durable_on.iter().copied()) => Fate::Kept,
+                None if is_kept => Fate::Kept,
                 None => Fate::AtRisk,
             },
         };
