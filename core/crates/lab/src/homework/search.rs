@@ -9,7 +9,7 @@ use std::sync::Arc;
 
 use zablab_script::scenario::{Action, Options, Problem, Program, Runner, print};
 use zablab_sim::protocol::zab::state::Role;
-use zablab_sim::world::World;
+use zablab_sim::world::{Command, World};
 use zablab_store::base::{Dice, ServerId, Text, rng::Subject};
 use zablab_store::model::{Epoch, Zxid};
 
@@ -149,11 +149,10 @@ impl<'a> VariantSearch<'a> {
                 "带有并排对照运行的课程不会生成变体。"
             ));
         }
-        let config = original.program().unwrap_or_default().config();
-        if config.reconfig || config.spare > 0 || !config.sites.is_empty() {
+        if tells_machines_apart(&original.program().unwrap_or_default()) {
             return Err(text!(
-                "A lesson with spare machines, sites or reconfiguration is not varied.",
-                "带有备用机器、机房或动态配置的课程不会生成变体。"
+                "A lesson with spare machines, sites or changing members is not varied.",
+                "带有备用机器、机房或成员变更的课程不会生成变体。"
             ));
         }
         if !original.task().is_some_and(|it| it.has_solution()) {
@@ -263,4 +262,11 @@ impl EnsembleState {
         let ids = world.hosts().iter().map(|it| variant.number_of(it.id.0));
         Self(ids.map(ServerId).map(server).collect())
     }
+}
+
+/// True if a script has member lists or sites, whose server numbers the rewriting does not follow.
+pub(super) fn tells_machines_apart(program: &Program) -> bool {
+    let config = program.config();
+    let edits = |it: &Action| matches!(it, Action::Perform(command) if matches!(**command, Command::EditMembers { .. }));
+    config.reconfig || config.spare > 0 || !config.sites.is_empty() || program.actions().any(edits)
 }

@@ -102,7 +102,9 @@ fn in_every_bundled_script_exactly_what_the_parser_takes_for_a_server_is_renumbe
         let original = scenario.lesson();
         let config = original.program().expect("it was read").config();
         let mut numbers: Vec<u8> = config.ensemble.voters.iter().map(|it| it.0).collect();
-        if numbers.len() < 3 {
+        if numbers.len() < 3
+            || search::tells_machines_apart(&original.program().expect("it was read"))
+        {
             continue;
         }
         numbers.swap(0, 1);

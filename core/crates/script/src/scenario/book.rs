@@ -94,7 +94,7 @@ impl Book {
                 Outcome::TurnedAway {
                     client,
                     server,
-                    why: Obstacle::NotServing | Obstacle::Behind,
+                    why: Obstacle::NotServing | Obstacle::ReadOnly | Obstacle::Behind,
                     ..
                 } if !self.was_refused(*client, *server) => self.refusals.push((*client, *server)),
                 Outcome::Effect(Effect::Propose(record)) => {

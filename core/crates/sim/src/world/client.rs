@@ -143,6 +143,8 @@ pub struct Connection {
 pub enum Obstacle {
     /// The server runs, but has no leader or is not up to date yet.
     NotServing,
+    /// The server is in read-only mode, and does not take this client.
+    ReadOnly,
     /// The server is behind what the client has seen.
     Behind,
     /// No process listens there.

@@ -471,10 +471,10 @@ impl World {
         let Some(line) = self.client(id).line.filter(|l| l.conn == conn) else {
             return;
         };
-        let serves = self.host(server).process.as_ref().is_some_and(Peer::serves);
-        let obstacle = Some(match serves {
-            true => Obstacle::Behind,
-            false => Obstacle::NotServing,
+        let obstacle = Some(match &self.host(server).process {
+            Some(peer) if peer.serves() => Obstacle::Behind,
+            Some(peer) if peer.is_read_only() => Obstacle::ReadOnly,
+            _ => Obstacle::NotServing,
         });
         self.client_mut(id).line = Some(Connection { obstacle, ..line });
         self.shut(End::Server(server), conn, outcomes);

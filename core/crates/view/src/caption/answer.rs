@@ -1,8 +1,8 @@
 //! Describes the body of a reply.
 
-use super::{quoted, z};
+use super::{member_list, quoted, z};
 use zablab_store::base::Text;
-use zablab_store::model::{Acl, ReplyBody, Request};
+use zablab_store::model::{Acl, Members, ReplyBody, Request};
 
 /// The maximum number of items that are named from a list.
 const NAMED: usize = 8;
@@ -14,6 +14,9 @@ pub(super) fn text(asked: &Request, body: &ReplyBody) -> Option<Text> {
             "it was created by {czxid} and has version {version}", "由 {czxid} 创建，版本 {version}";
             czxid = z(stat.czxid), version = stat.version
         ),
+        ReplyBody::Data {
+            data: Some(data), ..
+        } if asked.is_reconfig() => member_list(&Members::parse(data)?.ensemble),
         // These bodies add nothing. For a create, the caption already names the created path.
         ReplyBody::Empty
         | ReplyBody::Stat(_)

@@ -40,6 +40,7 @@ pub(super) fn no_server(client: &str, requests: &[String]) -> Text {
 pub(super) fn turned_away(client: &str, server: ServerId, why: Obstacle, next: ServerId) -> Text {
     let why = match why {
         Obstacle::NotServing => text!("which does not serve yet", "它还不能提供服务"),
+        Obstacle::ReadOnly => text!("which is read-only", "它处于只读模式"),
         Obstacle::Behind => text!("which is behind", "它的数据落后"),
         Obstacle::Down => text!("which is down", "它已停机"),
         Obstacle::NoAnswer => text!("which does not answer", "它没有响应"),
