@@ -5,5 +5,6 @@ mod full_view;
 mod moves;
 mod stage;
 mod stage_backups;
+mod stage_members;
 mod stage_pictures;
 mod writes;

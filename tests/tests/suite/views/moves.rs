@@ -72,6 +72,15 @@ fn the_moves_of_random_runs_keep_the_rules() {
 }
 
 #[test]
+fn the_moves_of_random_reconfigurations_keep_the_rules() {
+    let seeds = std::env::var("ZABLAB_SEEDS").map_or(SEEDS, |it| it.parse().expect("a number"));
+    for seed in 1..=seeds {
+        let (runner, _) = generate::play_with_reconfigurations(seed);
+        check(runner.timeline()).unwrap_or_else(|why| panic!("seed {seed}: {why}"));
+    }
+}
+
+#[test]
 fn a_message_that_is_late_is_not_gathered_with_those_on_time() {
     let script =
         "until quiet\nclient a server=3\nuntil quiet\nlate 3 1 proposal 300ms\na create /p\nrun 1s";

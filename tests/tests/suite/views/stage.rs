@@ -1,6 +1,7 @@
 //! Tests of the stage (the animated picture of a run): what must hold for its content and its drawing in any run.
 
 use std::collections::BTreeSet;
+use std::ops::RangeInclusive;
 
 use zablab_core::base::{Lang, ServerId, StepId};
 use zablab_core::history::Timeline;
@@ -15,20 +16,19 @@ use zablab_core::view::writes::Notes;
 use zablab_core::world::{Actor, Host};
 
 /// The stage sizes of the three layouts, and the smallest sizes that a page leaves for them.
-const BOXES: [(u32, u32); 5] = [(1220, 600), (374, 400), (696, 316), (374, 290), (696, 230)];
+pub(super) const BOXES: [(u32, u32); 5] =
+    [(1220, 600), (374, 400), (696, 316), (374, 290), (696, 230)];
 /// The number of random runs for each fault class, unless `ZABLAB_SEEDS` asks for more or `ZABLAB_SEED` for a single one.
 const SEEDS: u64 = 12;
 
 #[test]
 fn the_stage_of_random_runs_is_the_engines_state_and_can_be_read() {
-    let number = |name| Some(std::env::var(name).ok()?.parse().expect("a number"));
-    let seeds =
-        number("ZABLAB_SEED").map_or(1..=number("ZABLAB_SEEDS").unwrap_or(SEEDS), |it| it..=it);
+    let seeds = seeds();
     let wrong = |class: Class| -> Vec<String> {
         let wrong = |seed| {
             Some(format!(
                 "seed {seed} {class:?}: {}",
-                check(seed, class).err()?
+                check(seed, generate::play(seed, class).0.timeline()).err()?
             ))
         };
         seeds.clone().filter_map(wrong).collect()
@@ -40,11 +40,27 @@ fn the_stage_of_random_runs_is_the_engines_state_and_can_be_read() {
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
+#[test]
+fn the_stage_of_random_reconfigurations_is_the_engines_state_and_can_be_read() {
+    let wrong = |seed| {
+        let (runner, _) = generate::play_with_reconfigurations(seed);
+        Some(format!(
+            "seed {seed}: {}",
+            check(seed, runner.timeline()).err()?
+        ))
+    };
+    let wrong: Vec<String> = seeds().filter_map(wrong).collect();
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+fn seeds() -> RangeInclusive<u64> {
+    let number = |name| Some(std::env::var(name).ok()?.parse().expect("a number"));
+    number("ZABLAB_SEED").map_or(1..=number("ZABLAB_SEEDS").unwrap_or(SEEDS), |it| it..=it)
+}
+
 /// Checks the stage of one random run. Even seeds show every detail of the run, and the moves alternate between the two
 /// languages.
-fn check(seed: u64, class: Class) -> Result<(), String> {
-    let (runner, _) = generate::play(seed, class);
-    let timeline = runner.timeline();
+fn check(seed: u64, timeline: &Timeline) -> Result<(), String> {
     let mut story = Story::default();
     if seed.is_multiple_of(2) {
         story.focus = Focus::EVERYTHING;
@@ -124,7 +140,11 @@ pub(super) fn forward(lab: &mut Lab) -> bool {
 }
 
 /// No label covers another or leaves the picture, keys are unique, and the motion ends when the player expects it to.
-fn can_be_read(shot: &Shot, (width, height): (u32, u32), lang: Lang) -> Result<(), String> {
+pub(super) fn can_be_read(
+    shot: &Shot,
+    (width, height): (u32, u32),
+    lang: Lang,
+) -> Result<(), String> {
     let animation = shot.animation(width, height, lang);
     let (whole, labels) = (animation.area(), animation.labels());
     let fail = |what: String| {
@@ -242,6 +262,9 @@ fn is_as(shown: &Server, host: &Host) -> Result<(), &'static str> {
     let same = |holds: bool, what| if holds { Ok(()) } else { Err(what) };
     same(shown.role.is_down() == host.process.is_none(), "the power")?;
     same(shown.is_frozen == host.paused, "the pause")?;
+    same(shown.is_spare == host.is_spare, "being in service")?;
+    let is_read_only = host.process.as_ref().is_some_and(|it| it.is_read_only());
+    same(shown.is_read_only == is_read_only, "read-only mode")?;
     let Some(peer) = &host.process else {
         return same(shown.tree.is_none(), "the memory");
     };

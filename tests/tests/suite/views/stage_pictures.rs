@@ -6,7 +6,7 @@ use zablab_core::lab::Lab;
 use zablab_core::lab::lesson::{Lesson, LessonFiles};
 use zablab_core::view::Target;
 use zablab_core::view::figure::{Figure, Style};
-use zablab_core::view::stage::Group;
+use zablab_core::view::stage::{Group, Shot};
 
 /// The picture at rest after a move.
 pub(super) struct Seen {
@@ -16,6 +16,14 @@ pub(super) struct Seen {
 }
 
 impl Seen {
+    pub(super) fn of(shot: &Shot, (width, height): (u32, u32)) -> Self {
+        Self {
+            line: shot.line.en.clone(),
+            groups: shot.animation(width, height, Lang::En).at(u32::MAX).groups,
+            is_asking: false,
+        }
+    }
+
     fn marks(&self, kind: &str) -> impl Iterator<Item = &Group> {
         let groups = self.groups.iter();
         groups.filter(move |it| attribute(it, "data-kind") == kind)
@@ -51,12 +59,11 @@ fn seen(lab: &Lab) -> Seen {
     seen_in(lab, (1220, 600))
 }
 
-pub(super) fn seen_in(lab: &Lab, (width, height): (u32, u32)) -> Seen {
+pub(super) fn seen_in(lab: &Lab, size: (u32, u32)) -> Seen {
     let shot = lab.shot().expect("it tells a story");
     Seen {
-        line: shot.line.en.clone(),
-        groups: shot.animation(width, height, Lang::En).at(u32::MAX).groups,
         is_asking: lab.is_asking(),
+        ..Seen::of(&shot, size)
     }
 }
 

@@ -101,7 +101,7 @@ impl<'a> Chart<'a> {
         let mut lifelines: Vec<(End, f32, String)> = Vec::new();
         let mut left = if is_above { CLIENT * 0.8 } else { 0.0 };
         for scene in shots.iter().map(|it| it.scene()) {
-            let servers = scene.state.servers.iter().map(|it| End::Server(it.id));
+            let servers = scene.state.in_service().map(|it| End::Server(it.id));
             for end in servers.chain(scene.sends.iter().flat_map(|it| [it.from, it.to])) {
                 if lifelines.iter().any(|(it, ..)| *it == end) {
                     continue;

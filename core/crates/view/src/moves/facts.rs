@@ -3,6 +3,7 @@
 
 use std::sync::Arc;
 
+use super::lists::{ListChange, ListsInStep};
 use super::subject::decisions;
 use crate::caption;
 use zablab_sim::protocol::decision::LeaveReason;
@@ -11,7 +12,7 @@ use zablab_sim::protocol::zab::{Packet, Phase};
 use zablab_sim::protocol::{ClientPacket, Decision, Effect, ServerPacket};
 use zablab_sim::world::{Actor, Cause, End, Message, Outcome, Payload, Step};
 use zablab_store::base::{Instant, Order, ServerId};
-use zablab_store::model::{Epoch, Record, Request, Zxid};
+use zablab_store::model::{Ensemble, Epoch, Record, Request, Zxid};
 
 /// The facts from which the sentence that describes a move is made.
 #[derive(Clone, Debug, Default)]
@@ -48,6 +49,15 @@ pub(super) struct Facts {
     pub(super) catches_up: bool,
     /// Whether a server gives up on another because a timeout expired.
     pub(super) timed_out: bool,
+    /// The member lists of the last server that acts in this move.
+    pub(super) lists: Option<ListsInStep>,
+    /// What happens to a member list, and that list. `changed` lists the servers on which it happens.
+    pub(super) list_change: Option<(ListChange, Ensemble)>,
+    pub(super) changed: Vec<End>,
+    /// Whether a commit counts servers that have left the list, because it was proposed during the change.
+    pub(super) counts_old_members: bool,
+    /// The server that a leader without a vote names as the next leader.
+    pub(super) successor: Option<ServerId>,
     /// The first and last record that is proposed, fsynced or applied.
     records: Option<(Zxid, Zxid)>,
     /// Whether any of the `records` only opens or closes a session. `has_data` is true if any of them does something else.
@@ -107,6 +117,27 @@ impl Facts {
         }
     }
 
+    pub(super) fn add_lists(&mut self, step: &Step, lists: &ListsInStep) {
+        self.lists = Some(lists.clone());
+        let has_left = |id: &ServerId| !lists.after.active.ensemble.contains(*id);
+        self.counts_old_members |= decisions(step).any(
+            |it| matches!(it, Decision::QuorumOfAcks { acks, .. } if acks.iter().any(has_left)),
+        );
+        let Some(change) = lists.change() else {
+            return;
+        };
+        let members = match change {
+            ListChange::Noted => lists.after.change(),
+            ListChange::Activated => Some(&*lists.after.active),
+            ListChange::Dropped => lists.before.change(),
+        };
+        let own = members.map(|it| (change, it.ensemble.clone()));
+        if self.list_change.is_none() || self.list_change == own {
+            self.list_change = own;
+            note(&mut self.changed, step.actor.end());
+        }
+    }
+
     fn add_message(&mut self, message: &Message) {
         note(&mut self.senders, Some(message.from));
         self.zxids = widened(self.zxids, message.payload.zxid().map(|it| (it, it)));
@@ -148,6 +179,7 @@ impl Facts {
             Decision::Elected { leader, .. } | Decision::JoinedEstablished { leader, .. } => {
                 self.elected = Some(*leader)
             }
+            Decision::NamedSuccessor { successor } => self.successor = Some(*successor),
             Decision::Established { epoch, .. } => self.established = Some(*epoch),
             Decision::WentLooking { why } | Decision::DroppedLearner { why, .. } => {
                 let has_waited = matches!(
@@ -177,12 +209,13 @@ impl Facts {
             && self.records.is_none()
     }
 
-    /// Whether both moves have the same actors, senders and number of ACKs.
+    /// Whether both moves have the same actors, senders and number of ACKs, and do the same to the member lists.
     pub(super) fn is_like(&self, other: &Self) -> bool {
         let commits = |it: &Self| it.committed.map(|(.., acks)| acks);
         self.actors == other.actors
             && self.senders == other.senders
             && commits(self) == commits(other)
+            && self.list_change == other.list_change
     }
 
     /// Adds the facts of a later move.

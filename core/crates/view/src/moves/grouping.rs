@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, VecDeque};
 
 use super::facts::Facts;
 use super::folding::{self, Focus, WAY_MAX};
+use super::lists::ListsInStep;
 use super::recovery::{self, Part};
 use super::subject::{self, Reading, Subject, Subjects, Topic};
 use super::{Kind, Move, Position, line, together};
@@ -80,9 +81,11 @@ impl Draft {
         matches!(self.kind, Kind::Fault | Kind::BeforeFault)
     }
 
-    /// The topic under which the move can be merged with others. Faults have none.
+    /// The topic under which the move can be merged with others. Faults have none, and neither has a change of the members.
     pub(super) fn topic(&self) -> Option<Topic> {
-        self.subject.topic(&self.facts).filter(|_| !self.is_fault())
+        self.subject
+            .topic(&self.facts)
+            .filter(|_| !self.is_fault() && self.facts.list_change.is_none())
     }
 
     /// If this move is caused by a timeout, returns an extra move to put before it, which shows the
@@ -171,15 +174,15 @@ impl<'a> Grouping<'a> {
     }
 
     /// Reads a step from before the span that is being grouped. The step only provides context and is added to no move.
-    pub(super) fn skip(&mut self, step: &Step, world: &World) {
+    pub(super) fn skip(&mut self, step: &Step, lists: Option<&ListsInStep>, world: &World) {
         self.stop.1 = Some(step.at);
         if !classify::is_background(step) {
-            self.subjects.read(step, world, self.focus);
+            self.subjects.read(step, lists, world, self.focus);
         }
     }
 
     /// Adds the next step of the run. `world` may be from that step or any later one.
-    pub(super) fn add(&mut self, step: &Step, world: &World) {
+    pub(super) fn add(&mut self, step: &Step, lists: Option<&ListsInStep>, world: &World) {
         self.now = step.at;
         if classify::is_background(step) {
             return;
@@ -194,12 +197,12 @@ impl<'a> Grouping<'a> {
             step: step.id,
             origin: self.origin(step),
         };
-        let reading = self.subjects.read(step, world, self.focus);
+        let reading = self.subjects.read(step, lists, world, self.focus);
         if let (Reading::Interrupts(_), Some(subject)) = (&reading, subject::opening(step, world)) {
             let place = self.open(subject, Kind::BeforeFault, step.at);
             let earlier = self.take_all();
             self.put(earlier, place);
-            self.tell(step, place);
+            self.tell(step, None, place);
         }
         let actor = acts(step, world);
         self.waiting.entry(actor).or_default().push_back(own);
@@ -223,7 +226,7 @@ impl<'a> Grouping<'a> {
             }
         };
         self.put(taken, place);
-        self.tell(step, place);
+        self.tell(step, lists, place);
         self.places.insert(
             step.id,
             Place {
@@ -348,9 +351,12 @@ impl<'a> Grouping<'a> {
         self.drafts.len() - 1
     }
 
-    fn tell(&mut self, step: &Step, place: usize) {
+    fn tell(&mut self, step: &Step, lists: Option<&ListsInStep>, place: usize) {
         self.drafts[place].told.push(step.id);
         self.drafts[place].facts.add(step);
+        lists
+            .into_iter()
+            .for_each(|it| self.drafts[place].facts.add_lists(step, it));
     }
 
     /// Finds the newest move with this subject and write, from index `earliest` on. Old moves are

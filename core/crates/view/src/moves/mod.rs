@@ -25,6 +25,7 @@ mod facts;
 mod folding;
 mod grouping;
 mod line;
+mod lists;
 pub(crate) mod recovery;
 mod subject;
 mod together;
@@ -38,6 +39,7 @@ pub(crate) use subject::{decisions, expired};
 
 use crate::text::{TextLine, in_script};
 use grouping::Grouping;
+use lists::ListTracker;
 use zablab_sim::history::{Beat, Timeline};
 use zablab_store::base::{Instant, StepId, Text};
 
@@ -115,17 +117,19 @@ pub fn within(timeline: &Timeline, span: Range<u64>, stops: &[u64], focus: &Focu
     let mut stops = stops.iter().filter(|it| **it > span.start).peekable();
     let first = span.start.saturating_sub(LEAD_IN);
     let mut walk = timeline.walk(first);
+    let mut tracker = ListTracker::new(walk.world());
     while walk.at() < span.end
         && let Some(step) = walk.next(timeline)
     {
+        let lists = tracker.pass(&step, walk.world());
         if step.id.0 >= span.start {
             while let Some(stop) = stops.next_if(|it| **it <= step.id.0) {
                 grouping.stop_at(*stop);
             }
-            grouping.add(&step, world);
+            grouping.add(&step, lists.as_ref(), world);
             grouping.note_recovery(&step, walk.world());
         } else if step.id.0 >= first {
-            grouping.skip(&step, world);
+            grouping.skip(&step, lists.as_ref(), world);
         }
     }
     grouping.stop_at(span.end);

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use super::Focus;
 use super::facts::Facts;
+use super::lists::{ListChange, ListsInStep};
 use super::together::Alike;
 use crate::caption::{self, Caption};
 use crate::znode::owner_of;
@@ -37,6 +38,16 @@ pub(super) enum Subject {
     LastAck(ServerId),
     Commit(ServerId),
     Inform(ServerId),
+    /// COMMITANDACTIVATE or INFORMANDACTIVATE, as `word` says, reaches learners and names the leader of the new list.
+    Activate {
+        word: &'static str,
+        leader: ServerId,
+        next: ServerId,
+    },
+    /// Servers take their roles under the leader that a reconfiguration has named.
+    HandOver(ServerId),
+    /// Looking servers learn other members from a vote.
+    NewerList,
     /// Replies reach one client.
     Answer(End),
     /// Servers start with empty disks. `votes` is true if they vote in the same step.
@@ -127,6 +138,8 @@ pub(super) struct Subjects {
     /// The candidate and vote count of each server's last `TooFewVotes` in this round, so that a repetition is not described
     /// again.
     too_few: BTreeMap<ServerId, (ServerId, usize)>,
+    /// The clients that each server has refused since it became read-only. They keep trying, which is not described again.
+    refused: Vec<(ServerId, ClientId)>,
 }
 
 impl Subject {
@@ -202,6 +215,9 @@ impl Subject {
                 _ => return None,
             },
             Self::Looking(Some(_))
+            | Self::Activate { .. }
+            | Self::HandOver(_)
+            | Self::NewerList
             | Self::Recovered { .. }
             | Self::PartOfRecovery(_)
             | Self::EndOfRecovery(_)
@@ -232,9 +248,16 @@ impl Subject {
 }
 
 impl Subjects {
-    pub(super) fn read(&mut self, step: &Step, world: &World, focus: &Focus) -> Reading {
+    /// `lists` are those of the server that acts, if one does.
+    pub(super) fn read(
+        &mut self,
+        step: &Step,
+        lists: Option<&ListsInStep>,
+        world: &World,
+        focus: &Focus,
+    ) -> Reading {
         let said = caption::captions(step, world);
-        let reading = match self.reading(step, &said, world) {
+        let reading = match self.reading(step, lists, &said, world) {
             Reading::Shows(subject) if self.is_minor(&subject, focus) => Reading::LeadsUp,
             reading => reading,
         };
@@ -259,11 +282,20 @@ impl Subjects {
                 server,
                 Decision::TooFewVotes { leader, votes, .. },
             )) => self.too_few.get(server) == Some(&(*leader, *votes)),
+            Subject::Alone(Caption::Decided(server, Decision::RefusedReadOnly { client, .. })) => {
+                self.refused.contains(&(*server, *client))
+            }
             _ => false,
         }
     }
 
-    fn reading(&self, step: &Step, said: &[Caption], world: &World) -> Reading {
+    fn reading(
+        &self,
+        step: &Step,
+        lists: Option<&ListsInStep>,
+        said: &[Caption],
+        world: &World,
+    ) -> Reading {
         let alone = |caption: Option<&Caption>| caption.cloned().map(Subject::Alone);
         if interrupts(step) {
             let death = said
@@ -273,16 +305,22 @@ impl Subjects {
             let restore = said
                 .iter()
                 .find(|it| matches!(it, Caption::Vault(VaultEvent::Declared(_))));
-            let subject = alone(restore.or(death).or_else(|| caption::main(said)));
+            let site = said.iter().find(
+                |it| matches!(it, Caption::Command(it) if matches!(**it, Command::Site { .. })),
+            );
+            let subject = alone(restore.or(site).or(death).or_else(|| caption::main(said)));
             return subject.map_or(Reading::LeadsUp, Reading::Interrupts);
         }
+        let is_voter =
+            matches!(step.actor, Actor::Server(id) if lists.is_some_and(|it| it.counts(id)));
         let subject = match &step.cause {
             Cause::Boot if let Some(subject) = recovered(step) => Some(subject),
             _ if let Some(client) = expired(step, world).next() => Some(Subject::Expiry(client)),
-            _ if let Some(subject) = self.adopted(step, world) => Some(subject),
-            _ if let Some(subject) = looking(step, world) => Some(subject),
+            _ if let Some(subject) = lists.and_then(|it| of_members(step, it)) => Some(subject),
+            _ if is_voter && let Some(subject) = self.adopted(step, world) => Some(subject),
+            _ if let Some(subject) = looking(step, is_voter) => Some(subject),
             _ if let Some(turn) = turn(said) => alone(Some(turn)),
-            Cause::Delivered(message) => self.arrival(step, message, said, world),
+            Cause::Delivered(message) => self.arrival((step, message), said, lists, is_voter),
             Cause::Synced { records, .. }
                 if let [first, .., last] | [first @ last] = &records[..] =>
             {
@@ -307,17 +345,17 @@ impl Subjects {
 
     fn arrival(
         &self,
-        step: &Step,
-        message: &Message,
+        (step, message): (&Step, &Message),
         said: &[Caption],
-        world: &World,
+        lists: Option<&ListsInStep>,
+        is_voter: bool,
     ) -> Option<Subject> {
         let alone = || caption::main(said).cloned().map(Subject::Alone);
         match (&message.payload, message.from) {
-            (Payload::Peer(Packet::Notification { .. }), _) => vote(step, said, world),
-            // An observer answers NEWLEADER too, but that does not count towards the quorum.
+            (Payload::Peer(Packet::Notification { .. }), _) => vote(step, said, is_voter),
+            // A server without a vote sends ACKs too, but they do not count towards the quorum.
             (Payload::Peer(Packet::Ack { .. }), End::Server(from))
-                if !world.config().ensemble.is_voter(from) =>
+                if lists.is_some_and(|it| is_uncounted(step, from, it)) =>
             {
                 None
             }
@@ -332,7 +370,10 @@ impl Subjects {
                     .outcomes
                     .iter()
                     .any(|it| matches!(it, Outcome::Effect(Effect::CloseClient { .. })));
-                (!is_refused).then_some(Subject::Connect)
+                let is_read_only =
+                    |it: &&Caption| matches!(decided(it), Some(Decision::RefusedReadOnly { .. }));
+                let refusal = said.iter().find(is_read_only).cloned().map(Subject::Alone);
+                refusal.or((!is_refused).then_some(Subject::Connect))
             }
             (Payload::ToClient(ServerPacket::Reply { .. }), _) => match step.outcomes[..] {
                 [] => None,
@@ -410,9 +451,8 @@ impl Subjects {
     /// was starting are compared with its initial vote.
     fn adopted(&self, step: &Step, world: &World) -> Option<Subject> {
         let config = world.config();
-        let server = match step.actor {
-            Actor::Server(server) if config.ensemble.is_voter(server) => server,
-            _ => return None,
+        let Actor::Server(server) = step.actor else {
+            return None;
         };
         let mut own = self.votes.get(&server).copied();
         let mut change = None;
@@ -454,6 +494,12 @@ impl Subjects {
                 Decision::JoinedRound { .. } => self
                     .votes
                     .extend(vote_sent(step).map(|vote| (server, vote))),
+                Decision::ServesReadOnly => self.refused.retain(|(it, _)| *it != server),
+                Decision::RefusedReadOnly { client, .. }
+                    if !self.refused.contains(&(server, *client)) =>
+                {
+                    self.refused.push((server, *client))
+                }
                 Decision::SnapshotBegun { walk, .. } => {
                     self.walks.insert(server, *walk);
                 }
@@ -470,14 +516,15 @@ impl Subjects {
 
 /// The subject for a vote that arrives and is not adopted. Returns `None` for a repeated vote that
 /// changes nothing.
-fn vote(step: &Step, said: &[Caption], world: &World) -> Option<Subject> {
-    let is_voter = matches!(step.actor, Actor::Server(it) if world.config().ensemble.is_voter(it));
+fn vote(step: &Step, said: &[Caption], is_voter: bool) -> Option<Subject> {
     let mut subject = None;
     for decision in decisions(step) {
         subject = match decision {
             Decision::QuorumOfVotes { vote } => Some(Subject::QuorumOfVotes(vote.leader)),
             Decision::KeptVote { .. } if is_voter => Some(Subject::KeptVote),
-            Decision::IgnoredOldRound { .. }
+            // A list with other members has a subject of its own, so this one has only a newer version.
+            Decision::ActivatedMembers { .. }
+            | Decision::IgnoredOldRound { .. }
             | Decision::KeptVote { .. }
             | Decision::AdoptedVote { .. }
             | Decision::BetterVoteCame { .. } => subject,
@@ -488,6 +535,45 @@ fn vote(step: &Step, said: &[Caption], world: &World) -> Option<Subject> {
         };
     }
     subject
+}
+
+/// The subject for a step in which a server learns the outcome of a reconfiguration.
+fn of_members(step: &Step, lists: &ListsInStep) -> Option<Subject> {
+    let is_serving = step.before.is_some_and(|it| it.phase == Phase::Broadcast);
+    if let Cause::Delivered(message) = &step.cause
+        && let (Payload::Peer(packet), End::Server(leader)) = (&message.payload, message.from)
+    {
+        match *packet {
+            Packet::Commit {
+                next_leader: Some(next),
+                ..
+            }
+            | Packet::Inform(_, Some(next))
+                if is_serving =>
+            {
+                return Some(Subject::Activate {
+                    word: packet.word(),
+                    leader,
+                    next,
+                });
+            }
+            Packet::Notification { .. } if lists.change() == Some(ListChange::Activated) => {
+                return Some(Subject::NewerList);
+            }
+            _ => {}
+        }
+    }
+    decisions(step).find_map(|it| match it {
+        Decision::SkippedElection { leader } if lists.change().is_none() => {
+            Some(Subject::HandOver(*leader))
+        }
+        _ => None,
+    })
+}
+
+/// Whether the ACK of `from` plays no part. That of a removed server still completes a proposal from the time of the change.
+fn is_uncounted(step: &Step, from: ServerId, lists: &ListsInStep) -> bool {
+    !lists.counts(from) && (!commits(step) || lists.before.active.version == Zxid::ZERO)
 }
 
 fn vote_sent(step: &Step) -> Option<Vote> {
@@ -605,9 +691,8 @@ fn interrupts(step: &Step) -> bool {
 
 /// The subject for a server that starts with an empty disk, or for a voter that begins an election and does nothing else worth
 /// describing.
-fn looking(step: &Step, world: &World) -> Option<Subject> {
-    let votes = |it: &Decision| matches!(it, Decision::StartedRound { vote, .. } if world.config().ensemble.is_voter(vote.leader));
-    let votes = decisions(step).any(votes);
+fn looking(step: &Step, is_voter: bool) -> Option<Subject> {
+    let votes = is_voter && decisions(step).any(|it| matches!(it, Decision::StartedRound { .. }));
     match decisions(step).next()? {
         Decision::FreshDisk { trusted: true } => Some(Subject::FirstStart { votes }),
         _ if !votes => None,
@@ -650,6 +735,8 @@ const fn is_news(caption: &Caption) -> bool {
         Caption::Decided(_, decision) | Caption::DecidedByHalf(_, decision) => !matches!(
             decision,
             Decision::RepeatedVote
+                | Decision::NotedMembers { .. }
+                | Decision::ActivatedMembers { .. }
                 | Decision::ProposedEpoch { .. }
                 | Decision::EpochAgreed { .. }
                 | Decision::PlannedSync { .. }

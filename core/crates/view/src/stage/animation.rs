@@ -140,8 +140,7 @@ impl Animation {
     pub fn button_areas(&self) -> Vec<(ServerId, Area)> {
         let (plan, m) = (&self.plan, &self.plan.metrics);
         let columns = self.columns.servers.iter().filter(|_| plan.buttons > 0.0);
-        let below =
-            |x: f32, width: f32| area(x, plan.disk_bottom + m.rim + 3.0, width, plan.buttons);
+        let below = |x: f32, width: f32| area(x, plan.foot + 3.0, width, plan.buttons);
         columns
             .map(|it| {
                 (

@@ -40,7 +40,7 @@ pub(crate) mod tag;
 mod targets;
 mod timing;
 mod wires;
-mod words;
+pub(crate) mod words;
 
 pub use animation::Animation;
 pub use draw::definitions;
@@ -53,4 +53,4 @@ pub use shot::Shot;
 pub use story::{NamedWrite, Overlay, Story, Which};
 pub use svg::{Group, Label, Picture};
 pub use table::Table;
-pub use targets::Pressable;
+pub use targets::{Pressable, SiteButton};

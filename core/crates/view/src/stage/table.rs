@@ -11,7 +11,7 @@ use crate::Lang;
 pub struct Table {
     /// The column headers.
     pub head: Vec<String>,
-    /// Servers from left to right, then clients, backups, files and the store.
+    /// Servers from left to right, then clients, sites, backups, files and the store.
     pub rows: Vec<Vec<String>>,
 }
 
@@ -31,7 +31,7 @@ pub(crate) fn of(shot: &Shot, lang: Lang) -> Table {
         rows: Vec::new(),
     };
     for (server, activity) in outline
-        .order
+        .drawn_in(scene)
         .iter()
         .flat_map(|id| scene.servers().find(|(it, _)| it.id == *id))
     {
@@ -79,6 +79,20 @@ pub(crate) fn of(shot: &Shot, lang: Lang) -> Table {
                 .map(|it| words::disk_fault(it, lang)[0].to_owned()),
         );
         memory.extend((server.refusal.as_ref()).map(|it| words::refusal(it, lang).0[0].to_owned()));
+        for (list, name) in server
+            .lists
+            .all()
+            .zip([
+                lang.pick("member list", "成员列表"),
+                lang.pick("pending", "待定"),
+            ])
+            .filter(|_| outline.has_lists)
+        {
+            disk.push(format!(
+                "{name} {}",
+                words::member_list(list.ensemble(), lang)[0]
+            ));
+        }
         let role = role_words(&scene.state, server, lang)[0].to_owned();
         table
             .rows
@@ -105,6 +119,19 @@ pub(crate) fn of(shot: &Shot, lang: Lang) -> Table {
         let row = [who.to_owned(), list(said), String::new(), String::new()];
         table.rows.push(row.into());
     };
+    for site in &outline.sites {
+        let servers = scene
+            .state
+            .in_service()
+            .filter(|it| site.servers.contains(&it.id));
+        let servers: Vec<String> = servers.map(|it| it.id.to_string()).collect();
+        if !servers.is_empty() {
+            add(
+                &words::site(&site.name, scene.state.faults_of(site), lang)[0],
+                servers,
+            );
+        }
+    }
     for backup in &scene.state.vault.backups {
         let said = backup_words(backup, &outline.story, lang);
         let lines = [said.range, said.status].map(|it| it.into_iter().next());

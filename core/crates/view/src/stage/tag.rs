@@ -25,7 +25,9 @@ impl Tag {
             _ if send.is_bad_news => ("hue-loss", Icon::Cross),
             "proposal" => ("hue-volatile", Icon::Square),
             "ack" => ("hue-durable", Icon::Triangle),
-            "commit" | "inform" => ("hue-committed", Icon::Diamond),
+            "commit" | "inform" | "commitandactivate" | "informandactivate" => {
+                ("hue-committed", Icon::Diamond)
+            }
             "notification" | "followerinfo" | "observerinfo" | "leaderinfo" | "ackepoch"
             | "newleader" | "uptodate" => ("hue-lead", Icon::Hexagon),
             "diff" => ("hue-copy", Icon::Plus),

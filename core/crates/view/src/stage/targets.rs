@@ -1,11 +1,12 @@
 //! The parts of a picture that can be pressed, computed from the final positions of its drawn elements and message arrows.
 
 use super::animation::Animation;
+use super::draw::Shape;
 use super::layout::columns::Column;
 use super::layout::geometry::{Area, Point, area, point, within};
 use super::marks::Mark;
 use crate::{Lang, Target};
-use zablab_sim::world::End;
+use zablab_sim::world::{Command, End, SiteChange};
 use zablab_store::base::{Order, ServerId};
 
 /// Something in the picture that has a menu.
@@ -23,7 +24,90 @@ pub struct Pressable {
     pub knob: Option<(f32, f32)>,
 }
 
+/// A button on the frame of a site.
+#[derive(Clone, Debug, PartialEq)]
+pub struct SiteButton {
+    /// The button's name in the page's attributes: `east/power` or `east/network`.
+    pub id: String,
+    pub label: String,
+    pub is_power: bool,
+    /// Whether a press repairs a fault that the site has, instead of causing it.
+    pub repairs: bool,
+    pub command: Command,
+    pub center: (f32, f32),
+}
+
+impl SiteButton {
+    fn of(name: &str, change: SiteChange, lang: Lang) -> Self {
+        let is_power = matches!(change, SiteChange::PowerOff | SiteChange::PowerOn);
+        Self {
+            id: format!("{name}/{}", if is_power { "power" } else { "network" }),
+            label: match change {
+                SiteChange::PowerOff => {
+                    say!(lang, "Cut the power of site {name}", "让机房 {name} 断电"; name)
+                }
+                SiteChange::PowerOn => {
+                    say!(lang, "Restore the power of site {name}", "恢复机房 {name} 的供电"; name)
+                }
+                SiteChange::Cut => say!(lang, "Cut off site {name}", "让机房 {name} 断网"; name),
+                SiteChange::Heal => {
+                    say!(lang, "Reconnect site {name}", "恢复机房 {name} 的网络"; name)
+                }
+            },
+            is_power,
+            repairs: matches!(change, SiteChange::PowerOn | SiteChange::Heal),
+            command: Command::Site {
+                name: name.to_owned(),
+                change,
+            },
+            center: (0.0, 0.0),
+        }
+    }
+}
+
 impl Animation {
+    /// The two buttons of each site: one for its link to the outside, and one for its power.
+    pub fn site_buttons(&self) -> Vec<SiteButton> {
+        let (plan, mut all) = (&self.plan, Vec::new());
+        for mark in self
+            .changes
+            .iter()
+            .filter_map(|it| Some(&it.to.as_ref()?.mark))
+        {
+            let (Some(("site", site, _)), Shape::Site(faults)) = (&mark.data, &mark.shape) else {
+                continue;
+            };
+            let (frame, pitch) = (mark.area, plan.site_button());
+            let last = frame.right() - pitch / 2.0 - 2.0;
+            let places = match plan.has_buttons_beside_name(frame) {
+                true => [last - pitch, last].map(|x| point(x, plan.site_label_y())),
+                false => [frame.x + pitch / 2.0, last].map(|x| point(x, frame.y - pitch * 0.2)),
+            };
+            let changes = [
+                if faults.is_cut {
+                    SiteChange::Heal
+                } else {
+                    SiteChange::Cut
+                },
+                if faults.is_off {
+                    SiteChange::PowerOn
+                } else {
+                    SiteChange::PowerOff
+                },
+            ];
+            all.extend(
+                changes
+                    .into_iter()
+                    .zip(places)
+                    .map(|(change, place)| SiteButton {
+                        center: self.inside(place),
+                        ..SiteButton::of(site, change, plan.lang)
+                    }),
+            );
+        }
+        all
+    }
+
     /// Everything that can be pressed after the motion has ended. Nested targets come after their
     /// containers.
     pub fn pressables(&self) -> Vec<Pressable> {

@@ -87,7 +87,8 @@ impl Timing {
     /// An upper bound on the duration of the move, for any size of box.
     pub(crate) fn longest(before: &Scene, after: &Scene, outline: &Outline) -> f32 {
         let pans = wide(before, outline) != wide(after, outline)
-            || partings(before, outline) != partings(after, outline);
+            || partings(before, outline) != partings(after, outline)
+            || outline.drawn_in(before) != outline.drawn_in(after);
         let is_timed = after.servers().any(|(server, it)| {
             it.times_out
                 || !it.expires.is_empty()

@@ -1,17 +1,18 @@
 //! The labels on the stage (the animated picture of a run). Where a label has several forms, the longest comes first.
 
 use super::facts::files::{SnapshotFile, SnapshotState};
+use super::facts::members::SiteFaults;
 use super::facts::scene::{Counted, DiskWork};
 use super::facts::state::{DiskFault, Look, Role};
-use crate::Text;
 use crate::moves::RecoveryPart;
+use crate::{Text, caption};
 use zablab_sim::protocol::zab::election::Criterion;
 use zablab_sim::protocol::zab::{Packet, state};
 use zablab_sim::protocol::{ClientPacket, HaltReason, ServerPacket};
 use zablab_sim::world::Payload;
-use zablab_store::base::Lang;
+use zablab_store::base::{Lang, ServerId};
 use zablab_store::model::txn::TxnBody;
-use zablab_store::model::{ErrorCode, Record, Zxid};
+use zablab_store::model::{Ensemble, ErrorCode, Members, Record, Zxid};
 use zablab_store::storage::Refusal;
 use zablab_store::storage::epochs::EpochRefusal;
 
@@ -42,8 +43,13 @@ pub(crate) fn message(payload: &Payload) -> (Text, Text) {
             };
             return (name, Text::default());
         }
-        Payload::ToClient(ServerPacket::Connected { timeout_ms, .. }) => {
+        Payload::ToClient(ServerPacket::Connected {
+            timeout_ms,
+            read_only,
+            ..
+        }) => {
             let name = match *timeout_ms > 0 {
+                true if *read_only => text!("read-only session", "只读会话"),
                 true => text!("session", "会话"),
                 false => text!("expired", "已过期"),
             };
@@ -182,6 +188,18 @@ pub(crate) fn short_path(path: &str) -> String {
 /// What a record does: `/orders/3: paid`, `delete /orders/3`, `session`.
 pub(crate) fn operation(record: &Record, lang: Lang) -> Vec<String> {
     let body = &record.txn.body;
+    if let TxnBody::Reconfig {
+        data: Some(data), ..
+    } = body
+        && let Some(members) = Members::parse(data)
+    {
+        let list = short_member_list(&members.ensemble);
+        return vec![
+            say!(lang, "new list {list}", "新列表 {list}"; list),
+            list,
+            lang.pick("list", "列表").to_owned(),
+        ];
+    }
     let Some(path) = body.path() else {
         return match body {
             TxnBody::CreateSession { .. } => vec![
@@ -238,6 +256,7 @@ pub(crate) fn counted(of: Counted, lang: Lang) -> [String; 2] {
             lang.pick("synced", "已同步"),
         ]
         .map(str::to_owned),
+        Counted::Followers => [lang.pick("follow me", "跟随我的"), ""].map(str::to_owned),
         Counted::Acks(zxid) => [
             say!(lang, "ACKs for {it}", "{it} 的 ACK"; it = zxid.on_page()),
             "ACK".to_owned(),
@@ -327,6 +346,10 @@ pub(crate) fn refusal(why: &HaltReason, lang: Lang) -> ([&'static str; 2], Optio
         lang.pick("a file is damaged", "文件已损坏"),
         lang.pick("damage", "损坏"),
     ];
+    if *why == HaltReason::NotAMember {
+        let long = lang.pick("not in its own list", "不在自己的列表中");
+        return ([long, lang.pick("not listed", "不在列表")], None);
+    }
     let HaltReason::Refused(why) = why else {
         let long = match why {
             HaltReason::Epochs(EpochRefusal::CurrentBehindLog { .. }) => {
@@ -356,4 +379,57 @@ pub(crate) fn refusal(why: &HaltReason, lang: Lang) -> ([&'static str; 2], Optio
             ([long, lang.pick("bad write", "无法应用")], None)
         }
     }
+}
+
+/// Server numbers without spaces. Three or more in a row become a range: `1,3–5`.
+pub(crate) fn numbers(ids: &[ServerId]) -> String {
+    let part = |run: &[ServerId]| match run {
+        [first, _, .., last] => format!("{}–{}", first.0, last.0),
+        _ => joined(run, ","),
+    };
+    let runs = ids.chunk_by(|a, b| a.0 + 1 == b.0);
+    runs.map(part).collect::<Vec<_>>().join(",")
+}
+
+fn joined(ids: &[ServerId], between: &str) -> String {
+    let numbers: Vec<String> = ids.iter().map(|it| it.0.to_string()).collect();
+    numbers.join(between)
+}
+
+/// A list as one word, such as `{1–3}`, or `{1–3}+4` with an observer.
+pub(crate) fn short_member_list(list: &Ensemble) -> String {
+    format!("{{{}}}{}", numbers(&list.voters), observers(list))
+}
+
+fn observers(list: &Ensemble) -> String {
+    match list.observers.is_empty() {
+        true => String::new(),
+        false => format!("+{}", numbers(&list.observers)),
+    }
+}
+
+pub(crate) fn member_list(list: &Ensemble, lang: Lang) -> Vec<String> {
+    vec![
+        caption::member_list(list).get(lang).to_owned(),
+        format!("{{{}}}{}", joined(&list.voters, ","), observers(list)),
+        short_member_list(list),
+        numbers(&list.voters),
+    ]
+}
+
+/// The names of the active and the pending list during a change.
+pub(crate) const fn old_and_new(lang: Lang) -> [&'static str; 2] {
+    [lang.pick("old", "旧"), lang.pick("new", "新")]
+}
+
+pub(crate) fn site(name: &str, faults: SiteFaults, lang: Lang) -> Vec<String> {
+    let long = say!(lang, "site {name}", "机房 {name}"; name);
+    let fault = match (faults.is_off, faults.is_cut) {
+        (true, true) => lang.pick("no power, cut off", "断电、断网"),
+        (true, false) => lang.pick("no power", "断电"),
+        (false, true) => lang.pick("cut off", "断网"),
+        (false, false) => return vec![long],
+    };
+    let with_fault = |name: &str| say!(lang, "{name}: {fault}", "{name}：{fault}"; name, fault);
+    vec![with_fault(&long), with_fault(name)]
 }

@@ -1,5 +1,6 @@
 //! Writes the line of a move (a group of similar steps), which is the sentence that says what happens and why.
 
+mod members;
 mod storage;
 
 use super::facts::Facts;
@@ -61,7 +62,8 @@ pub(super) fn of(subject: &Subject, facts: &Facts, world: &World) -> Text {
         actors: Names::of(&facts.actors, world),
         senders: Names::of(&facts.senders, world),
     };
-    let text = line.of_clients(subject);
+    let text = line.of_members(subject);
+    let text = text.or_else(|| line.of_clients(subject));
     let text = text.or_else(|| line.of_writes(subject));
     let text = text.or_else(|| line.of_elections(subject));
     let text = text.or_else(|| line.of_epochs(subject));
@@ -164,7 +166,12 @@ impl Line<'_> {
         let (actors, senders) = (&self.actors.text, &self.senders.text);
         let writes = self.facts.zxids.map(span).unwrap_or_default();
         let it = them(self.facts.zxids);
-        let voters = self.world.config().ensemble.voters.len();
+        let list = self
+            .facts
+            .lists
+            .as_ref()
+            .map(|it| &it.after.active.ensemble);
+        let voters = list.unwrap_or(self.world.ensemble()).voters.len();
         Some(match (subject, self.facts.committed) {
             (Subject::Forward(leader), _) if self.opens_session() => text!(
                 "A new session is a write too, so {senders} forwards it to the leader, {leader}.",

@@ -16,6 +16,9 @@ pub(crate) struct Token {
     pub(crate) id: ServerId,
     pub(crate) role: Role,
     pub(crate) is_observer: bool,
+    /// Whether the server is no member, so that nobody counts it.
+    pub(crate) is_outsider: bool,
+    pub(crate) is_read_only: bool,
     pub(crate) is_frozen: bool,
     pub(crate) is_overtaken: bool,
     pub(crate) has_ring: bool,
@@ -32,7 +35,7 @@ impl Token {
             Role::Leader => ("server-leads", Some("coronet hue-lead")),
             Role::Elected => ("server-leads", Some("coronet coronet-open hue-lead")),
             role if role.is_down() => ("server-off", None),
-            _ if self.is_observer => ("server-observes", None),
+            _ if self.is_observer || self.is_outsider => ("server-observes", None),
             _ => ("", None),
         };
         if let Some(class) = crown {
@@ -64,6 +67,7 @@ impl Token {
         );
         let (icon, hue) = match self.role {
             _ if self.is_frozen => (Icon::Pause, "hue-slate"),
+            _ if self.is_read_only => (Icon::Eye, "hue-volatile"),
             Role::NoPower => (Icon::Bolt, "hue-loss"),
             Role::Stopped => (Icon::Stop, "hue-slate"),
             Role::Refuses => (Icon::Cross, "hue-loss"),

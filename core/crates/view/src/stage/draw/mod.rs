@@ -10,6 +10,7 @@ pub(crate) use machine::Token;
 pub(crate) use record::RecordBox;
 pub(crate) use storage::{Card, Snapshot, Transfer};
 
+use super::facts::members::SiteFaults;
 use super::layout::geometry::{Area, Coarse, Fine, Point, Route, area, point};
 use super::layout::plan::Metrics;
 use super::layout::width::{Font, bold, regular};
@@ -63,6 +64,18 @@ pub(crate) enum Shape {
     Node(Node),
     /// A placeholder for a voter or a log record. A filled slot has a text and a colour class.
     Slot(Option<(String, &'static str)>),
+    /// An empty slot with the name of a voter that has not been heard.
+    Vacancy(String),
+    /// A member list below the servers that count by it.
+    Plate {
+        text: String,
+        class: &'static str,
+        is_pending: bool,
+    },
+    /// The frame around the servers of a site.
+    Site(SiteFaults),
+    /// The badge of a client that has a read-only session.
+    ReadOnly,
     /// The vertical line in a row of voter slots that shows how many voters make a quorum.
     Post,
     Ballot(Ballot),
@@ -235,6 +248,28 @@ impl Shape {
             Self::Slot(Some((text, hue))) => {
                 c.rect(place, 3.0, &format!("fill-hue {hue}"));
                 c.centered(center, text, bold(m.small), "text-reverse");
+            }
+            Self::Vacancy(name) => {
+                c.rect(place, 3.0, "vacancy");
+                c.centered(center, name, regular(m.small), "text-quiet");
+            }
+            Self::Plate {
+                text,
+                class,
+                is_pending,
+            } => {
+                let pending = if *is_pending { "plate-pending" } else { "" };
+                c.rect(place, 4.0, &format!("plate {class} {pending}"));
+                c.centered(center, text, bold(m.small), "");
+            }
+            Self::Site(faults) => {
+                let off = if faults.is_off { "site-off" } else { "" };
+                let cut = if faults.is_cut { "site-cut" } else { "" };
+                c.rect(place, m.either(16.0, 8.0), &format!("site {off} {cut}"));
+            }
+            Self::ReadOnly => {
+                c.circle(center, place.width / 2.0, "server-badge hue-volatile");
+                c.icon(Icon::Eye.markup(), center, place.width * 0.82, "hue-paper");
             }
             Self::Post => c.line(
                 &[

@@ -7,6 +7,7 @@
 //! that loses writes on purpose, so violations blamed on those copies are not marked.
 
 use super::vault;
+use crate::stage::words;
 use crate::{Text, guarantee};
 use zablab_sim::check::assumption::{BrokenAssumption, Damage, DamageKind};
 use zablab_sim::check::verdict::{INVARIANTS, Property, Violation};
@@ -87,7 +88,19 @@ impl Cause {
             )),
             false => damage.map(|it| happened(it.kind)),
         };
+        let lists = match &broken.assumption {
+            Some(BrokenAssumption::ListsDiffer(lists)) => Some(lists),
+            _ => None,
+        };
         let texts = match what {
+            _ if let Some(lists) = lists => {
+                let [(a, one), (b, other)] = [&lists.earlier, &lists.later]
+                    .map(|(id, list)| (id, words::short_member_list(list)));
+                vec![
+                    text!("A guarantee broke because {a} led with the list {one} and {b} with {other}", "保证被破坏，因为 {a} 按列表 {one} 当 Leader，{b} 却按 {other}"; a, one, b, other),
+                    text!("Cause: the member lists differed", "原因：成员列表不一致"),
+                ]
+            }
             Some(what) => vec![
                 text!("A guarantee broke because {what}", "保证被破坏，因为{what}"; what),
                 text!("Cause: {what}", "原因：{what}"; what),
@@ -107,7 +120,10 @@ impl Cause {
         Self {
             steps: broken.at.0 + 1,
             refilled,
-            server: damage.map(|it| it.server).or(actor),
+            server: damage
+                .map(|it| it.server)
+                .or(actor)
+                .filter(|_| lists.is_none()),
             is_disk: damage.is_some(),
             texts,
         }

@@ -115,6 +115,7 @@ pub(crate) fn scenes(
             state,
         };
         scene.keep_from(&before);
+        scene.count_rivals();
         znodes::keep_deleted(&mut scene, &before, story.mentioned_at(steps));
         if let Some(restore) = scene.restore.as_mut().filter(|it| it.is_done) {
             restore.outage = restore.outage.or(found.outage);
@@ -343,7 +344,12 @@ fn touched(step: &Step) -> Option<Zxid> {
         Cause::Delivered(message)
             if matches!(
                 message.payload.word(),
-                "proposal" | "ack" | "commit" | "inform"
+                "proposal"
+                    | "ack"
+                    | "commit"
+                    | "inform"
+                    | "commitandactivate"
+                    | "informandactivate"
             ) =>
         {
             message.payload.zxid()

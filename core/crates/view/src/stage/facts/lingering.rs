@@ -60,6 +60,7 @@ fn keep_ballots(
         activity.counts = vec![Count {
             of: Counted::Votes(ballot.vote),
             have: ballot.agreeing.clone(),
+            lists: old.lists.clone(),
         }];
         activity.comparison = first.filter(|it| *it != ballot.vote).map(|own| Comparison {
             own,

@@ -7,6 +7,7 @@ pub(crate) mod compose;
 pub(crate) mod files;
 pub(crate) mod lingering;
 pub(crate) mod listing;
+pub(crate) mod members;
 pub(crate) mod people;
 pub(crate) mod reader;
 pub(crate) mod replay;

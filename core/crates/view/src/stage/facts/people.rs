@@ -22,6 +22,8 @@ pub(crate) struct Person {
     pub(crate) server: Option<ServerId>,
     pub(crate) is_connected: bool,
     pub(crate) is_frozen: bool,
+    /// Whether the client has a session at a server in read-only mode.
+    pub(crate) is_read_only: bool,
     pub(crate) does: Vec<Text>,
     pub(crate) status: Vec<Text>,
     pub(crate) tone: Tone,
@@ -51,6 +53,7 @@ impl Person {
     ) -> Self {
         let view = &client.view;
         let has_ended = matches!(view.state, ClientState::Closed | ClientState::Expired);
+        let is_read_only = client.whole.is_read_only && view.state == ClientState::Connected;
         let (does, mut status, mut tone) = busy_with(client, earlier, story);
         if view.recipe.is_some() {
             (status, tone) = recipe_status(client, store);
@@ -73,6 +76,9 @@ impl Person {
             ClientState::Connecting if status.is_empty() => {
                 status = vec![text!("connecting", "正在连接")]
             }
+            ClientState::Connected if is_read_only && status.is_empty() => {
+                status = vec![text!("read-only", "只读")]
+            }
             ClientState::Connecting | ClientState::Connected => {}
         }
         let named = story.people.iter().find(|(name, _)| *name == view.name);
@@ -83,6 +89,7 @@ impl Person {
             server: view.server.filter(|_| !has_ended),
             is_connected: view.state == ClientState::Connected && !view.cut,
             is_frozen: view.paused,
+            is_read_only,
             does,
             is_undone: client.is_undone,
             session: client.whole.session,

@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use super::files::{FileCache, Files};
 use super::listing;
+use super::members::Lists;
 use super::state::{
     Ballot, Client, DiskFault, Held, Look, Quorums, Role, Server, SessionTimer, State,
 };
@@ -79,7 +80,10 @@ impl Reader<'_> {
         let is_learner = matches!(role, Role::Follower | Role::Observer | Role::Joining);
         Server {
             id,
-            is_observer: !config.ensemble.is_voter(id),
+            is_observer: host.ensemble().observers.contains(&id),
+            is_spare: host.is_spare,
+            is_read_only: peer.is_some_and(Peer::is_read_only),
+            lists: Lists::of(self.world, id),
             role,
             is_frozen: host.paused,
             follows: peer
@@ -94,6 +98,7 @@ impl Reader<'_> {
             ballot: peer.filter(|_| role == Role::Looking).and_then(ballot),
             quorums: peer.filter(|_| role != Role::Peer).and_then(quorums),
             disk_fault: match () {
+                () if host.is_spare => None,
                 () if host.disk.is_full() => Some(DiskFault::Full),
                 () if host.disk.is_lying() => Some(DiskFault::Lying),
                 () if role.is_down() && host.disk.names().is_empty() => Some(DiskFault::Empty),
@@ -164,11 +169,6 @@ impl Reader<'_> {
     }
 }
 
-/// Returns two quorum sizes: the voters needed to elect and establish a leader, and the voters needed to commit a write.
-pub(crate) fn needed(world: &World) -> (usize, usize) {
-    (quorum::votes_needed(world), quorum::disks_needed(world))
-}
-
 fn held(id: WriteId, zxid: Zxid, record: Option<Arc<Record>>, place: &Place) -> Option<Held> {
     let look = Look::of(place)?;
     Some(Held {
@@ -235,9 +235,9 @@ fn role(host: &Host, world: &World) -> Role {
     let Some(peer) = &host.process else {
         return match &host.down {
             Some(DownReason::Power) => Role::NoPower,
-            Some(DownReason::Halted(HaltReason::Refused(_) | HaltReason::Epochs(_))) => {
-                Role::Refuses
-            }
+            Some(DownReason::Halted(
+                HaltReason::Refused(_) | HaltReason::Epochs(_) | HaltReason::NotAMember,
+            )) => Role::Refuses,
             _ => Role::Stopped,
         };
     };
@@ -267,14 +267,14 @@ fn epochs_of(host: &Host, role: Role) -> (Epoch, Epoch) {
 
 fn ballot(peer: &Peer) -> Option<Ballot> {
     let election = peer.election()?;
-    let ensemble = &peer.config().ensemble;
+    let lists = peer.membership();
     let heard = election.received.iter();
     let same = heard.filter(|(id, it)| it.vote == election.vote && **id != peer.id());
     let agreeing = [peer.id()].into_iter().chain(same.map(|(id, _)| *id));
-    ensemble.is_voter(peer.id()).then(|| Ballot {
+    lists.counts(peer.id()).then(|| Ballot {
         vote: election.vote,
         round: peer.round(),
-        agreeing: agreeing.filter(|id| ensemble.is_voter(*id)).collect(),
+        agreeing: agreeing.filter(|id| lists.counts(*id)).collect(),
         waits: election.finalizing,
     })
 }
@@ -284,7 +284,7 @@ fn quorums(peer: &Peer) -> Option<Quorums> {
         return None;
     };
     let voters = |ids: &mut dyn Iterator<Item = &ServerId>| -> Vec<ServerId> {
-        let voters = ids.filter(|id| peer.config().ensemble.is_voter(**id));
+        let voters = ids.filter(|id| peer.membership().counts(**id));
         voters.copied().collect()
     };
     let outstanding = leading.outstanding.iter().take(COUNTS);

@@ -4,6 +4,7 @@
 use std::sync::Arc;
 
 use super::listing::Listed;
+use super::members::Lists;
 use super::people::Person;
 use super::sends::{Course, Send};
 use super::state::{Held, Look, Role, Server, State};
@@ -91,6 +92,8 @@ pub(crate) enum DiskWork {
 pub(crate) struct Count {
     pub(crate) of: Counted,
     pub(crate) have: Vec<ServerId>,
+    /// The lists in which a quorum is needed.
+    pub(crate) lists: Lists,
 }
 
 /// What a quorum is needed for.
@@ -101,6 +104,8 @@ pub(crate) enum Counted {
     Promises(Epoch),
     Logs,
     Acks(Zxid),
+    /// The voters that follow an established leader.
+    Followers,
 }
 
 /// A server compares a vote that it has received with its own.
@@ -247,8 +252,8 @@ impl Activity {
         let forces = |step: &&Step| matches!(&step.cause, Cause::Synced { records, .. } if !records.is_empty());
         Self {
             counts: counts(
+                (before, earlier),
                 after,
-                earlier,
                 told,
                 if told.kind == Kind::Plain { &own } else { &[] },
             ),
@@ -309,14 +314,35 @@ fn cut(step: &Step) -> Option<Zxid> {
 
 /// The quorum counts to show. The engine discards a count as soon as it is complete, but the
 /// picture keeps it for the move that completes it.
-fn counts(server: &Server, earlier: &Activity, told: Told<'_>, own: &[&Step]) -> Vec<Count> {
+fn counts(
+    (before, earlier): (&Server, &Activity),
+    server: &Server,
+    told: Told<'_>,
+    own: &[&Step],
+) -> Vec<Count> {
     let count = |of: Counted, have: &[ServerId]| {
         let heard = earlier.counts.iter().find(|it| it.of == of);
         let heard = heard.map_or(&[][..], |it| &it.have);
         let mut have = have.to_vec();
         let place = |id: &ServerId| heard.iter().position(|it| it == id);
         have.order_by_key(|id| (place(id).unwrap_or(heard.len()), *id != server.id));
-        Count { of, have }
+        // The count that activates a list was made while that list was still pending.
+        let activated = server.lists.active.version();
+        let has_activated = before
+            .lists
+            .pending
+            .as_ref()
+            .is_some_and(|it| it.version() == activated);
+        let lists = match of {
+            Counted::Acks(zxid) if has_activated && zxid <= activated => &before.lists,
+            Counted::Logs if has_activated => &before.lists,
+            _ => &server.lists,
+        };
+        Count {
+            of,
+            have,
+            lists: lists.asked_for(of),
+        }
     };
     if let Some(ballot) = &server.ballot {
         return vec![count(Counted::Votes(ballot.vote), &ballot.agreeing)];

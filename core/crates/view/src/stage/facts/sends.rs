@@ -312,7 +312,10 @@ fn joined(all: &[(Arc<Message>, Course, usize)], under_way: &[Arc<Message>]) -> 
     let mut sends: Vec<(Send, Option<(Zxid, Zxid)>)> = Vec::new();
     for (message, course, phase) in all {
         let (word, zxid) = (message.payload.word(), message.payload.zxid());
-        let is_history = matches!(word, "proposal" | "commit" | "inform");
+        let is_history = matches!(
+            word,
+            "proposal" | "commit" | "inform" | "commitandactivate" | "informandactivate"
+        );
         let carries = |it: &Send| is_history && matches!(it.word, "diff" | "trunc" | "snap");
         let mate = sends.iter_mut().find(|(it, _)| {
             (it.from, it.to, it.course) == (message.from, message.to, *course)

@@ -9,6 +9,7 @@ use std::sync::Arc;
 
 use super::files::Files;
 use super::listing::Listed;
+use super::members::Lists;
 use super::vault::Vault;
 use crate::clients::ClientView;
 use crate::log_index::Damage;
@@ -43,6 +44,11 @@ pub struct State {
 pub struct Server {
     pub id: ServerId,
     pub is_observer: bool,
+    /// Whether this is a machine that has not been added yet, and so is not drawn.
+    pub is_spare: bool,
+    /// Whether the server has no leader and serves reads from its own tree.
+    pub is_read_only: bool,
+    pub(crate) lists: Lists,
     /// The server's role, or the reason why it is not running.
     pub role: Role,
     /// Whether the server's process is paused.
@@ -262,7 +268,13 @@ impl State {
 
     /// Whether the server still acts as leader although another server leads a newer epoch, so that it can commit nothing.
     pub(crate) fn is_overtaken(&self, server: &Server) -> bool {
-        let is_newer = |it: &Arc<Server>| it.role == Role::Leader && it.current > server.current;
+        // A leader that keeps a majority of a list of its own can still commit.
+        let decides_apart = |other: &Server| {
+            Self::lead_apart(server, other) && self.followers(server).gauge().is_enough()
+        };
+        let is_newer = |it: &Arc<Server>| {
+            it.role == Role::Leader && it.current > server.current && !decides_apart(it)
+        };
         !self.half_decides && server.role == Role::Leader && self.servers.iter().any(is_newer)
     }
 }

@@ -259,7 +259,12 @@ impl Restore {
 /// those is restarted in between. The writes that such a restore removes count as discarded on
 /// purpose.
 pub(crate) fn restores_by_hand(timeline: &Timeline) -> Vec<RangeInclusive<u64>> {
-    let servers = timeline.world().hosts().len();
+    let servers = timeline
+        .world()
+        .hosts()
+        .iter()
+        .filter(|it| !it.is_spare)
+        .count();
     let (mut all, mut copies) = (Vec::new(), Vec::<(&str, ServerId, u64)>::new());
     for it in &timeline.recording().commands {
         match &*it.command {

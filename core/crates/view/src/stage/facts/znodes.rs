@@ -6,7 +6,7 @@ use super::scene::Scene;
 use super::state::{Look, Role, Server};
 use zablab_store::base::{ClientId, SessionId};
 
-use zablab_store::model::Record;
+use zablab_store::model::{Record, TxnBody};
 use zablab_store::tree::{DataTree, NodeOwner};
 
 /// The maximum number of znodes shown in a tree.
@@ -120,7 +120,11 @@ pub(crate) fn keep_deleted(scene: &mut Scene, before: &Scene, mentioned: &[Arc<s
 /// The znodes that a record writes. For a large multi only the first path is returned, so that one transaction does not displace
 /// all other znodes from the picture.
 pub(crate) fn written_by(record: &Record) -> impl Iterator<Item = Arc<str>> {
-    let paths = record.txn.body.paths();
+    // The plates show a new member list better than the text in `/zookeeper/config` would.
+    let paths = match &record.txn.body {
+        TxnBody::Reconfig { .. } => Vec::new(),
+        body => body.paths(),
+    };
     let most = if paths.len() > ZNODES { 1 } else { ZNODES };
     paths.into_iter().take(most).map(Arc::from)
 }

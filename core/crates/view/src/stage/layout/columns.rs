@@ -3,7 +3,8 @@
 //!
 //! Some servers get extra width. A server that compares votes gets room for two ballots, and a leader gets room for its quorum
 //! count. A server gets more than half of the total width if it recovers, writes a snapshot, or has a snapshot that a chapter
-//! points at. A network partition is drawn as a gap between two columns.
+//! points at. A network partition is drawn as a gap between two columns, and sites stand apart too. A spare machine
+//! gets no column until it is added.
 
 use super::geometry::{Area, Point, Route, point, within};
 use super::outline::Outline;
@@ -11,6 +12,7 @@ use super::plan::Plan;
 use crate::stage::facts::files::{SnapshotFile, SnapshotState};
 use crate::stage::facts::scene::{Activity, Scene};
 use crate::stage::facts::state::{Role, Server};
+use zablab_sim::protocol::HaltReason;
 use zablab_sim::protocol::zab::election::Criterion;
 use zablab_sim::world::End;
 use zablab_store::base::{ClientId, Order, ServerId};
@@ -108,16 +110,24 @@ pub(crate) fn opened(scene: &Scene, outline: &Outline) -> Option<ServerId> {
     };
     only(&|server, _| is_pointed_at(server))
         .or_else(|| only(&|server, it| it.disk_work.is_some() || server.files.writing().is_some()))
-        .or_else(|| only(&|server, _| server.role == Role::Refuses))
+        .or_else(|| {
+            only(&|server, _| {
+                server
+                    .refusal
+                    .as_ref()
+                    .is_some_and(|why| *why != HaltReason::NotAMember)
+            })
+        })
         .or_else(|| only(&|server, _| server.files.newest().is_some_and(is_odd)))
-        .or_else(|| only(&|_, _| true))
+        .or_else(|| only(&|server, _| !server.is_spare))
 }
 
 /// The column indexes before which a partition gap is drawn. Empty if there would be more than two,
 /// or if the servers of one side are not adjacent.
 pub(crate) fn partings(scene: &Scene, outline: &Outline) -> Vec<usize> {
     let side = |id: &ServerId| scene.state.sides.iter().position(|it| it.contains(id));
-    let pairs = outline.order.windows(2).zip(1..);
+    let order = outline.drawn_in(scene);
+    let pairs = order.windows(2).zip(1..);
     let mut turns: Vec<usize> = pairs
         .filter(|(it, _)| side(&it[0]) != side(&it[1]))
         .map(|(_, at)| at)
@@ -130,16 +140,30 @@ pub(crate) fn partings(scene: &Scene, outline: &Outline) -> Vec<usize> {
 
 impl Columns {
     pub(crate) fn of(plan: &Plan, scene: &Scene, outline: &Outline) -> Self {
-        let (m, count) = (&plan.metrics, outline.order.len());
+        let order = outline.drawn_in(scene);
+        let (m, count) = (&plan.metrics, order.len());
         let partings = partings(scene, outline);
         let opening = m.gap.min(20.0) + m.either(26.0, 10.0);
+        let is_border =
+            |at: usize| at > 0 && outline.site_of(order[at - 1]) != outline.site_of(order[at]);
+        // Two sites always leave room for a partition between their frames, so that a cut moves nothing.
+        let border = (2.0 * plan.site_margin() + m.either(22.0, 9.0) - m.gap).max(0.0);
+        let borders = (0..count).filter(|at| is_border(*at)).count();
+        let openings = partings.iter().filter(|at| !is_border(**at)).count();
         let room = plan.width
             - plan.left
             - plan.right
             - m.gap * (count - 1) as f32
-            - opening * partings.len() as f32;
+            - opening * openings as f32
+            - border * borders as f32;
         let even = (room / count as f32).min(304.0);
-        let for_count = outline.voters as f32 * m.either(20.0, 12.0) + 2.0 * m.pad + 22.0;
+        let for_count = outline.voters as f32 * m.either(20.0, 12.0)
+            + 2.0 * m.pad
+            + if outline.has_joint_counts {
+                m.either(70.0, 40.0)
+            } else {
+                22.0
+            };
         let (mut granted, mut left_over): (Vec<(ServerId, f32)>, f32) = (Vec::new(), room);
         let wide = wide(scene, outline);
         for &(id, want) in &wide {
@@ -168,11 +192,16 @@ impl Columns {
             clients: seats(plan, scene, outline),
             gaps: Vec::new(),
         };
-        for (at, id) in outline.order.iter().enumerate() {
+        for (at, id) in order.iter().enumerate() {
+            let extra = match partings.contains(&at) {
+                _ if is_border(at) => border,
+                true => opening,
+                false => 0.0,
+            };
             if partings.contains(&at) {
-                columns.gaps.push(x + (opening - m.gap) / 2.0);
-                x += opening;
+                columns.gaps.push(x + (extra - m.gap) / 2.0);
             }
+            x += extra;
             let width = granted
                 .iter()
                 .find(|(it, _)| it == id)
@@ -198,17 +227,12 @@ impl Columns {
 
     /// These columns with the positions and widths of `other`. Clients, crowns and partitions stay as they are.
     pub(crate) fn widened_like(&self, other: &Self) -> Self {
-        let widened = |(own, other): (&Column, &Column)| Column {
+        let widened = |own: &Column| Column {
             is_tall: own.is_tall,
-            ..*other
+            ..*other.server(own.id).unwrap_or(own)
         };
         Self {
-            servers: self
-                .servers
-                .iter()
-                .zip(&other.servers)
-                .map(widened)
-                .collect(),
+            servers: self.servers.iter().map(widened).collect(),
             clients: self.clients.clone(),
             gaps: if self.gaps.len() == other.gaps.len() {
                 other.gaps.clone()

@@ -9,29 +9,36 @@ use super::columns::opened;
 use super::rows::{ROWS_MAX, Rows};
 use crate::Text;
 use crate::stage::facts::cause::Cause;
-use crate::stage::facts::reader;
-use crate::stage::facts::scene::{Counted, DiskWork, Scene};
+
+use crate::stage::facts::scene::{Count, Counted, DiskWork, Scene};
 use crate::stage::facts::sends::Course;
 use crate::stage::facts::state::{self, Look, Role};
 use crate::stage::story::Story;
 use zablab_sim::history::Timeline;
+use zablab_sim::protocol::Site;
 use zablab_sim::protocol::zab::election::Criterion;
 use zablab_sim::world::{Command, End};
-use zablab_store::base::{ClientId, Duration, ServerId};
-use zablab_store::model::{Epoch, Zxid};
+use zablab_store::base::{ClientId, Duration, Order, ServerId};
+use zablab_store::model::{Ensemble, Epoch, Zxid};
 
 /// The facts about a whole run that its layout depends on.
 #[derive(Clone, Debug)]
 pub(crate) struct Outline {
     pub(crate) story: Story,
-    /// The servers from left to right: by id, grouped by the first partition.
+    /// The servers from left to right: by id, grouped by site and then by the first partition. A spare machine is
+    /// only included if the run adds it.
     pub(crate) order: Vec<ServerId>,
     /// The clients that take part, and whether each is nearer to the right end.
     pub(crate) clients: Vec<(ClientId, bool)>,
+    /// The number of voters in the longest member list.
     pub(crate) voters: usize,
-    /// The number of voters needed to elect and establish a leader, and the number needed to
-    /// commit.
-    pub(crate) needed: (usize, usize),
+    /// The different member lists, in the order in which they appear.
+    pub(crate) lists: Vec<Ensemble>,
+    /// Whether the member lists are drawn, because they differ, change, or leave a server out.
+    pub(crate) has_lists: bool,
+    /// Whether some count needs a quorum of two lists.
+    pub(crate) has_joint_counts: bool,
+    pub(crate) sites: Vec<Site>,
     pub(crate) criteria: [Criterion; 3],
     /// How long a server waits for its leader.
     pub(crate) patience: Duration,
@@ -74,12 +81,27 @@ impl Outline {
         let (world, config) = (timeline.world(), timeline.world().config());
         let states = || scenes.iter().map(|it| &it.state);
         let sends = || scenes.iter().flat_map(|it| &it.sends);
-        let servers = || states().flat_map(|it| &it.servers);
+        let servers = || {
+            states()
+                .flat_map(|it| &it.servers)
+                .filter(|it| !it.is_spare)
+        };
         let parted = states().find(|it| it.sides.len() > 1);
-        let order = parted.map_or_else(
+        let mut order: Vec<ServerId> = parted.map_or_else(
             || world.hosts().iter().map(|it| it.id).collect(),
             |it| it.sides.concat(),
         );
+        // A machine that is added after the first partition is on none of its sides.
+        let others = world.hosts().iter().map(|it| it.id);
+        order.extend(others.filter(|id| !order.contains(id)).collect::<Vec<_>>());
+        order.retain(|id| servers().any(|it| it.id == *id));
+        order.order_by_key(|id| site_of(&config.sites, *id).unwrap_or(usize::MAX));
+        let mut lists: Vec<Ensemble> = Vec::new();
+        for list in servers().flat_map(|it| it.lists.all()) {
+            if !lists.contains(list.ensemble()) {
+                lists.push(list.ensemble().clone());
+            }
+        }
         let mut epochs = servers()
             .flat_map(|it| &it.records)
             .map(|it| it.zxid.epoch());
@@ -122,8 +144,14 @@ impl Outline {
                 &order,
                 parted.map_or(order.len(), |it| it.sides[0].len()),
             ),
-            voters: config.ensemble.voters.len(),
-            needed: reader::needed(world),
+            voters: lists.iter().map(|it| it.voters.len()).fold(1, usize::max),
+            has_lists: lists.len() > 1
+                || lists
+                    .iter()
+                    .any(|it| !order.iter().all(|id| it.contains(*id))),
+            has_joint_counts: !story.is_bare && counts().any(Count::is_joint),
+            lists,
+            sites: config.sites.clone(),
             criteria: Criterion::order(config.switches),
             patience: config.tick.times(u64::from(config.sync_limit)),
             settled: settled(&scenes[0]),
@@ -181,12 +209,25 @@ impl Outline {
         outline
     }
 
+    /// The index in `sites` of the site in which a machine stands.
+    pub(crate) fn site_of(&self, id: ServerId) -> Option<usize> {
+        site_of(&self.sites, id)
+    }
+
+    /// The servers that a scene draws, from left to right.
+    pub(crate) fn drawn_in(&self, scene: &Scene) -> Vec<ServerId> {
+        let is_drawn = |id: &ServerId| scene.state.in_service().any(|it| it.id == *id);
+        self.order.iter().copied().filter(is_drawn).collect()
+    }
+
     /// Also reserves the space that another run needs, so that the log rows of both runs line up when shown side by side.
     pub(crate) fn make_room_for(&mut self, other: &Self) {
         (self.rows, self.lanes) = (self.rows.max(other.rows), self.lanes.max(other.lanes));
         self.least_rows = self.least_rows.max(other.least_rows);
         self.has_snapshots |= other.has_snapshots;
         self.has_epochs |= other.has_epochs;
+        self.has_lists |= other.has_lists;
+        self.has_joint_counts |= other.has_joint_counts;
         self.has_comparisons |= other.has_comparisons;
         self.has_disk_faults |= other.has_disk_faults;
         self.has_files |= other.has_files;
@@ -277,6 +318,10 @@ impl Outline {
             None => text.to_owned(),
         }
     }
+}
+
+fn site_of(sites: &[Site], id: ServerId) -> Option<usize> {
+    sites.iter().position(|it| it.servers.contains(&id))
 }
 
 /// The newest zxid that all servers know to be committed. Servers that are starting or have no committed record are ignored.

@@ -10,13 +10,15 @@
 //!                   rows of the log
 //!   log_bottom      the epoch files, or the names of snapshot and log
 //!   disk_bottom ─────────────
+//!                   the member lists, and the names of the sites
+//!   foot
 //!                   files that travel, a bracket, a flag, a key, buttons
 //! ```
 //! There are three sets of sizes, called designs: roomy for large pictures, tight for small ones, and upright for narrow ones.
 //! The chosen design is scaled up to fill a larger picture. If there is not enough height, the message lanes, the log rows and
 //! the memory box are reduced first, and only then is the picture scaled down.
 
-use super::geometry::within;
+use super::geometry::{Area, area, within};
 use super::outline::Outline;
 use zablab_store::base::Lang;
 
@@ -85,6 +87,8 @@ const CROWN: f32 = 0.64;
 /// The maximum zoom of the tight design if backups or files are shown, since they need room more
 /// than large text. At this zoom the text is as large as in the roomy design.
 const ZOOM_WITH_FILES: f32 = ROOMY.small / TIGHT.small;
+/// The height that the smallest memory box still gives up for member lists or sites.
+const MEMORY_FOR_LISTS: f32 = 12.0;
 /// A picture narrower than this is scaled down as a whole.
 const WIDTH_MIN: f32 = 320.0;
 
@@ -113,6 +117,8 @@ pub(crate) struct Plan {
     pub(crate) disk_top: f32,
     pub(crate) log_bottom: f32,
     pub(crate) disk_bottom: f32,
+    /// The lower edge of the servers, with their member lists and the frames of their sites.
+    pub(crate) foot: f32,
     /// The height of the buttons below each server.
     pub(crate) buttons: f32,
 }
@@ -121,6 +127,16 @@ impl Metrics {
     /// Returns `roomy` in the roomy design, and `other` in the tight and upright designs.
     pub(crate) const fn either(&self, roomy: f32, other: f32) -> f32 {
         if self.is_roomy { roomy } else { other }
+    }
+
+    /// The gap above the plate that shows a member list, and the plate's height.
+    const fn plate(&self) -> (f32, f32) {
+        (self.either(7.0, 3.0), self.either(28.0, 17.0))
+    }
+
+    /// The height of the line that holds a site's name and buttons.
+    const fn site_label(&self) -> f32 {
+        self.either(38.0, 25.0)
     }
 }
 
@@ -185,11 +201,13 @@ impl Plan {
             () if stand_above || outline.clients.is_empty() => m.wing * 0.8,
             () => m.wing,
         };
-        let right = if has_right {
-            m.wing
+        let has_sites = !outline.sites.is_empty();
+        let edge = if has_sites {
+            m.either(16.0, 5.0)
         } else {
             m.either(12.0, 4.0)
         };
+        let right = if has_right { m.wing } else { edge };
         let right = right.max(side + if side > 0.0 { m.gap.min(24.0) } else { 0.0 });
         let is_stacked = (width - left - right) / servers < buttons as f32 * m.either(120.0, 84.0);
         let buttons = m.either(44.0, 32.0) * buttons.min(if is_stacked { 2 } else { 1 }) as f32;
@@ -216,6 +234,12 @@ impl Plan {
             } else {
                 0.0
             };
+        let plates = if outline.has_lists {
+            m.plate().0 + m.plate().1
+        } else {
+            0.0
+        };
+        let below = plates + if has_sites { m.site_label() } else { 0.0 };
         let above = if stand_above {
             m.either(62.0, 38.0)
         } else {
@@ -229,6 +253,7 @@ impl Plan {
             + epochs
             + m.pad * 0.3
             + m.rim
+            + below
             + note.max(buttons + 4.0);
 
         let wants_client_lane =
@@ -249,11 +274,18 @@ impl Plan {
                 () if rows > 4 => rows -= 1,
                 () if lanes + own_lane > 2 => own_lane = 0,
                 () if rows > 3 => rows -= 1,
-                () if memory > least_memory && !outline.has_comparisons => memory = least_memory,
+                () if memory > least_memory
+                    && !outline.has_comparisons
+                    && !outline.has_joint_counts =>
+                {
+                    memory = least_memory
+                }
                 () if own_lane > 0 => own_lane = 0,
                 () if lanes > 1 => lanes = 1,
                 () if memory > least_memory => memory = least_memory,
                 () if rows > outline.least_rows => rows -= 1,
+                // Member lists and sites take their height from the memory box before the text becomes smaller.
+                () if below > 0.0 && memory == least_memory => memory -= MEMORY_FOR_LISTS,
                 () => break,
             }
         }
@@ -269,6 +301,7 @@ impl Plan {
             + m.tag / 2.0
             + m.either(8.0, 2.0);
         let log_bottom = memory_top + memory + neck + row * rows as f32;
+        let disk_bottom = log_bottom + epochs + m.pad * 0.3;
         let plan = Self {
             metrics: m,
             lang,
@@ -295,7 +328,8 @@ impl Plan {
             memory_top,
             disk_top: memory_top + memory,
             log_bottom,
-            disk_bottom: log_bottom + epochs + m.pad * 0.3,
+            disk_bottom,
+            foot: disk_bottom + m.rim + below,
             buttons,
         };
         (plan, lacking)
@@ -319,7 +353,47 @@ impl Plan {
     /// The y of the center of the line below the disks.
     pub(crate) fn footer_y(&self) -> f32 {
         let m = &self.metrics;
-        self.disk_bottom + m.rim + m.tag / 2.0 + m.either(12.0, 6.0)
+        self.foot + m.tag / 2.0 + m.either(12.0, 6.0)
+    }
+
+    /// The upper edge and height of the plates that show the member lists.
+    pub(crate) fn plate(&self) -> (f32, f32) {
+        let (gap, height) = self.metrics.plate();
+        (self.disk_bottom + self.metrics.rim + gap, height)
+    }
+
+    /// The distance from a site's frame to the servers in it.
+    pub(crate) const fn site_margin(&self) -> f32 {
+        self.metrics.either(12.0, 3.5)
+    }
+
+    /// The frame of a site whose servers reach from `left` to `right`.
+    pub(crate) fn site_frame(&self, left: f32, right: f32) -> Area {
+        let top = self.memory_top - self.metrics.token * CROWN - self.metrics.either(14.0, 7.0);
+        area(left, top, right - left, self.foot - top).inset(-self.site_margin(), 0.0)
+    }
+
+    pub(crate) fn site_label_y(&self) -> f32 {
+        self.foot - self.metrics.site_label() / 2.0
+    }
+
+    /// The distance between the centers of a site's two buttons.
+    pub(crate) const fn site_button(&self) -> f32 {
+        self.metrics.either(36.0, 25.0)
+    }
+
+    /// Whether a site's buttons leave room for its name. If not, they sit on the frame's upper corners.
+    pub(crate) fn has_buttons_beside_name(&self, frame: Area) -> bool {
+        frame.width >= 2.0 * (self.site_button() + self.site_margin()) + 3.5 * self.metrics.font
+    }
+
+    pub(crate) fn site_label_room(&self, frame: Area) -> f32 {
+        let buttons = if self.has_buttons_beside_name(frame) {
+            2.0 * self.site_button()
+        } else {
+            0.0
+        };
+        frame.width - 2.0 * self.site_margin() - 2.0 - buttons
     }
 
     /// The height of a record, and the gap between two records.

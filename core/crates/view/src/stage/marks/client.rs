@@ -4,7 +4,7 @@ use super::{Layer, Sheet, fitting};
 use crate::Text;
 use crate::stage::draw::{Shape, Words};
 use crate::stage::facts::people::{Person, Tone};
-use crate::stage::layout::geometry::{Route, area, point};
+use crate::stage::layout::geometry::{Area, Route, area, point};
 use crate::stage::layout::width::{bold, regular};
 use crate::stage::story::Overlay;
 use crate::stage::svg::Anchor;
@@ -50,6 +50,13 @@ impl Sheet<'_> {
                 Shape::Bubble(name, class),
             )
             .data = Some(("client", person.name_in_script.clone(), word));
+            if person.is_read_only {
+                let size = m.token * 0.46;
+                let corner = point(bubble.right() - size / 2.0, bubble.y - size * 0.15);
+                let place = (Layer::Token, Area::around(corner, size, size));
+                self.add(Some(end), "read-only", place, Shape::ReadOnly)
+                    .data = Some(("read-only", person.name_in_script.clone(), ""));
+            }
             if let Some(server) = person.server.map(End::Server)
                 && let Some(route) = self.columns.route(plan, (end, server), 0)
             {

@@ -109,7 +109,9 @@ impl Sheet<'_> {
                 (Layer::Outline, ring),
                 Shape::Frame("cause"),
             );
-            let stem = area(column.middle(), bottom, 0.0, plan.footer_y() - bottom);
+            // The stem must not strike through a member list or the name of a site.
+            let from = bottom.max(plan.foot);
+            let stem = area(column.middle(), from, 0.0, plan.footer_y() - from);
             self.add(
                 None,
                 "cause/stem",
@@ -160,7 +162,7 @@ impl Sheet<'_> {
                 true => (vault, x),
                 false => (x, vault),
             };
-            let place = area(from, plan.disk_bottom + m.rim + 2.0, to - from, 0.0);
+            let place = area(from, plan.foot + 2.0, to - from, 0.0);
             let shape = Shape::Transfer(Transfer {
                 lane: plan.footer_y(),
                 text,

@@ -203,7 +203,7 @@ impl Sheet<'_> {
             && plan.buttons == 0.0
             && !words.text.is_empty()
         {
-            let y = plan.disk_bottom + m.rim + m.small;
+            let y = plan.foot + m.small;
             self.add(
                 None,
                 "key",
@@ -238,7 +238,7 @@ impl Sheet<'_> {
         else {
             return;
         };
-        let y = plan.disk_bottom + m.rim + m.either(11.0, 5.0);
+        let y = plan.foot + m.either(11.0, 5.0);
         for (nth, (from, to)) in spans.into_iter().enumerate() {
             self.add(
                 None,

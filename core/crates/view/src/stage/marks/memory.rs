@@ -1,5 +1,5 @@
 //! The content of a server's memory box. It shows the first of these that applies: the server's votes, its
-//! [sessions](super::sessions), a leader's quorum count, or the [tree](super::tree).
+//! [sessions](super::sessions), a leader's [quorum count](super::gauge), or the [tree](super::tree).
 
 use super::{Layer, Sheet, fitting};
 use crate::stage::draw::{Ballot, Shape};
@@ -17,8 +17,13 @@ use zablab_store::base::ServerId;
 impl Sheet<'_> {
     pub(super) fn memory(&mut self, column: &Column, server: &Server, activity: &Activity) {
         let (plan, m) = (self.plan, self.plan.metrics);
+        let is_joint = activity.counts.iter().any(Count::is_joint);
         let top = match self.role_y(column, server, activity) {
             Some(y) => y + m.font / 2.0 + m.either(8.0, 3.0),
+            // Only a server that votes or waits has a ring around its name square.
+            None if is_joint && server.role != Role::Looking && !activity.times_out => {
+                plan.memory_top + column.token * 0.5 + 4.0
+            }
             None => plan.memory_top + column.token * 0.8 + 3.0,
         };
         let floats = server
@@ -32,7 +37,8 @@ impl Sheet<'_> {
         );
         // The card normally leaves space below it for records that are not fsynced, so that it does not move when they come and
         // go. It uses that space only if the space is empty and the card needs it.
-        let is_low = above_tray - top < m.either(60.0, 36.0);
+        let is_low = above_tray - top < m.either(60.0, 36.0)
+            || is_joint && above_tray - top < m.either(90.0, 52.0);
         let bottom = if !floats && (server.ballot.is_some() || is_low) {
             above_disk
         } else {
@@ -47,8 +53,12 @@ impl Sheet<'_> {
         let owner = Some(End::Server(server.id));
         let is_bare = self.outline.story.is_bare;
         // Show the tree instead of the quorum counts if there is only one voter, or if a recovery has just rebuilt the tree.
-        let shows_tree =
-            self.outline.voters == 1 || activity.disk_work == Some(DiskWork::EndsRecovery);
+        // A read-only server goes on voting, but what matters is the tree from which it answers.
+        let is_alone =
+            |it: &Count| it.of != Counted::Followers && !it.is_joint() && it.gauge().voters == 1;
+        let shows_tree = activity.counts.iter().any(is_alone)
+            || activity.disk_work == Some(DiskWork::EndsRecovery)
+            || server.is_read_only && activity.comparison.is_none();
         let counts = if shows_tree {
             &[]
         } else {
@@ -56,6 +66,9 @@ impl Sheet<'_> {
         };
         match (&server.ballot, counts) {
             _ if card.height < m.small => {}
+            (Some(_), [count]) if count.is_joint() && activity.comparison.is_none() && !is_bare => {
+                self.count(server.id, card, count)
+            }
             (Some(ballot), [count]) => self.votes(
                 (server.id, column),
                 card,
@@ -101,135 +114,6 @@ impl Sheet<'_> {
     pub(super) fn shows_ballots(&self, column: &Column) -> bool {
         !self.outline.story.is_bare
             && column.width - 2.0 * self.plan.metrics.pad >= self.plan.metrics.either(130.0, 100.0)
-    }
-
-    const fn need(&self, count: &Count) -> usize {
-        match count.of {
-            Counted::Acks(_) => self.outline.needed.1,
-            _ => self.outline.needed.0,
-        }
-    }
-
-    /// Adds one slot per voter, filled in order of arrival, and a line that marks the quorum.
-    fn slots(&mut self, server: ServerId, line: Area, count: &Count) {
-        let (m, voters, owner) = (
-            self.plan.metrics,
-            self.outline.voters,
-            Some(End::Server(server)),
-        );
-        let gap = within(line.width / voters as f32 / 4.0, 1.5, 9.0);
-        let pitch = ((line.width + gap) / voters as f32).min(m.either(66.0, 38.0));
-        let left = line.x + (line.width + gap - pitch * voters as f32) / 2.0;
-        let (name, hue) = match count.of {
-            Counted::Acks(zxid) => (format!("acks{zxid}"), "hue-durable"),
-            Counted::Votes(vote) => (format!("votes{}", vote.leader), "hue-lead"),
-            Counted::Reports => ("reports".to_owned(), "hue-lead"),
-            Counted::Promises(_) => ("promises".to_owned(), "hue-lead"),
-            Counted::Logs => ("logs".to_owned(), "hue-lead"),
-        };
-        for at in 0..voters {
-            let place = area(left + pitch * at as f32, line.y, pitch - gap, line.height);
-            let voter = count.have.get(at).copied();
-            let texts = voter.map(|it| [it.to_string(), it.0.to_string()]);
-            let room = if line.height >= m.small + 2.0 {
-                place.width - 2.0
-            } else {
-                0.0
-            };
-            let shape = Shape::Slot(texts.map(|it| (bold(m.small).fitting(room, &it), hue)));
-            self.add(owner, &format!("{name}/{at}"), (Layer::Card, place), shape)
-                .sender = voter;
-        }
-        let post = area(
-            left + pitch * self.need(count) as f32 - gap / 2.0,
-            line.y,
-            0.0,
-            line.height,
-        );
-        self.add(
-            owner,
-            &format!("{name}/post"),
-            (Layer::Record, post),
-            Shape::Post,
-        );
-    }
-
-    fn verdict(&mut self, server: ServerId, line: Area, count: &Count) {
-        let (have, need, size) = (count.have.len(), self.need(count), self.plan.metrics.small);
-        let texts = words::verdict(have, self.outline.voters, need, self.plan.lang);
-        let words = match have >= need {
-            true => fitting(bold(size), line.width + 4.0, &texts, ""),
-            false => fitting(regular(size), line.width + 4.0, &texts, "text-quiet"),
-        };
-        self.label((Some(End::Server(server)), "verdict"), line.center(), words);
-    }
-
-    fn count(&mut self, server: ServerId, card: Area, count: &Count) {
-        let m = self.plan.metrics;
-        let (height, line) = (
-            m.either(32.0, 18.0).min(card.height),
-            m.small + m.either(9.0, 4.0),
-        );
-        let lines = ((card.height - height) / line).min(2.0) as u32;
-        let y = card.y
-            + (card.height - height - line * lines as f32) / 2.0
-            + if lines > 0 { line } else { 0.0 };
-        if lines > 0 {
-            let texts =
-                words::counted(count.of, self.plan.lang).map(|it| self.outline.numbered(&it));
-            let at = point(card.center().x, y - line + m.small / 2.0);
-            self.label(
-                (Some(End::Server(server)), "counted"),
-                at,
-                fitting(regular(m.small), card.width + 4.0, &texts, "text-quiet"),
-            );
-        }
-        self.slots(server, area(card.x, y, card.width, height), count);
-        if lines > 1 {
-            self.verdict(
-                server,
-                area(card.x, y + height + line - m.small, card.width, m.small),
-                count,
-            );
-        }
-    }
-
-    /// Adds the ACK counts of several proposals, each labeled with its zxid.
-    fn counts(&mut self, server: ServerId, card: Area, counts: &[Count]) {
-        let m = self.plan.metrics;
-        let name = |count: &Count| match count.of {
-            Counted::Acks(zxid) => self.outline.numbered(&zxid.on_page().to_string()),
-            _ => String::new(),
-        };
-        let counts = &counts[..counts
-            .len()
-            .min((card.height / (m.small + 6.0)) as usize)
-            .max(1)];
-        let names: Vec<String> = counts.iter().map(name).collect();
-        let indent = names
-            .iter()
-            .map(|it| bold(m.small).width(it))
-            .fold(0.0, f32::max)
-            + 8.0;
-        if counts.len() == 1 || card.width - indent < self.outline.voters as f32 * 8.0 {
-            return self.count(server, card, &counts[0]);
-        }
-        let pitch = (card.height / counts.len() as f32).min(m.either(34.0, 22.0));
-        let width = (card.width - indent).min(self.outline.voters as f32 * m.either(56.0, 36.0));
-        let (x, top) = (
-            card.center().x - (width + indent) / 2.0,
-            card.center().y - pitch * counts.len() as f32 / 2.0,
-        );
-        for (at, (count, name)) in counts.iter().zip(&names).enumerate() {
-            let y = top + pitch * at as f32;
-            let words = fitting(bold(m.small), indent, &[name], "");
-            self.label(
-                (Some(End::Server(server)), &format!("count{name}")),
-                point(x + indent / 2.0 - 3.0, y + pitch / 2.0),
-                words,
-            );
-            self.slots(server, area(x + indent, y + 2.0, width, pitch - 4.0), count);
-        }
     }
 
     /// Adds the server's own vote. Below it goes either the received vote that it is compared with, or the voters that agree.
@@ -385,7 +269,8 @@ impl Sheet<'_> {
         let slots = m.either(22.0, 14.0);
         let has_slots = !self.outline.story.is_bare
             && card.height >= height + slots + 10.0
-            && card.width >= self.outline.voters as f32 * 6.0;
+            && !count.is_joint()
+            && card.width >= count.gauge().voters as f32 * 6.0;
         let y = card.y + (card.height - height - if has_slots { slots + 10.0 } else { 0.0 }) / 2.0;
         let texts = [
             say!(lang, "votes for {it}", "投给 {it}"; it = vote.leader),

@@ -7,8 +7,10 @@ mod client;
 mod disk;
 mod files;
 mod footer;
+mod gauge;
 mod listing;
 mod margin;
+mod members;
 mod memory;
 mod pile;
 mod pointing;
@@ -69,6 +71,7 @@ pub(crate) struct Mark {
 /// The order of painting.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Layer {
+    Ground,
     Machine,
     Highlight,
     Exception,
@@ -129,6 +132,10 @@ pub(crate) fn of(
             }
         }
     }
+    if outline.has_lists {
+        sheet.member_lists();
+    }
+    sheet.sites();
     sheet.clients();
     if outline.has_store {
         sheet.store();

@@ -9,8 +9,8 @@ impl Sheet<'_> {
     #[inline(never)]
     pub(super) fn point_at(&mut self, words: &[String]) {
         // If a chapter points at all servers, none is highlighted.
-        let mut servers = self.outline.order.iter();
-        let has_all = servers.all(|it| words.contains(&it.to_string()));
+        let mut servers = self.columns.servers.iter();
+        let has_all = servers.all(|it| words.contains(&it.id.to_string()));
         let reach = self.plan.metrics.either(5.0, 4.0);
         for word in words {
             let file = word.split_once('/');

@@ -4,7 +4,7 @@
 use super::{Entrance, Layer, Sheet, fitting};
 use crate::Lang;
 use crate::stage::draw::{Shape, Token};
-use crate::stage::facts::scene::Activity;
+use crate::stage::facts::scene::{Activity, Count};
 use crate::stage::facts::state::{Role, Server, State};
 use crate::stage::layout::columns::Column;
 use crate::stage::layout::geometry::{Area, area, point};
@@ -19,6 +19,14 @@ pub(crate) fn role_words(state: &State, server: &Server, lang: Lang) -> [&'stati
         () if state.is_overtaken(server) => [
             lang.pick("thinks it leads", "自以为是 Leader"),
             lang.pick("leader?", "Leader？"),
+        ],
+        () if server.is_read_only => [
+            lang.pick("read-only", "只读模式"),
+            lang.pick("reads", "只读"),
+        ],
+        () if server.role == Role::Follower && state.is_outsider(server) => [
+            lang.pick("follows, no vote", "跟随，无投票权"),
+            lang.pick("no vote", "不投票"),
         ],
         () => words::role(server.role, lang),
     }
@@ -89,6 +97,8 @@ impl Sheet<'_> {
             id: server.id,
             role: server.role,
             is_observer: server.is_observer,
+            is_outsider: state.is_outsider(server),
+            is_read_only: server.is_read_only,
             is_frozen: server.is_frozen,
             is_overtaken: state.is_overtaken(server),
             has_ring: has_ring && server.role == Role::Looking && !waits,
@@ -122,7 +132,12 @@ impl Sheet<'_> {
             + column.token * if has_ring { 0.8 } else { 0.5 }
             + m.font * m.either(0.95, 0.8);
         let card = match () {
-            () if server.ballot.is_none() => 0.0,
+            // Two gauges matter more than the role, which the name square shows too.
+            () if activity.comparison.is_none() && activity.counts.iter().any(Count::is_joint) => {
+                let floats = server.records.iter().any(|it| !it.is_durable);
+                2.0 * m.small + m.either(34.0, 13.0) + if floats { plan.tray().1 } else { 0.0 }
+            }
+            () if server.ballot.is_none() || server.is_read_only => 0.0,
             () if self.shows_ballots(column) => m.either(112.0, 74.0),
             () => m.either(40.0, 30.0),
         };
@@ -168,6 +183,7 @@ impl Sheet<'_> {
                 ];
                 "hue-loss text-hue"
             }
+            _ if server.is_read_only => "hue-volatile text-hue",
             _ if self.is_cut_off(server) => {
                 let word = lang.pick("cut off", "被隔离");
                 texts = [
@@ -187,6 +203,7 @@ impl Sheet<'_> {
                 ""
             }
             Role::Leader | Role::Elected | Role::Looking => "hue-lead text-hue",
+            Role::Follower if self.scene.state.is_outsider(server) => "",
             Role::Follower | Role::Observer | Role::Peer => "text-quiet",
             _ => "",
         };

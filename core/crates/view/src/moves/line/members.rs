@@ -1,0 +1,215 @@
+//! The lines about member lists, the hand-over of a leader, and sites.
+
+use super::{Line, Names, span, them};
+use crate::Text;
+use crate::caption::{self, Caption};
+use crate::moves::lists::ListChange;
+use crate::moves::subject::{Subject, decided};
+use crate::stage::words;
+use zablab_sim::protocol::Decision;
+use zablab_sim::protocol::decision::LeaveReason;
+use zablab_sim::world::{Command, End, Outcome, SiteChange};
+use zablab_store::model::{Ensemble, Zxid};
+
+/// A list with more members is written in numbers, as in `{1–7}`, to keep the line short.
+const NAMED_MAX: usize = 5;
+
+impl Line<'_> {
+    pub(super) fn of_members(&self, subject: &Subject) -> Option<Text> {
+        let text = self.of_hand_over(subject);
+        let text = text.or_else(|| self.of_list_change(subject));
+        let text = text.or_else(|| self.of_two_quorums(subject));
+        text.or_else(|| self.of_operator(subject))
+    }
+
+    fn of_hand_over(&self, subject: &Subject) -> Option<Text> {
+        let actors = &self.actors;
+        Some(match subject {
+            Subject::Activate { word, leader, next } if leader == next => text!(
+                "{word} from {leader} makes the change final, so {who} by {list} alone.",
+                "{leader} 的 {word} 表示变更已成定局，{who} 从此只按 {list} 计数。";
+                word = word.to_ascii_uppercase(), leader, who = actors.with("now counts", "now count"),
+                list = list(&self.facts.lists.as_ref()?.after.active.ensemble)
+            ),
+            Subject::Activate { word, leader, next } => text!(
+                "{word} makes the new list active and names {next} as the next leader, so {who} {leader}.",
+                "{word} 让新列表生效，并指定 {next} 接任 Leader，所以 {who} 离开 {leader}。";
+                word = word.to_ascii_uppercase(), leader, next, who = actors.with("leaves", "leave")
+            ),
+            Subject::HandOver(next) if self.facts.actors == [End::Server(*next)] => text!(
+                "{next} was named as the next leader, so it takes over without an election.",
+                "{next} 已被指定接任 Leader，不经选举直接上任。";
+                next
+            ),
+            Subject::HandOver(next) => text!(
+                "The change has named {next} as leader, so {who} no election.",
+                "变更已经指定 {next} 担任 Leader，所以 {who} 不必选举。";
+                next, who = actors.with("needs", "need")
+            ),
+            _ => return None,
+        })
+    }
+
+    /// The line of a move in which servers note, activate or forget a list.
+    fn of_list_change(&self, subject: &Subject) -> Option<Text> {
+        let facts = self.facts;
+        let (change, members) = facts.list_change.as_ref()?;
+        let (who, list) = (Names::of(&facts.changed, self.world), list(members));
+        Some(match (change, subject) {
+            (ListChange::Noted, Subject::Request(_) | Subject::Forward(_)) => text!(
+                "The reconfig reaches the leader, {who}, which notes {list} as pending. Now it needs a majority of both lists.",
+                "reconfig 到达 Leader {who}，它把 {list} 记为待定。从现在起，新旧两份列表都要过半。";
+                who = who.text, list
+            ),
+            (ListChange::Noted, Subject::Proposal(leader)) => text!(
+                "{leader} proposes the list {list} like a write. {who} it as pending before logging it.",
+                "{leader} 像写入一样为列表 {list} 发出提案。{who} 先把它记为待定，再写入日志。";
+                leader, list, who = who.with("notes", "note")
+            ),
+            (ListChange::Activated, Subject::Ack(leader) | Subject::OwnAck(leader)) => {
+                match facts.successor {
+                    Some(next) => text!(
+                        "Both lists have a majority. {leader} activates {list}, where it has no vote, and names {next} as its successor.",
+                        "新旧列表都已过半。{leader} 启用 {list}，自己不再有投票权，于是指定 {next} 接任。";
+                        leader, list, next
+                    ),
+                    None => text!(
+                        "A majority of each list has stored the change, so {leader} commits it and activates {list}.",
+                        "新旧列表中都有过半的服务器保存了这次变更，于是 {leader} 提交它，并启用 {list}。";
+                        leader, list
+                    ),
+                }
+            }
+            (ListChange::Activated, Subject::AckNewLeader(leader)) => text!(
+                "A majority of each list acknowledges NEWLEADER, so epoch e{epoch} begins, and {leader} activates {list}.",
+                "新旧列表中都有过半的服务器确认了 NEWLEADER，epoch e{epoch} 开始，{leader} 启用 {list}。";
+                epoch = facts.established?, leader, list
+            ),
+            (ListChange::Activated, Subject::UpToDate(leader)) => text!(
+                "UPTODATE says that the epoch of {leader} has begun, so {who} the pending list {list}.",
+                "UPTODATE 表示 {leader} 的 epoch 已经开始，所以 {who} 启用待定的列表 {list}。";
+                leader, who = who.with("activates", "activate"), list
+            ),
+            (ListChange::Activated, Subject::NewLeader(leader)) => text!(
+                "NEWLEADER carries the member list of {leader}, so {who} by {list}.",
+                "NEWLEADER 带来了 {leader} 的成员列表，{who} 改按 {list} 计数。";
+                leader, who = who.with("now counts", "now count"), list
+            ),
+            (ListChange::Noted, Subject::NewLeader(leader)) => text!(
+                "NEWLEADER from {leader} carries the unfinished change, so {who} {list} as pending.",
+                "{leader} 的 NEWLEADER 带来了尚未完成的变更，{who} 把 {list} 记为待定。";
+                leader, who = who.with("notes", "note"), list
+            ),
+            (ListChange::Dropped, Subject::NewLeader(leader)) => text!(
+                "NEWLEADER shows that {leader} does not know the pending list {list}, so {who} it.",
+                "NEWLEADER 表明 {leader} 不知道待定的列表 {list}，所以 {who} 把它丢弃。";
+                leader, who = who.with("forgets", "forget"), list
+            ),
+            (ListChange::Activated, Subject::NewerList) => {
+                let is_out = |it: &End| matches!(it, End::Server(id) if !members.contains(*id));
+                let outcome = match facts.changed.iter().all(is_out) {
+                    true => {
+                        text!(" and {has} no vote", "{has}，自己不在其中，没有投票权"; has = who.pick("has", "have"))
+                    }
+                    false => Text::default(),
+                };
+                text!(
+                    "A vote carries the newer member list {list}. {who} it{outcome}.",
+                    "选票带来了更新的成员列表 {list}。{who} 改用这份列表{outcome}。";
+                     list, who = who.with("adopts", "adopt"), outcome
+                )
+            }
+            _ => return None,
+        })
+    }
+
+    /// The line of a move in which a server counts while a change is pending.
+    fn of_two_quorums(&self, subject: &Subject) -> Option<Text> {
+        let (facts, actors) = (self.facts, &self.actors.text);
+        if let (Subject::Ack(leader) | Subject::OwnAck(leader), Some((first, last, _)), true) =
+            (subject, facts.committed, facts.counts_old_members)
+        {
+            return Some(text!(
+                "{leader} commits {writes}, proposed during the change, because a majority of each list has stored {it}.",
+                "{writes} 是在变更期间提出的。新旧列表中都有过半的服务器保存了{it}，于是 {leader} 提交。";
+                leader, writes = span((first, last)), it = them(Some((first, last)))
+            ));
+        }
+        let pending = facts.lists.as_ref()?.before.change()?;
+        let is_behind_change = |(_, last): &(Zxid, Zxid)| *last >= pending.version;
+        Some(match subject {
+            Subject::Ack(leader) if facts.committed.is_none() => text!(
+                "With an ACK, {who} {writes} as stored. {leader} commits nothing until both lists have a majority.",
+                "{who} 用 ACK 报告 {writes} 已保存。新旧两份列表都过半之前，{leader} 不会提交。";
+                who = self.senders.with("reports", "report"), leader,
+                writes = span(facts.zxids.filter(is_behind_change)?)
+            ),
+            Subject::Alone(caption) => match decided(caption)? {
+                Decision::TooFewVotes {
+                    leader,
+                    votes,
+                    voters,
+                } => text!(
+                    "While a change is pending, {actors} needs a majority of both lists. In one, {leader} has only {votes} of {voters} votes.",
+                    "变更待定期间，{actors} 需要新旧两份列表都过半。其中一份的 {voters} 票里，{leader} 只得到 {votes} 票。";
+                    actors, leader, votes, voters
+                ),
+                Decision::WentLooking {
+                    why: LeaveReason::NoQuorum,
+                } => text!(
+                    "While a change is pending, a leader needs a majority of both lists. {actors} hears too few, so it steps down.",
+                    "变更待定期间，Leader 需要新旧两份列表都过半。{actors} 收到的回应不够，于是退位。";
+                    actors
+                ),
+                _ => return None,
+            },
+            _ => return None,
+        })
+    }
+
+    fn of_operator(&self, subject: &Subject) -> Option<Text> {
+        let Subject::Alone(caption @ Caption::Command(command)) = subject else {
+            return None;
+        };
+        let members = match &**command {
+            Command::Site { name, change } => return self.of_site(name, *change),
+            Command::AddMachine { list, .. } => list.as_ref()?,
+            Command::EditMembers { members, .. } => &members.ensemble,
+            _ => return None,
+        };
+        let (text, long, short) = (caption.text(), caption::member_list(members), list(members));
+        Some(Text::new(
+            text.en.replace(&long.en, &short.en),
+            text.zh.replace(&long.zh, &short.zh),
+        ))
+    }
+
+    fn of_site(&self, name: &str, change: SiteChange) -> Option<Text> {
+        let died = |it: &Outcome| match it {
+            Outcome::Died { server, .. } => Some(End::Server(*server)),
+            _ => None,
+        };
+        let outcomes = self.facts.first.iter().flat_map(|it| &it.outcomes);
+        let dead: Vec<End> = outcomes.filter_map(died).collect();
+        Some(match change {
+            SiteChange::PowerOff if !dead.is_empty() => text!(
+                "Site {name} loses power, so {who} at once. Only what is on disk remains.",
+                "机房 {name} 断电，{who} 随即停机，只有已落盘的数据还在。";
+                name, who = Names::of(&dead, self.world).with("stops", "stop")
+            ),
+            SiteChange::Cut => text!(
+                "Site {name} is cut off. Its machines keep running, but reach nobody outside.",
+                "机房 {name} 与外界断网。里面的机器照常运行，只是联系不上外面。";
+                name
+            ),
+            _ => return None,
+        })
+    }
+}
+
+fn list(members: &Ensemble) -> Text {
+    match members.voters.len() <= NAMED_MAX && members.observers.is_empty() {
+        true => caption::member_list(members),
+        false => Text::same(words::short_member_list(members)),
+    }
+}

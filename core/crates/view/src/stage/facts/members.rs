@@ -1,0 +1,204 @@
+//! The member lists by which each server counts, and the sites in which the machines stand.
+
+use std::sync::Arc;
+
+use super::scene::{Count, Counted, Scene};
+use super::state::{Role, Server, State};
+use crate::quorum;
+use zablab_sim::protocol::Site;
+use zablab_sim::world::{End, World};
+use zablab_store::base::ServerId;
+use zablab_store::model::{Ensemble, Members, Zxid};
+
+/// The lists of one server.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Lists {
+    pub(crate) active: List,
+    /// A proposed list with other members. One that only gives the active list a version is left out.
+    pub(crate) pending: Option<List>,
+}
+
+/// A member list, with the size of its quorums in this run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct List {
+    members: Arc<Members>,
+    /// The number of voters needed to elect and establish a leader.
+    to_lead: usize,
+    to_commit: usize,
+}
+
+/// How a count stands in one list.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct Gauge {
+    pub(crate) have: Vec<ServerId>,
+    /// The voters that have not been heard.
+    pub(crate) missing: Vec<ServerId>,
+    pub(crate) voters: usize,
+    pub(crate) need: usize,
+}
+
+/// What has happened to a whole site.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct SiteFaults {
+    pub(crate) is_off: bool,
+    pub(crate) is_cut: bool,
+}
+
+impl List {
+    pub(crate) fn ensemble(&self) -> &Ensemble {
+        &self.members.ensemble
+    }
+
+    pub(crate) fn version(&self) -> Zxid {
+        self.members.version
+    }
+}
+
+impl Lists {
+    pub(crate) fn of(world: &World, server: ServerId) -> Self {
+        let own = quorum::lists_of(world, server);
+        let list = |members: &Arc<Members>| List {
+            members: Arc::clone(members),
+            to_lead: quorum::votes_needed_in(world, &members.ensemble),
+            to_commit: quorum::disks_needed_in(world, &members.ensemble),
+        };
+        Self {
+            active: list(&own.active),
+            pending: own.change().and(own.pending.as_ref()).map(list),
+        }
+    }
+
+    pub(crate) fn all(&self) -> impl Iterator<Item = &List> {
+        [&self.active].into_iter().chain(&self.pending)
+    }
+
+    /// Whether this server votes in either list.
+    pub(crate) fn counts(&self, id: ServerId) -> bool {
+        self.all().any(|it| it.ensemble().is_voter(id))
+    }
+
+    /// Whether both name the same members, whatever their versions are.
+    pub(crate) fn is_like(&self, other: &Self) -> bool {
+        let (own, other) = (self.all(), other.all());
+        own.map(List::ensemble).eq(other.map(List::ensemble))
+    }
+
+    /// The lists in which this count needs a quorum. The two steps of discovery ask only the active list, and so does a
+    /// proposal from before the change.
+    pub(crate) fn asked_for(&self, of: Counted) -> Self {
+        let is_asked = |pending: &List| match of {
+            Counted::Reports | Counted::Promises(_) => false,
+            Counted::Acks(zxid) => zxid >= pending.version(),
+            Counted::Votes(_) | Counted::Logs | Counted::Followers => true,
+        };
+        Self {
+            active: self.active.clone(),
+            pending: self.pending.clone().filter(is_asked),
+        }
+    }
+}
+
+impl Count {
+    /// Whether the count needs a quorum of an old and a new list.
+    pub(crate) const fn is_joint(&self) -> bool {
+        self.lists.pending.is_some()
+    }
+
+    pub(crate) fn gauge_of(&self, list: &List) -> Gauge {
+        let ensemble = list.ensemble();
+        // Under a rule that wrongly counts observers, the picture shows them as the leader has counted them.
+        let is_counted = |id: &ServerId| match self.is_joint() {
+            true => ensemble.is_voter(*id),
+            false => ensemble.contains(*id),
+        };
+        let voters = ensemble.voters.iter().copied();
+        Gauge {
+            have: self.have.iter().copied().filter(is_counted).collect(),
+            missing: voters.filter(|id| !self.have.contains(id)).collect(),
+            voters: ensemble.voters.len(),
+            need: match self.of {
+                Counted::Acks(_) => list.to_commit,
+                _ => list.to_lead,
+            },
+        }
+    }
+
+    /// The gauge of the active list.
+    pub(crate) fn gauge(&self) -> Gauge {
+        self.gauge_of(&self.lists.active)
+    }
+}
+
+impl Gauge {
+    pub(crate) const fn is_enough(&self) -> bool {
+        self.have.len() >= self.need
+    }
+}
+
+impl State {
+    /// The servers without the spare machines.
+    pub(crate) fn in_service(&self) -> impl Iterator<Item = &Server> + Clone {
+        self.servers
+            .iter()
+            .map(|it| &**it)
+            .filter(|it| !it.is_spare)
+    }
+
+    /// Whether the server is neither a voter nor an observer in its own lists, or in those of its leader.
+    pub(crate) fn is_outsider(&self, server: &Server) -> bool {
+        let leader = server.follows.and_then(|it| self.server(it));
+        let is_left_out = |by: &Server| !by.lists.counts(server.id);
+        !server.is_observer && (is_left_out(server) || leader.is_some_and(is_left_out))
+    }
+
+    /// The leader's own count of the voters that follow it and can reach it.
+    pub(crate) fn followers(&self, leader: &Server) -> Count {
+        let follows = |it: &&Server| {
+            (it.role, it.follows) == (Role::Follower, Some(leader.id))
+                && !it.is_frozen
+                && !self.is_cut(End::Server(leader.id), End::Server(it.id))
+        };
+        let others = self.in_service().filter(follows).map(|it| it.id);
+        Count {
+            of: Counted::Followers,
+            have: [leader.id].into_iter().chain(others).collect(),
+            lists: leader.lists.clone(),
+        }
+    }
+
+    /// Whether both servers lead, by different lists whose majorities need not meet.
+    pub(crate) fn lead_apart(one: &Server, other: &Server) -> bool {
+        let (own, others) = (one.lists.active.ensemble(), other.lists.active.ensemble());
+        (one.role, other.role) == (Role::Leader, Role::Leader)
+            && own != others
+            && own.can_decide_apart_from(others)
+    }
+
+    pub(crate) fn faults_of(&self, site: &Site) -> SiteFaults {
+        let is_inside = |it: &&Server| site.servers.contains(&it.id);
+        let inside = self.in_service().filter(is_inside);
+        let outside = self.in_service().filter(|it| !is_inside(it));
+        let is_cut = |one: &Server| {
+            let mut others = outside.clone();
+            others.all(|other| self.is_cut(End::Server(one.id), End::Server(other.id)))
+        };
+        SiteFaults {
+            is_off: inside.clone().all(|it| it.role == Role::NoPower),
+            is_cut: outside.clone().next().is_some() && inside.clone().all(is_cut),
+        }
+    }
+}
+
+impl Scene {
+    /// Gives each of two leaders with separate majorities a count of its followers, unless it is counting ACKs. The two
+    /// gauges explain how both can be right.
+    pub(crate) fn count_rivals(&mut self) {
+        let state = &self.state;
+        for (server, activity) in state.servers.iter().zip(&mut self.activities) {
+            let has_rival = state.in_service().any(|it| State::lead_apart(server, it));
+            if has_rival && activity.counts.is_empty() {
+                activity.counts.push(state.followers(server));
+            }
+        }
+    }
+}
