@@ -11,7 +11,7 @@ use web_sys::{Element, Node};
 use yew::prelude::*;
 use zablab_lab::{Action, Lab, ServerId, ToolButton};
 use zablab_view::inspect::Operation;
-use zablab_view::stage::{Animation, Area, Pressable};
+use zablab_view::stage::{Animation, Area, Pressable, SiteButton};
 use zablab_view::{Lang, Target};
 
 use super::XHTML;
@@ -36,6 +36,7 @@ crate::words::words! {
 pub(super) struct Layout {
     things: Vec<Pressable>,
     power_buttons: Vec<(ServerId, (f32, f32))>,
+    site_buttons: Vec<SiteButton>,
     is_small: bool,
 }
 
@@ -62,9 +63,18 @@ impl Layout {
         for (_, (x, y)) in &mut power_buttons {
             (*x, *y) = (*x * zoom, *y * zoom);
         }
+        // A task offers the faults of a site only in the menus, which know what it allows and what they cost.
+        let mut site_buttons = match lab.task() {
+            Some(_) => Vec::new(),
+            None => animation.site_buttons(),
+        };
+        for it in &mut site_buttons {
+            it.center = (it.center.0 * zoom, it.center.1 * zoom);
+        }
         Self {
             things,
             power_buttons,
+            site_buttons,
             is_small: width < 900 || height < 440,
         }
     }
@@ -230,6 +240,7 @@ pub(super) fn Hands(props: &Props) -> Html {
             </g>
         }
     };
+    let size = if props.layout.is_small { LEAST } else { 32.0 };
     let power = |(server, (x, y)): &(ServerId, (f32, f32))| {
         let tool = props.tools.iter().find(|it| it.server == *server)?;
         let operation = Operation::Do(tool.command.clone());
@@ -237,7 +248,6 @@ pub(super) fn Hands(props: &Props) -> Html {
             operation: operation.clone(),
             watch,
         });
-        let size = if props.layout.is_small { LEAST } else { 32.0 };
         let label = tool.label.get(context.lang);
         // The power button is not a tab stop, because the first item of the server's menu does the same.
         Some(html! {
@@ -247,6 +257,25 @@ pub(super) fn Hands(props: &Props) -> Html {
             </foreignObject>
         })
     };
+    let site = |it: &SiteButton| {
+        let operation = Operation::Do(it.command.clone());
+        let onclick = context.act.reform(move |_| Action::Act {
+            operation: operation.clone(),
+            watch,
+        });
+        let icon = match (it.is_power, it.repairs) {
+            (true, _) => Icon::Power,
+            (false, true) => Icon::Heal,
+            (false, false) => Icon::Cut,
+        };
+        let (x, y) = it.center;
+        html! {
+            <foreignObject key={it.id.clone()} x={whole(x - size / 2.0)} y={whole(y - size / 2.0)} width={whole(size)} height={whole(size)}>
+                <button xmlns={XHTML} type="button" class="power-knob" {onclick} title={it.label.clone()} aria-label={it.label.clone()}
+                    data-kind="site-button" data-id={it.id.clone()}>{ icon.html() }</button>
+            </foreignObject>
+        }
+    };
     html! {
         <div class={classes!("hands", playing.then_some("in-motion"))} ref={root.clone()}>
             <svg role="toolbar" aria-label={Word::Things.get(context.lang)} {onkeydown}>
@@ -254,6 +283,9 @@ pub(super) fn Hands(props: &Props) -> Html {
                 <g>{ for things.iter().enumerate().map(button) }</g>
             </svg>
             <svg role="none">{ for props.layout.power_buttons.iter().filter_map(power) }</svg>
+            if !props.layout.site_buttons.is_empty() {
+                <svg role="none">{ for props.layout.site_buttons.iter().map(site) }</svg>
+            }
             if let Some((it, menu)) = opened.zip((*menu).clone()) {
                 <StageMenu key={it.id.clone()} {menu} shows_costs={props.lab.ask(|lab| lab.task().is_some())} beside={it.area} stage={root} {on_choice} />
             }

@@ -28,7 +28,7 @@ const ROW: f32 = 50.0;
 const GAP: f32 = 16.0;
 
 /// A menu item gets the icon of the first of these prefixes that its id starts with.
-const ICONS: [(&str, Icon); 23] = [
+const ICONS: [(&str, Icon); 24] = [
     ("crash-power", Icon::Power),
     ("power", Icon::Power),
     ("crash", Icon::Close),
@@ -50,6 +50,7 @@ const ICONS: [(&str, Icon); 23] = [
     ("what-if-late", Icon::Slow),
     ("full", Icon::Disks),
     ("incremental", Icon::Plus),
+    ("add", Icon::Plus),
     ("verify", Icon::Tick),
     ("read", Icon::Find),
 ];

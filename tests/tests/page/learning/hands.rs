@@ -1,6 +1,7 @@
 //! Tests of the menus on the stage (the animated picture of a run), by mouse, touch and keyboard. They cover the
 //! sandbox, where the user experiments without a lesson, and the full view (the page's detailed mode).
 
+use zablab_core::lab::{Action, Lab};
 use zablab_tests::browser::{Page, View, in_browser};
 
 use super::stage::PLAY_TO_REST;
@@ -151,5 +152,34 @@ fn the_full_view_shows_the_stage_or_the_table_and_remembers_which() {
         wait_for(&page, "action", "write").await;
         wait_for_state(&page, "S1", "down").await;
         assert_eq!(page.count("[data-kind=stage]").await, 0);
+    });
+}
+
+#[test]
+fn one_press_cuts_a_site_off_or_takes_its_power_and_a_second_repairs_it() {
+    let script =
+        "zablab 1\nensemble servers=5 sites=east:1,2,3/west:4,5\nuntil quiet\nbeat ready\n";
+    let mut lab = Lab::new(script).expect("it is valid");
+    lab.dispatch(Action::NextChapter);
+    let link = lab.shared().fragment();
+    in_browser(async |site, browser| {
+        let (query, view) = ("ui=full&picture=stage", without_motion(View::default()));
+        let page = browser.open(&site.page(), query, &link, &view).await;
+        wait_for(&page, "site-button", "west/power").await;
+        for (button, state, role) in [
+            ("west/power", "off", "down"),
+            ("west/power", "on", "following"),
+            ("west/network", "cut", "looking"),
+            ("west/network", "on", "following"),
+        ] {
+            page.press("site-button", button).await;
+            page.wait_until(&format!(
+                "{}.dataset.state === '{state}'",
+                of("site", "west")
+            ))
+            .await;
+            wait_for_state(&page, "S4", role).await;
+        }
+        assert_sound(&page, &site).await;
     });
 }
