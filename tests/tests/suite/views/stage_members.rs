@@ -59,14 +59,14 @@ fn two_leaders_stand_on_their_own_lists_and_each_has_its_majority() {
     for size in &BOXES[..3] {
         let moves = pictures(&stage, *size);
         assert_eq!(moves[0].states("server").len(), 3);
-        let split = at(&moves, "gets OK from S4 for create /new");
+        let split = at(&moves, "S4 and S5 catch up with the log of S3");
         assert_eq!(
             split.states("members"),
             ["S1+S2/1–3 active", "S3+S4+S5/1–5 active"]
         );
         assert_eq!(split.states("gauge"), ["S2 enough", "S3 enough"]);
         assert!(!split.says("S2/role", "thinks it leads"));
-        at(&moves, "of 5 voters, which is enough. S3 commits");
+        at(&moves, "S2 and S3 lead at the same time. Each commits");
     }
     let end = pictures(&stage, WIDE).pop().expect("it has moves");
     assert!(end.says(
@@ -82,13 +82,9 @@ fn a_pending_change_has_a_gauge_for_each_list_until_it_is_active() {
         let moves = pictures(&stage, *size);
         let waits = at(&moves, "waits for answers that do not come");
         assert_eq!(waits.states("gauge"), ["S3/old enough", "S3/new short"]);
-        let lists = [
-            "S1+S2+S3/1–3 active",
-            "S1+S2+S3/3–5 pending",
-            "S4+S5/1–3 active",
-        ];
+        let lists = ["S1+S2+S3/1–3→3–5 pending", "S4+S5/1–3 active"];
         assert_eq!(waits.states("members"), lists);
-        let elects = at(&moves, "has only 1 of 3 votes").states("gauge");
+        let elects = at(&moves, "S1, S2 and S3 compare votes, but").states("gauge");
         assert!(elects.contains(&"S3/new short".to_owned()), "{elects:?}");
         let begins = at(&moves, "A majority of each list acknowledges NEWLEADER").states("gauge");
         let own = begins

@@ -56,6 +56,11 @@ pub(super) struct Facts {
     pub(super) changed: Vec<End>,
     /// Whether a commit counts servers that have left the list, because it was proposed during the change.
     pub(super) counts_old_members: bool,
+    /// Whether this merges moves of servers that have different member lists.
+    pub(super) spans_lists: bool,
+    /// The leaders that assign zxids, and those that commit.
+    pub(super) proposers: Vec<End>,
+    pub(super) committers: Vec<End>,
     /// The server that a leader without a vote names as the next leader.
     pub(super) successor: Option<ServerId>,
     /// The first and last record that is proposed, fsynced or applied.
@@ -106,6 +111,7 @@ impl Facts {
                 (Outcome::Effect(Effect::Propose(record)), Actor::Server(leader)) => {
                     let first = self.numbered.map_or(record.zxid(), |(_, first, _)| first);
                     self.numbered = Some((leader, first, record.zxid()));
+                    note(&mut self.proposers, step.actor.end());
                     self.add_proposal(record);
                 }
                 (Outcome::Effect(Effect::Apply(record)), _) => self.add_record(record),
@@ -175,6 +181,7 @@ impl Facts {
             Decision::QuorumOfAcks { zxid, acks } => {
                 let first = self.committed.map_or(*zxid, |(first, ..)| first);
                 self.committed = Some((first, *zxid, acks.len()));
+                note(&mut self.committers, step.actor.end());
             }
             Decision::Elected { leader, .. } | Decision::JoinedEstablished { leader, .. } => {
                 self.elected = Some(*leader)
@@ -228,6 +235,8 @@ impl Facts {
             (&mut self.learners, &later.learners),
             (&mut self.serving, &later.serving),
             (&mut self.connected, &later.connected),
+            (&mut self.proposers, &later.proposers),
+            (&mut self.committers, &later.committers),
         ] {
             more.iter().for_each(|end| note(ends, Some(*end)));
         }
@@ -241,9 +250,21 @@ impl Facts {
             self.proposed.clone_from(&later.proposed);
         }
         self.elected = later.elected.or(self.elected);
+        let differ = |(own, other): (&ListsInStep, &ListsInStep)| {
+            own.after.active.ensemble != other.after.active.ensemble
+        };
+        self.spans_lists |= later.spans_lists
+            || self
+                .lists
+                .as_ref()
+                .zip(later.lists.as_ref())
+                .is_some_and(differ);
+        self.lists = self.lists.take().or_else(|| later.lists.clone());
         if self.established.is_none() {
             self.established = later.established;
-            self.leader = later.leader.or(self.leader);
+            // Servers with another list may have another leader, with which these learners have nothing to do.
+            let is_aside = self.spans_lists && !self.learners.is_empty() && !later.catches_up;
+            self.leader = later.leader.filter(|_| !is_aside).or(self.leader);
         }
         self.has_sessions |= later.has_sessions;
         self.has_data |= later.has_data;

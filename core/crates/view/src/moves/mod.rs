@@ -26,6 +26,7 @@ mod folding;
 mod grouping;
 mod line;
 mod lists;
+pub(crate) mod notation;
 pub(crate) mod recovery;
 mod subject;
 mod together;

@@ -40,7 +40,7 @@ pub(crate) mod tag;
 mod targets;
 mod timing;
 mod wires;
-pub(crate) mod words;
+mod words;
 
 pub use animation::Animation;
 pub use draw::definitions;

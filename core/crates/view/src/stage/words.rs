@@ -5,12 +5,13 @@ use super::facts::members::SiteFaults;
 use super::facts::scene::{Counted, DiskWork};
 use super::facts::state::{DiskFault, Look, Role};
 use crate::moves::RecoveryPart;
+use crate::moves::notation::{numbered_member_list, numbers, short_member_list};
 use crate::{Text, caption};
 use zablab_sim::protocol::zab::election::Criterion;
 use zablab_sim::protocol::zab::{Packet, state};
 use zablab_sim::protocol::{ClientPacket, HaltReason, ServerPacket};
 use zablab_sim::world::Payload;
-use zablab_store::base::{Lang, ServerId};
+use zablab_store::base::Lang;
 use zablab_store::model::txn::TxnBody;
 use zablab_store::model::{Ensemble, ErrorCode, Members, Record, Zxid};
 use zablab_store::storage::Refusal;
@@ -381,40 +382,29 @@ pub(crate) fn refusal(why: &HaltReason, lang: Lang) -> ([&'static str; 2], Optio
     }
 }
 
-/// Server numbers without spaces. Three or more in a row become a range: `1,3–5`.
-pub(crate) fn numbers(ids: &[ServerId]) -> String {
-    let part = |run: &[ServerId]| match run {
-        [first, _, .., last] => format!("{}–{}", first.0, last.0),
-        _ => joined(run, ","),
-    };
-    let runs = ids.chunk_by(|a, b| a.0 + 1 == b.0);
-    runs.map(part).collect::<Vec<_>>().join(",")
-}
-
-fn joined(ids: &[ServerId], between: &str) -> String {
-    let numbers: Vec<String> = ids.iter().map(|it| it.0.to_string()).collect();
-    numbers.join(between)
-}
-
-/// A list as one word, such as `{1–3}`, or `{1–3}+4` with an observer.
-pub(crate) fn short_member_list(list: &Ensemble) -> String {
-    format!("{{{}}}{}", numbers(&list.voters), observers(list))
-}
-
-fn observers(list: &Ensemble) -> String {
-    match list.observers.is_empty() {
-        true => String::new(),
-        false => format!("+{}", numbers(&list.observers)),
-    }
-}
-
 pub(crate) fn member_list(list: &Ensemble, lang: Lang) -> Vec<String> {
     vec![
         caption::member_list(list).get(lang).to_owned(),
-        format!("{{{}}}{}", joined(&list.voters, ","), observers(list)),
+        numbered_member_list(list),
         short_member_list(list),
         numbers(&list.voters),
     ]
+}
+
+pub(crate) fn titled_list(list: &Ensemble, lang: Lang) -> Vec<String> {
+    let mut texts = member_list(list, lang);
+    let titled = say!(lang, "member list {it}", "成员列表 {it}"; it = texts[0]);
+    texts.insert(0, titled);
+    texts
+}
+
+pub(crate) fn change_of_list(old: &Ensemble, new: &Ensemble, lang: Lang) -> Vec<String> {
+    let (old, new) = (member_list(old, lang), member_list(new, lang));
+    let forms = || old.iter().zip(&new);
+    let explained = forms().take(3).map(|(old, new)| say!(lang, "old {old} → new {new}, pending", "旧 {old} → 新 {new}（待定）"; old, new));
+    let plain = forms().skip(1).map(|(old, new)| format!("{old}→{new}"));
+    let only_new = new.iter().skip(2).map(|it| format!("→{it}"));
+    explained.chain(plain).chain(only_new).collect()
 }
 
 /// The names of the active and the pending list during a change.

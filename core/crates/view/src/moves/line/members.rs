@@ -4,8 +4,8 @@ use super::{Line, Names, span, them};
 use crate::Text;
 use crate::caption::{self, Caption};
 use crate::moves::lists::ListChange;
-use crate::moves::subject::{Subject, decided};
-use crate::stage::words;
+use crate::moves::notation::short_member_list;
+use crate::moves::subject::{Subject, Topic, decided};
 use zablab_sim::protocol::Decision;
 use zablab_sim::protocol::decision::LeaveReason;
 use zablab_sim::world::{Command, End, Outcome, SiteChange};
@@ -19,7 +19,29 @@ impl Line<'_> {
         let text = self.of_hand_over(subject);
         let text = text.or_else(|| self.of_list_change(subject));
         let text = text.or_else(|| self.of_two_quorums(subject));
+        let text = text.or_else(|| self.of_two_leaders(subject));
         text.or_else(|| self.of_operator(subject))
+    }
+
+    /// The line of a folded move that holds the writes of several leaders.
+    fn of_two_leaders(&self, subject: &Subject) -> Option<Text> {
+        let facts = self.facts;
+        if *subject != Subject::Folded(Topic::Write) || !facts.spans_lists {
+            return None;
+        }
+        Some(match (&facts.proposers[..], &facts.committers[..]) {
+            (_, all @ [_, _, ..]) => text!(
+                "{who} lead at the same time. Each commits writes of its own, with a majority of its own list.",
+                "{who} 同时担任 Leader，各自凭自己列表中的过半服务器提交写入。";
+                who = Names::of(all, self.world).text
+            ),
+            (all @ [_, _, ..], _) => text!(
+                "{who} lead at the same time, and each proposes writes of its own.",
+                "{who} 同时担任 Leader，各自发出提案。";
+                who = Names::of(all, self.world).text
+            ),
+            _ => return None,
+        })
     }
 
     fn of_hand_over(&self, subject: &Subject) -> Option<Text> {
@@ -79,6 +101,15 @@ impl Line<'_> {
                         leader, list
                     ),
                 }
+            }
+            (ListChange::Activated, Subject::AckNewLeader(leader))
+                if let Some(next) = facts.successor =>
+            {
+                text!(
+                    "A majority of each list acknowledges NEWLEADER. {leader} activates {list}, loses its vote, and names {next} as its successor.",
+                    "新旧列表中都有过半的服务器确认了 NEWLEADER。{leader} 启用 {list}，自己不再有投票权，于是指定 {next} 接任。";
+                    leader, list, next
+                )
             }
             (ListChange::Activated, Subject::AckNewLeader(leader)) => text!(
                 "A majority of each list acknowledges NEWLEADER, so epoch e{epoch} begins, and {leader} activates {list}.",
@@ -210,6 +241,6 @@ impl Line<'_> {
 fn list(members: &Ensemble) -> Text {
     match members.voters.len() <= NAMED_MAX && members.observers.is_empty() {
         true => caption::member_list(members),
-        false => Text::same(words::short_member_list(members)),
+        false => Text::same(short_member_list(members)),
     }
 }

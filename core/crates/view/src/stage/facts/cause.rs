@@ -7,7 +7,7 @@
 //! that loses writes on purpose, so violations blamed on those copies are not marked.
 
 use super::vault;
-use crate::stage::words;
+use crate::moves::notation::short_member_list;
 use crate::{Text, guarantee};
 use zablab_sim::check::assumption::{BrokenAssumption, Damage, DamageKind};
 use zablab_sim::check::verdict::{INVARIANTS, Property, Violation};
@@ -94,8 +94,8 @@ impl Cause {
         };
         let texts = match what {
             _ if let Some(lists) = lists => {
-                let [(a, one), (b, other)] = [&lists.earlier, &lists.later]
-                    .map(|(id, list)| (id, words::short_member_list(list)));
+                let [(a, one), (b, other)] =
+                    [&lists.earlier, &lists.later].map(|(id, list)| (id, short_member_list(list)));
                 vec![
                     text!("A guarantee broke because {a} led with the list {one} and {b} with {other}", "保证被破坏，因为 {a} 按列表 {one} 当 Leader，{b} 却按 {other}"; a, one, b, other),
                     text!("Cause: the member lists differed", "原因：成员列表不一致"),

@@ -169,16 +169,21 @@ impl Columns {
         for &(id, want) in &wide {
             let others = (count - granted.len() - 1) as f32;
             let wanted = match want {
+                // Among many servers, two gauges take what is left instead of getting no extra width at all.
+                Want::Count if outline.has_joint_counts => {
+                    for_count.min(left_over - (SQUEEZED + 1.0) * others)
+                }
                 Want::Count => for_count,
                 Want::Ballots => BALLOTS * m.either(1.4, 1.0),
                 Want::Files => (room - others * m.either(120.0, 44.0))
                     .min(room * if count > 1 { OPENED } else { 1.0 })
                     .min(m.either(620.0, 400.0)),
             };
-            let least = if granted.is_empty() {
-                SQUEEZED
-            } else {
-                3.3 * SQUEEZED
+            let least = match want {
+                _ if granted.is_empty() => SQUEEZED,
+                // Where lists differ, the gauge of a second leader matters as much as that of the first.
+                Want::Count if outline.has_lists => 2.3 * SQUEEZED,
+                _ => 3.3 * SQUEEZED,
             };
             if wanted > even && left_over - wanted >= least * others {
                 granted.push((id, wanted));

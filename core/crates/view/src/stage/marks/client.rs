@@ -52,7 +52,10 @@ impl Sheet<'_> {
             .data = Some(("client", person.name_in_script.clone(), word));
             if person.is_read_only {
                 let size = m.token * 0.46;
-                let corner = point(bubble.right() - size / 2.0, bubble.y - size * 0.15);
+                let corner = point(
+                    bubble.right() - size / 2.0,
+                    (bubble.y - size * 0.15).max(size / 2.0),
+                );
                 let place = (Layer::Token, Area::around(corner, size, size));
                 self.add(Some(end), "read-only", place, Shape::ReadOnly)
                     .data = Some(("read-only", person.name_in_script.clone(), ""));

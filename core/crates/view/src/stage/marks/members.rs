@@ -6,8 +6,9 @@
 //! ```
 
 use super::{Layer, Sheet, fitting};
+use crate::moves::notation;
 use crate::stage::draw::{Shape, Words};
-use crate::stage::facts::members::{Lists, SiteFaults};
+use crate::stage::facts::members::{List, Lists, SiteFaults};
 use crate::stage::layout::columns::Column;
 use crate::stage::layout::geometry::{Area, area, point};
 use crate::stage::layout::width::bold;
@@ -15,7 +16,6 @@ use crate::stage::svg::Anchor;
 use crate::stage::words;
 use zablab_sim::protocol::Site;
 use zablab_sim::world::End;
-use zablab_store::model::Ensemble;
 
 /// The lists of a run take these colours in turn.
 const PLATES: [&str; 3] = ["plate-first", "plate-second", "plate-third"];
@@ -36,64 +36,38 @@ impl Sheet<'_> {
         }
     }
 
-    /// Adds the active list, and to its right the pending one. If there is room for only one, it is the pending list, which
-    /// is the news.
+    /// Adds one plate below a run of servers. During a change it names both lists, or only the pending one if that is all
+    /// that fits.
     fn plate(&mut self, run: &[Column], place: Area, lists: &Lists) {
         let (m, lang) = (self.plan.metrics, self.plan.lang);
-        let (font, pad) = (bold(m.small), m.either(16.0, 3.0));
-        let active = lists.active.ensemble();
-        let mut old = words::member_list(active, lang);
-        old.insert(
-            0,
-            say!(lang, "member list {it}", "成员列表 {it}"; it = old[0]),
+        let (active, pending) = (
+            lists.active.ensemble(),
+            lists.pending.as_ref().map(List::ensemble),
         );
-        let Some(pending) = lists.pending.as_ref().map(|it| it.ensemble()) else {
-            let text = font.fitting(place.width - pad, &old);
-            return self.member_list((run, "active"), place, text, active);
+        let texts = match pending {
+            Some(pending) => words::change_of_list(active, pending, lang),
+            None => words::titled_list(active, lang),
         };
-
-        let new = words::member_list(pending, lang);
-        let [old_word, new_word] = words::old_and_new(lang);
-        let forms = || old[1..].iter().zip(&new);
-        let long = forms().map(|(old, new)| {
-            let new = say!(lang, "{new_word}, pending: {new}", "{new_word}（待定）：{new}"; new_word, new);
-            (say!(lang, "{old_word}: {old}", "{old_word}：{old}"; old_word, old), new)
-        });
-        let short = forms().map(|(old, new)| (old.clone(), format!("→{new}")));
-        let widths = |(old, new): &(String, String)| (font.width(old) + pad, font.width(new) + pad);
-        let room = place.width - 3.0;
-        let fits = |it: &(String, String)| widths(it).0 + widths(it).1 <= room;
-        let Some(texts) = long.take(3).chain(short).find(fits) else {
-            let texts: Vec<String> = new.iter().map(|it| format!("→{it}")).collect();
-            let text = font.fitting(place.width - pad, &texts);
-            return self.member_list((run, "pending"), place, text, pending);
-        };
-        let (first, second) = widths(&texts);
-        let width = first + (room - first - second) / 2.0;
-        let rest = area(place.x + width + 3.0, place.y, room - width, place.height);
-        self.member_list((run, "active"), Area { width, ..place }, texts.0, active);
-        self.member_list((run, "pending"), rest, texts.1, pending);
-    }
-
-    fn member_list(
-        &mut self,
-        (run, state): (&[Column], &'static str),
-        place: Area,
-        text: String,
-        list: &Ensemble,
-    ) {
-        let nth = self.outline.lists.iter().position(|it| it == list);
+        let nth = self.outline.lists.iter().position(|it| it == active);
         let shape = Shape::Plate {
-            text,
+            text: bold(m.small).fitting(place.width - m.either(12.0, 3.0), &texts),
             class: PLATES[nth.unwrap_or(0) % PLATES.len()],
-            is_pending: state == "pending",
+            is_pending: pending.is_some(),
         };
         let servers: Vec<String> = run.iter().map(|it| it.id.to_string()).collect();
-        let id = format!("{}/{}", servers.join("+"), words::numbers(&list.voters));
+        let voters: Vec<String> = lists
+            .all()
+            .map(|it| notation::numbers(&it.ensemble().voters))
+            .collect();
+        let id = format!("{}/{}", servers.join("+"), voters.join("→"));
+        let state = if pending.is_some() {
+            "pending"
+        } else {
+            "active"
+        };
         // A plate belongs to its first server, so that it changes when the message with the new list arrives.
         let owner = Some(End::Server(run[0].id));
-        self.add(owner, &format!("list/{state}"), (Layer::Card, place), shape)
-            .data = Some(("members", id, state));
+        self.add(owner, "plate", (Layer::Card, place), shape).data = Some(("members", id, state));
     }
 
     pub(super) fn sites(&mut self) {
