@@ -35,10 +35,6 @@ fn half_decides_in(world: &World, list: &Ensemble) -> bool {
 }
 
 /// The number of voters needed to elect a leader and keep it in office.
-pub(super) fn votes_needed(world: &World) -> usize {
-    votes_needed_in(world, world.ensemble())
-}
-
 pub(super) fn votes_needed_in(world: &World, list: &Ensemble) -> usize {
     list.majority_size() - usize::from(half_decides_in(world, list))
 }

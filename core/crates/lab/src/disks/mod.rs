@@ -234,7 +234,11 @@ fn lines(
     };
     let line = |cause, recovery: &Recovery, files: &Files| {
         let epochs = epochs_of(world, host, recovery, files);
-        Outlook::of(cause, recovery, epochs.as_ref(), files)
+        let outlook = Outlook::of(cause, recovery, epochs.as_ref(), files);
+        match host.ensemble().contains(host.id) {
+            true => outlook,
+            false => outlook.outside_its_list(),
+        }
     };
     let cause = match (host.is_up(), pending) {
         (false, _) => Cause::Start,

@@ -269,6 +269,11 @@ impl Monitor {
                 self.restores.forget(server);
                 let leader = step.after.or(step.before).and_then(|s| s.leader);
                 self.ghost.replace_history(server, leader, *zxid);
+                // With different member lists, two leaders can have the same epoch. The epoch of the snapshot then does not
+                // say what the tree lacks, so the learner takes that from the leader that sent it.
+                if let Some(leader) = leader.filter(|_| self.findings.assumptions.lists_differ()) {
+                    self.ghost.model_mut(server).hole = self.ghost.model(leader).hole;
+                }
                 self.ghost.model_mut(server).applied = *zxid;
                 self.ghost.model_mut(server).unproven = true;
             }
@@ -386,6 +391,9 @@ impl Monitor {
         };
         self.liveness.status(server, step);
         if let Some(after) = step.after {
+            if after.role != Role::Looking {
+                self.leadership.votes(server);
+            }
             let epochs = [after.accepted, after.current];
             self.leadership.acts_on(&mut self.findings, server, epochs);
         }

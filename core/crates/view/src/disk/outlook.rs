@@ -6,6 +6,7 @@
 
 use crate::findings;
 use crate::full_view::frame::Zx;
+use zablab_sim::protocol::HaltReason;
 use zablab_store::base::Text;
 use zablab_store::model::Zxid;
 use zablab_store::storage::epochs::{EpochRefusal, Epochs};
@@ -76,6 +77,16 @@ impl Outlook {
                 .and_then(|read| read.as_ref().ok())
                 .map(|read| (read.accepted.0, read.current.0)),
             lost: None,
+        }
+    }
+
+    /// The prediction for a server that is not in its own member list, and so exits whatever its disk holds.
+    #[must_use]
+    pub fn outside_its_list(self) -> Self {
+        Self {
+            ends: None,
+            refusal: Some(crate::caption::halted(&HaltReason::NotAMember)),
+            ..self
         }
     }
 

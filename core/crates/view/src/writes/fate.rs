@@ -281,6 +281,10 @@ impl<'a> Writes<'a> {
         };
         match &asked.outcome {
             RequestOutcome::Pending => Told::Waiting,
+            // A read-only server ends its local session by itself, so that request never was a write of the ensemble.
+            RequestOutcome::Told {
+                reply, txn: None, ..
+            } if reply.error == ErrorCode::Ok => Told::Nobody,
             RequestOutcome::Told { reply, server, .. } => match reply.outcome() {
                 ErrorCode::Ok => Told::Ok(*server),
                 error => Told::Refused(error),
@@ -341,8 +345,21 @@ impl<'a> Writes<'a> {
     }
 
     pub(super) fn leads_to(&self, txn: &Txn<'_>, end: Zxid) -> bool {
-        let mut leaders = self.notes.leaders(self.steps()).iter();
-        let began = leaders.rfind(|(_, leader)| leader.epoch == end.epoch());
+        self.leads_to_under(txn, end, None)
+    }
+
+    /// Like [`Self::leads_to`], in the history that `leader` made. That matters only if two servers have led the same epoch.
+    /// If `leader` is not one of them, the later one counts.
+    pub(super) fn leads_to_under(
+        &self,
+        txn: &Txn<'_>,
+        end: Zxid,
+        leader: Option<ServerId>,
+    ) -> bool {
+        let leaders = self.notes.leaders(self.steps()).iter().rev();
+        let mut of_epoch = leaders.filter(|(_, it)| it.epoch == end.epoch());
+        let named = of_epoch.clone().find(|(_, it)| Some(it.id) == leader);
+        let began = named.or_else(|| of_epoch.next());
         txn.zxid <= end
             && (txn.zxid.epoch() == end.epoch() || began.is_none_or(|it| began_with(it, txn)))
     }

@@ -238,8 +238,14 @@ impl<'a> Writes<'a> {
         let is_undone = |end: Option<Zxid>| {
             undone.is_some_and(|(after, to)| after < zxid && zxid <= to && Some(to) <= end)
         };
+        let leader = holder
+            .status
+            .and_then(|it| it.leader)
+            .or(Some(holder.host.id));
         let covers = |end: Option<Zxid>| {
-            is_own && !is_undone(end) && end.is_some_and(|end| self.leads_to(txn, end))
+            is_own
+                && !is_undone(end)
+                && end.is_some_and(|end| self.leads_to_under(txn, end, leader))
         };
         let logged = holder.logged(zxid).filter(|it| is_it(it.stamp));
         let was_logged = logged.is_some();

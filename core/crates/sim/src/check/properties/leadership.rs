@@ -90,7 +90,7 @@ impl Leadership {
         }
     }
 
-    /// A server votes, and so acts on the epochs that it read at its start.
+    /// A server votes or takes a role, and so acts on the epochs that it read at its start.
     pub(in crate::check) fn votes(&mut self, server: ServerId) {
         self.known[usize::from(server.0) - 1].before_start = None;
     }

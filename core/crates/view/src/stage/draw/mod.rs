@@ -258,8 +258,12 @@ impl Shape {
                 class,
                 is_pending,
             } => {
-                let pending = if *is_pending { "plate-pending" } else { "" };
-                c.rect(place, 4.0, &format!("plate {class} {pending}"));
+                let pending = if *is_pending {
+                    "list-plate-pending"
+                } else {
+                    ""
+                };
+                c.rect(place, 4.0, &format!("list-plate {class} {pending}"));
                 c.centered(center, text, bold(m.small), "");
             }
             Self::Site(faults) => {

@@ -18,7 +18,7 @@ use zablab_sim::protocol::Site;
 use zablab_sim::world::End;
 
 /// The lists of a run take these colours in turn.
-const PLATES: [&str; 3] = ["plate-first", "plate-second", "plate-third"];
+const PLATES: [&str; 3] = ["list-plate-first", "list-plate-second", "list-plate-third"];
 
 impl Sheet<'_> {
     pub(super) fn member_lists(&mut self) {
