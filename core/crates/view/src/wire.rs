@@ -129,7 +129,7 @@ pub(super) fn pace(message: &Message, world: &World) -> MessageFate {
     }
 }
 
-/// The transaction that a message is about.
+/// The transaction that a message is about. Zero and the start of an epoch are zxids but not transactions, so they give `None`.
 pub(super) fn zxid(payload: &Payload) -> Option<Zxid> {
     payload.zxid().filter(|z| z.0 > 0 && !z.is_epoch_start())
 }

@@ -52,7 +52,7 @@ struct Check {
     flaws: Vec<Flaw>,
 }
 
-/// Why a claim of a question was inserted into the script for checking. Each variant holds the TOML key of the claim.
+/// Why an `expect` line of a question was inserted into the script for checking. Each variant holds the TOML key of the line.
 #[derive(Clone)]
 enum AddedClaim {
     /// The claim proves the marked answer, so it must hold.
@@ -295,7 +295,8 @@ impl Check {
         }
     }
 
-    /// Runs the script with the claims of the answers inserted, and checks that right answers hold and wrong ones fail.
+    /// Checks the answers to the lesson's questions against a run. An answer can have `expect` lines that say what it predicts.
+    /// They are inserted into the script, where those of a right answer must pass and those of a wrong answer must fail.
     fn run(&mut self, entries: &Entries, script: &str) {
         let mut added: BTreeMap<String, Vec<(String, AddedClaim)>> = BTreeMap::new();
         for number in 1.. {

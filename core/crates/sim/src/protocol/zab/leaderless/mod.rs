@@ -3,8 +3,8 @@
 //! Each server accepts writes itself, assigns zxids in its own log, and commits as soon as its own disk has them. The
 //! protocols differ in how the servers are meant to converge:
 //!
-//! - [`gossip`]: a server sends its new writes to one neighbour at a time, and the newer of two values wins.
-//! - [`by_timestamp`]: a server sends each write to all others, and all apply the writes in timestamp order after a short wait.
+//! - `gossip`: a server sends its new writes to one neighbour at a time, and the newer of two values wins.
+//! - `by_timestamp`: a server sends each write to all others, and all apply the writes in timestamp order after a short wait.
 //!
 //! The log, tree and client handling are those of a standalone server (`standalone.rs`). Sessions never expire, because
 //! no server tracks them for the whole ensemble.
