@@ -12,8 +12,7 @@ use crate::protocol::zab::Peer;
 use crate::protocol::zab::packet::Packet;
 use crate::protocol::zab::peer::{Cx, Part};
 use crate::protocol::{
-    ClientPacket, Config, Effect, HaltReason, Input, Membership, Outbox, Profile, ServerPacket,
-    Timer,
+    ClientPacket, Config, Effect, HaltReason, Input, Outbox, Profile, ServerPacket, Timer,
 };
 use crate::storage::Disk;
 use crate::tree::TreeRules;
@@ -60,9 +59,8 @@ impl Lone {
             ..Config::default()
         };
         let clock_ms = config.clock_ms;
-        let membership = Membership::from_zoo_cfg(config.ensemble.clone());
         let mut lone = Self {
-            peer: Peer::new(ServerId(1), Arc::new(config), membership),
+            peer: Peer::new(ServerId(1), Arc::new(config)),
             disk: Disk::default(),
             now: Instant::ZERO,
             clock_ms,

@@ -303,7 +303,7 @@ impl World {
         let membership = self.read_members(id);
         let host = self.host_mut(id);
         host.incarnation += 1;
-        host.process = Some(Peer::new(id, config, membership));
+        host.process = Some(Peer::with_membership(id, config, membership));
         host.down = None;
         host.paused = false;
         host.held.clear();

@@ -95,8 +95,14 @@ pub struct Peer {
 }
 
 impl Peer {
-    /// A process that has not booted yet. `membership` is what it finds in the files beside its `zoo.cfg`.
-    pub fn new(id: ServerId, config: Arc<Config>, membership: Membership) -> Self {
+    /// A process that has not booted yet and counts by the member list in `config`.
+    pub fn new(id: ServerId, config: Arc<Config>) -> Self {
+        let membership = Membership::from_zoo_cfg(config.ensemble.clone());
+        Self::with_membership(id, config, membership)
+    }
+
+    /// Like [`Self::new`], but with the lists that the process finds in the files beside its `zoo.cfg`.
+    pub fn with_membership(id: ServerId, config: Arc<Config>, membership: Membership) -> Self {
         Self {
             id,
             membership,
