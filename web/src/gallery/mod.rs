@@ -28,7 +28,7 @@ use crate::lesson_source::bundled;
 use crate::story::Word as Story;
 use crate::top::logo;
 use crate::widgets::icon::{Icon, icon_button};
-use crate::widgets::sheet::{self, Sheet, use_sheet};
+use crate::widgets::sheet::{Sheet, use_controlled_sheet};
 use crate::words::Word as Page;
 use courses::Courses;
 pub(crate) use courses::note_done;
@@ -95,12 +95,8 @@ pub(crate) fn Gallery(props: &Props) -> Html {
     );
     let context = use_page_context();
     let lang = context.lang;
-    let node = use_sheet(u32::from(props.is_open));
-    use_effect_with((node.clone(), props.is_open), |(node, is_open)| {
-        if !is_open {
-            sheet::close(node);
-        }
-    });
+    let (node, on_close) =
+        use_controlled_sheet(props.is_open, context.visit(Destination::BehindList));
     let query = use_state(String::new);
     let found = results::use_search(&query);
     let seeks_practice = is_sought(&query);
@@ -114,7 +110,7 @@ pub(crate) fn Gallery(props: &Props) -> Html {
     let (cards, shown) = (bundled::library().cards(), props.shown.clone());
     let has_results = found.as_ref().is_some_and(|it| !it.hits.is_empty());
     html! {
-        <Sheet {node} id="gallery" title={Word::Gallery.get(lang)} {head} {calm} on_close={context.visit(Destination::BehindList)}>
+        <Sheet {node} id="gallery" title={Word::Gallery.get(lang)} {head} {calm} {on_close}>
             <div class="list-body" onkeydown={walk}>
                 <p class="list-status" role="status">{ found.as_ref().filter(|_| !seeks_practice).map(|it| results::status(lang, it, &query)) }</p>
                 if seeks_practice { { practice::results(&context) } }

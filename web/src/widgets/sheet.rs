@@ -2,6 +2,9 @@
 //!
 //! Key events in a sheet do not propagate to the page.
 
+use std::cell::Cell;
+use std::rc::Rc;
+
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
 
@@ -68,6 +71,33 @@ pub(crate) fn use_sheet(calls: u32) -> NodeRef {
         }
     });
     node
+}
+
+/// Returns the node and the `on_close` callback for a sheet that follows `is_open`. `on_dismiss` is called only when the
+/// reader closes it.
+///
+/// The browser reports a closing in a later frame, when the page may have opened the sheet again. If the page's own closings
+/// were passed on, such a late report would close the sheet a second time.
+#[hook]
+pub(crate) fn use_controlled_sheet(
+    is_open: bool,
+    on_dismiss: Callback<Event>,
+) -> (NodeRef, Callback<Event>) {
+    let node = use_sheet(u32::from(is_open));
+    let own_closings = use_memo((), |()| Cell::new(0_u32));
+    let (shown, closings) = (node.clone(), Rc::clone(&own_closings));
+    use_effect_with(is_open, move |is_open| {
+        let dialog = shown.cast::<HtmlDialogElement>();
+        if let Some(dialog) = dialog.filter(|dialog| !is_open && dialog.open()) {
+            closings.update(|count| count + 1);
+            dialog.close();
+        }
+    });
+    let on_close = Callback::from(move |event| match own_closings.get() {
+        0 => on_dismiss.emit(event),
+        count => own_closings.set(count - 1),
+    });
+    (node, on_close)
 }
 
 /// Closes a sheet. The browser restores the previous focus.

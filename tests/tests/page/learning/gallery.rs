@@ -194,6 +194,33 @@ fn back_and_forward_go_between_lessons_and_the_list() {
 }
 
 #[test]
+fn a_late_close_event_does_not_close_the_list_that_back_has_opened() {
+    in_browser(async |site, browser| {
+        let page = open_at(&browser, &site, "s=leader-dies", "").await;
+        page.press("tool", "gallery").await;
+        // A busy browser delivers this event after Back. Hold it to get that order every time.
+        page.value(
+            "addEventListener('close', event => {
+                event.stopPropagation();
+                window.deliver = () => event.target.dispatchEvent(new Event('close'));
+            }, { capture: true, once: true })",
+        )
+        .await;
+        page.press("scenario", "gossip").await;
+        page.wait_until("!!window.deliver && location.search.includes('gossip')")
+            .await;
+        page.value("history.back()").await;
+        page.wait_until(&is_open("gallery")).await;
+        page.value("deliver(), new Promise(done => setTimeout(done, 300))")
+            .await;
+        assert_eq!(page.count(".gallery[open]").await, 1);
+
+        page.press("sheet-close", "gallery").await;
+        page.wait_until("!history.state.endsWith('list')").await;
+    });
+}
+
+#[test]
 fn a_link_in_a_lesson_opens_the_other_one_in_the_same_language() {
     in_browser(async |site, browser| {
         let view = View::default().lang("zh-CN");
