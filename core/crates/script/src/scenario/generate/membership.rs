@@ -9,9 +9,9 @@ use super::super::ast::Action;
 use super::super::error::ScriptError;
 use super::{Class, Player};
 use zablab_sim::protocol::zab::Peer;
-use zablab_sim::world::Host;
 use zablab_sim::world::command::{Command, CrashKind};
 use zablab_sim::world::config::Config;
+use zablab_sim::world::{Host, RequestOutcome};
 use zablab_store::base::{Dice, Duration, ServerId};
 use zablab_store::model::{Ensemble, Member, MemberChange, Members, Request, Zxid};
 
@@ -187,7 +187,8 @@ impl Player {
     }
 
     /// Starts every server that can start, and does what only an operator can do for the others. A server that has left the
-    /// list stays down once it has stopped.
+    /// list stays down once it has stopped. A `reconfig` that is still on its way may need a stopped server, so the operator
+    /// waits for its outcome.
     pub(super) fn start_all_members(&mut self) -> Result<(), ScriptError> {
         let mut retired = Vec::new();
         for _ in 0..REPAIRS_MAX {
@@ -204,12 +205,18 @@ impl Player {
                     false => retired.push(server),
                 }
             }
-            if is_done {
+            if is_done && !self.awaits_reconfig() {
                 break;
             }
             self.play(Action::Run(Duration::from_s(1)))?;
         }
         Ok(())
+    }
+
+    fn awaits_reconfig(&self) -> bool {
+        let clients = self.world().clients().iter();
+        let mut requests = clients.flat_map(|it| it.history.iter());
+        requests.any(|it| it.request.is_reconfig() && matches!(it.outcome, RequestOutcome::Pending))
     }
 
     /// Starts a server, and returns false if it is neither in its own list nor needed.

@@ -3,8 +3,8 @@
 //! Safety is checked at every step, but liveness only on demand, after a period without faults. A test
 //! injects its faults, heals everything, calls [`begin_calm`](crate::check::Monitor::begin_calm), lets
 //! [`calm`] pass, and asks for the verdicts. Only servers that are up, not frozen and have no cut link are
-//! checked. If they are not a quorum of voters, nothing is guaranteed and none of the six properties is
-//! evaluated.
+//! checked. If they are not a quorum of the member list, and of every newer list that is pending on one of them,
+//! nothing is guaranteed and none of the six properties is evaluated.
 
 use std::collections::BTreeSet;
 
@@ -71,7 +71,11 @@ impl Liveness {
             return;
         };
         let able: Vec<&Host> = world.hosts().iter().filter(|h| is_able(h, world)).collect();
-        if !ghost.members.ensemble.is_quorum(able.iter().map(|h| h.id)) {
+        let running = able.iter().filter_map(|h| h.process.as_ref());
+        let pending = running.filter_map(|p| p.membership().pending.as_ref());
+        let newer = pending.filter(|list| list.version > ghost.members.version);
+        let mut lists = newer.chain([&ghost.members]);
+        if !lists.all(|list| list.ensemble.is_quorum(able.iter().map(|h| h.id))) {
             return;
         }
         let all = Property::ALL.iter().filter(|p| !p.is_safety());
