@@ -226,6 +226,13 @@ impl Profile {
         self == Self::Zablab
     }
 
+    /// Whether discovery needs a quorum of a pending member list too. A release asks only the active list. A server that has missed
+    /// the commit of the change can then raise its currentEpoch with old members alone, win a later election with that epoch, and
+    /// truncate what the new members have committed. ZooKeeper: `Leader.getEpochToPropose`, `waitForEpochAck`.
+    pub fn discovers_with_pending_list(self) -> bool {
+        self == Self::Zablab
+    }
+
     /// The corrections that this release has.
     pub fn switches(self) -> Switches {
         let (unreleased, lacking): (&[Switch], &[Switch]) = match self {

@@ -237,8 +237,7 @@ impl Scene<'_> {
     }
 
     fn discovery(&self, id: ServerId, leading: &Leading) -> PhaseView {
-        // Discovery is the only phase that does not need a quorum of a pending list.
-        let bar = self.bar_of(self.world.host(id).ensemble(), |row| {
+        let say = |row: &ServerRow| {
             let announced = leading.announced.get(&row.id);
             let counts = match leading.epoch {
                 Some(_) => leading.epoch_acks.contains(&row.id),
@@ -247,7 +246,11 @@ impl Scene<'_> {
             let accepted = leading.epoch.filter(|_| counts).or(announced.copied());
             let says = accepted.map_or_else(String::new, |epoch| format!("e{epoch}"));
             (says, counts)
-        });
+        };
+        let bar = match self.world.config().profile.discovers_with_pending_list() {
+            true => self.bar(quorum::lists_of(self.world, id), say),
+            false => self.bar_of(self.world.host(id).ensemble(), say),
+        };
         let (count, all) = (bar.counted(), bar.slots.len());
         let highest = leading.announced.values().max();
         let highest = highest.copied().unwrap_or_default();

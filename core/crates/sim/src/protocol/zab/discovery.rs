@@ -3,8 +3,8 @@
 //! The leader collects acceptedEpoch from a quorum, including itself, and takes the maximum plus one.
 //! It persists the new epoch before announcing it. A learner persists it too, and then replies with
 //! its currentEpoch and last zxid. A learner whose history is ahead of the leader's is disconnected.
-//! The leader keeps waiting for the others, and gives up if it has no quorum within initLimit. Both steps count the
-//! active member list only, even while a change is pending.
+//! The leader keeps waiting for the others, and gives up if it has no quorum within initLimit. While a change of
+//! members is pending, a release counts only the active list in both steps, and the profile `zablab` counts both lists.
 //!
 //! In ZooKeeper: `Leader.getEpochToPropose`, `waitForEpochAck`, `Learner.registerWithLeader`.
 
@@ -70,7 +70,7 @@ impl Peer {
             return;
         };
         let heard: Vec<ServerId> = leading.announced.keys().copied().collect();
-        if leading.epoch.is_some() || !self.counts_as_quorum(self.ensemble(), &heard) {
+        if leading.epoch.is_some() || !self.is_discovery_quorum(&heard) {
             return;
         }
         let Part::Leading(leading) = &mut self.part else {
@@ -115,6 +115,8 @@ impl Peer {
         let own = (self.current, self.history_end());
         let check = self.config.switches.on(Switch::AckEpochCheck);
         let count_all = !self.config.switches.on(Switch::ObserversDoNotCount);
+        let will_vote =
+            self.config.profile.discovers_with_pending_list() && self.membership.will_vote(from);
         let Part::Leading(leading) = &mut self.part else {
             return;
         };
@@ -138,7 +140,7 @@ impl Peer {
                 cx.out.push(Effect::Close(from));
                 return;
             }
-            if (participant || count_all) && last_zxid != Zxid::UNTRUSTED {
+            if (participant || will_vote || count_all) && last_zxid != Zxid::UNTRUSTED {
                 leading.epoch_acks.insert(from);
             }
         }
@@ -153,7 +155,7 @@ impl Peer {
             return;
         };
         let acks: Vec<ServerId> = leading.epoch_acks.iter().copied().collect();
-        if leading.epoch_agreed || !self.counts_as_quorum(self.ensemble(), &acks) {
+        if leading.epoch_agreed || !self.is_discovery_quorum(&acks) {
             return;
         }
         let Part::Leading(leading) = &mut self.part else {
@@ -162,6 +164,14 @@ impl Peer {
         leading.epoch_agreed = true;
         cx.out.decide(Decision::EpochAgreed { epoch });
         self.write_epoch(cx, EpochFile::Current, epoch, Then::LeaderCurrent(epoch));
+    }
+
+    fn is_discovery_quorum(&self, set: &[ServerId]) -> bool {
+        let agrees = |list| self.counts_as_quorum(list, set);
+        match self.config.profile.discovers_with_pending_list() {
+            true => self.membership.lists().all(agrees),
+            false => agrees(self.ensemble()),
+        }
     }
 
     // --- learner ---

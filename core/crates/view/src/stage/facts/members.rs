@@ -16,6 +16,7 @@ pub(crate) struct Lists {
     pub(crate) active: List,
     /// A proposed list with other members. One that only gives the active list a version is left out.
     pub(crate) pending: Option<List>,
+    discovers_with_pending: bool,
 }
 
 /// A member list, with the size of its quorums in this run.
@@ -65,6 +66,7 @@ impl Lists {
         Self {
             active: list(&own.active),
             pending: own.change().and(own.pending.as_ref()).map(list),
+            discovers_with_pending: world.config().profile.discovers_with_pending_list(),
         }
     }
 
@@ -83,17 +85,17 @@ impl Lists {
         own.map(List::ensemble).eq(other.map(List::ensemble))
     }
 
-    /// The lists in which this count needs a quorum. The two steps of discovery ask only the active list, and so does a
-    /// proposal from before the change.
+    /// The lists in which this count needs a quorum. A proposal from before the change asks only the active list, and
+    /// so does discovery under a release.
     pub(crate) fn asked_for(&self, of: Counted) -> Self {
         let is_asked = |pending: &List| match of {
-            Counted::Reports | Counted::Promises(_) => false,
+            Counted::Reports | Counted::Promises(_) => self.discovers_with_pending,
             Counted::Acks(zxid) => zxid >= pending.version(),
             Counted::Votes(_) | Counted::Logs | Counted::Followers => true,
         };
         Self {
-            active: self.active.clone(),
             pending: self.pending.clone().filter(is_asked),
+            ..self.clone()
         }
     }
 }
