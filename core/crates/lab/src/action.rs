@@ -22,7 +22,7 @@ pub use crate::unit::Direction;
 pub enum Action {
     Play,
     Pause,
-    /// Pauses, and skips to the end of the animation that is currently playing on the stage.
+    /// Pauses, and skips to the end of the animation that is currently playing.
     Hold,
     /// Goes this many steps forward, or back if the count is negative.
     Step(i64),
@@ -43,9 +43,9 @@ pub enum Action {
     /// Shows the step in which a client got the reply to a request, or lost the connection while waiting for it. The request is
     /// given by its index in the client's history.
     SeekTold(ClientId, u32),
-    /// Goes to the next chapter of the story, or to the next notable event. With `watch`, the run plays up to that point, and a
-    /// second `Next` during playback jumps to it. The story view plays moves (animated groups of steps) instead. In that view, a
-    /// second `Next` only ends the animation of the current move, or the pause after it.
+    /// Goes to the next chapter of the lesson, or to the next notable event. With `watch`, the run plays up to that point, and a
+    /// second `Next` during playback jumps to it. The story view (the page's mode for lessons) animates similar steps together.
+    /// There, a second `Next` only ends the current animation, or the pause after it.
     Next {
         /// Plays the steps instead of jumping over them.
         watch: bool,
@@ -65,11 +65,11 @@ pub enum Action {
     },
     /// Answers or skips the question that is currently shown.
     Give(Given),
-    /// Starts the lesson's task, or free play if it has none. The lesson's own branch is not changed.
+    /// Starts the lesson's exercise, or lets the reader experiment freely if it has none. The lesson's own branch is not changed.
     FreePlay,
-    /// Acts on the current attempt at the lesson's task. Outside a task, this action is ignored.
+    /// Acts on the current attempt at the lesson's task (its exercise). Outside a task, this action is ignored.
     Task(crate::task::TaskAction),
-    /// Enters the lesson's task, replays this attempt at it, and shows the result.
+    /// Enters the lesson's task (its exercise), replays this attempt at it, and shows the result.
     ReplayAttempt(crate::task::Attempt),
     /// Leaves the branch that the reader has made, and returns to the lesson's own branch.
     BackToLesson,
@@ -105,7 +105,7 @@ pub enum Action {
     WhatIf(Change),
     /// Tries a restore on copies of the run, see [`crate::DrillView`].
     Drill(Plan),
-    /// Turns one trial of the restore drill, given by its index, into a branch of the run.
+    /// Turns one of the trial restores that `Drill` has run, given by its index, into a branch of the run.
     KeepTrial(usize),
     /// Has a client of this server send a write. A client is created if the server has none.
     Write(ServerId),
@@ -127,7 +127,7 @@ pub enum Action {
     Load(String),
     /// Starts loading the script of a shared link, and then goes to the link's step.
     Follow(Shared),
-    /// Like `Follow`, for a link that has a named anchor and no digest.
+    /// Like `Follow`, for a link that gives its position by name and has no digest (hash of the run) to verify.
     LoadAt {
         /// The scenario that the run started from.
         scenario: Option<String>,
@@ -159,9 +159,9 @@ pub enum Action {
     DeleteBranch(usize),
     /// Compares two branches. `None` ends the comparison.
     Compare(Option<(usize, usize)>),
-    /// Shows or hides the corrected run next to a run that demonstrates a defect; see [`crate::Lab::compares`].
+    /// Shows or hides a second run, with the bug fixed, next to a run that demonstrates a bug; see [`crate::Lab::compares`].
     Beside(bool),
-    /// Shows older (negative) or newer columns of the log; `None` follows the newest again.
+    /// Scrolls the log view by this many columns, towards older transactions if negative. `None` follows the newest again.
     Columns(Option<i32>),
     /// Dismisses the notice.
     Dismiss,
@@ -184,8 +184,8 @@ impl From<Operation> for Action {
 }
 
 impl Shared {
-    /// Returns the action that opens a URL fragment. Unlike [`Self::read`], it also accepts a link that has no digest or a
-    /// named anchor.
+    /// Returns the action that opens a URL fragment. Unlike [`Self::read`], it also accepts a link without a digest (hash of the
+    /// run), and one that gives its position by name.
     pub fn action(fragment: &str, scenario: Option<String>) -> Option<Result<Action, Unreadable>> {
         if ends_before_run(fragment) {
             return Some(Err(Unreadable));
@@ -214,7 +214,7 @@ impl Action {
         )
     }
 
-    /// Whether playback that a console started should, after this action, still pause when the console's reply arrives.
+    /// Whether playback that was started by a console command should still pause at its reply after this action.
     pub(crate) const fn keeps_console_waiting(&self) -> bool {
         matches!(
             self,

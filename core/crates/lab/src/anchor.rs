@@ -35,7 +35,7 @@ pub enum Anchor {
 }
 
 impl Anchor {
-    /// Parses an anchor. A word that matches no other form is taken as the name of a beat.
+    /// Parses an anchor. A word that matches no other form is taken as the name of a `beat` (a named moment of the script).
     pub fn parse(text: &str) -> Option<Self> {
         let text = text.trim();
         match text.split_once([':', '=']) {

@@ -65,8 +65,8 @@ struct OtherRun {
 
 #[derive(Clone, Debug)]
 enum Origin {
-    /// The other run repeats the main run's commands with different settings. This holds the options of the `ensemble` line that
-    /// differ, and the commands that have been repeated so far.
+    /// The second run repeats the main run's commands with different settings. The fields are the options of the script's
+    /// `ensemble` line that differ, and the commands that have been repeated so far.
     Rules(String, Vec<Recorded>),
     /// The other run has its own script.
     Script(Arc<Lesson>),
@@ -98,7 +98,8 @@ impl SideBySide {
         self.wants_corrected = wanted;
     }
 
-    /// Whether the corrected run is shown; `None` if there is none, or the reader has changed this run.
+    /// Whether the second run, which has the bug fixed, is shown. `None` if there is none, or the reader has changed the main
+    /// run.
     pub(crate) fn shows_corrected(&self, run: &Run) -> Option<bool> {
         let is_offered = self.corrected.is_some() && run.branch().source.is_some();
         is_offered.then_some(self.wants_corrected)
@@ -114,7 +115,7 @@ impl SideBySide {
         Some((other.replica.as_ref()?.run.branch(), &other.names))
     }
 
-    /// Brings the other run to the moment that `run` shows.
+    /// Advances or rewinds the side-by-side run to the moment that corresponds to the one shown in `run`.
     pub(crate) fn follow(&mut self, run: &Run, now: Instant) {
         if self.shows_corrected(run) != Some(true) {
             self.other
@@ -159,7 +160,7 @@ impl SideBySide {
 }
 
 impl OtherRun {
-    /// The corrected run of a scenario with a defect.
+    /// Sets up a second run from `scenario`, the version of a lesson in which the demonstrated bug is fixed.
     fn corrected(scenario: Arc<Lesson>) -> Self {
         Self {
             origin: Origin::Script(scenario),
@@ -202,7 +203,8 @@ impl Replica {
     }
 }
 
-/// Simulates the run under other rules up to a position in the main run, and returns the corresponding step.
+/// Repeats the commands of the main run (`first`) up to step `at` in a second run, whose ensemble settings are changed by
+/// `rules`. Returns the corresponding step of that second run.
 fn play_by_rules(
     replica: &mut Option<Box<Replica>>,
     (rules, done): (&str, &mut Vec<Recorded>),
@@ -244,8 +246,8 @@ fn play_by_rules(
     })
 }
 
-/// Maps a position in the `first` run to a step of the `other` run, which has the same chapters. That step comes equally long
-/// after the last chapter that both runs share, but never after the next shared chapter.
+/// Maps a position in the `first` run to a step of the `other` run, which has the same chapters. The time since the last shared
+/// chapter is kept the same, but the result never lies beyond the next shared chapter.
 fn same_place(first: &Run, other: &Run, (at, now): (u64, u64)) -> u64 {
     let run = first.branch();
     let other = other.branch();

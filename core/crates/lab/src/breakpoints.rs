@@ -174,7 +174,7 @@ impl Breakpoints {
         self.forget();
     }
 
-    /// Drops the hits, because the branch was replaced or cut.
+    /// Drops the cached steps at which breakpoints are hit, because the branch was replaced or truncated.
     pub(crate) fn forget(&mut self) {
         self.searched = None;
         self.hits.clear();

@@ -62,7 +62,7 @@ impl Jobs {
         self.job.take_if(|job| matches!(job, Job::Grow(_)));
     }
 
-    /// If stepping forward has left steps to simulate (`growth`), continues that simulation as a job.
+    /// Starts a job for the steps that a forward step could not simulate at once, if there are any.
     pub(crate) fn grow(&mut self, growth: Option<Growth>) {
         if let Some(growth) = growth {
             self.job = Some(Job::Grow(growth));

@@ -19,7 +19,7 @@ pub enum NoticeKind {
     Branched,
     /// A command could not be performed.
     Refused,
-    /// A script has an error, or one of its claims has failed.
+    /// A script has an error, or one of its `expect` assertions has failed.
     Script,
     /// A limit was reached.
     Limit,

@@ -37,9 +37,9 @@ use crate::run::{BranchState, Run, Shown};
 /// The earlier name of [`TrialOutcome`], kept for compatibility.
 pub type Outcome = TrialOutcome;
 
-/// How long a trial waits for the servers to serve, in simulated time.
+/// How long a trial restore waits for the servers to serve clients again, in simulated time.
 const PATIENCE: Duration = Duration::from_s(30);
-/// How long the servers must keep serving before the trial ends.
+/// How long the servers must keep serving clients before a trial restore ends.
 const REST: Duration = Duration::from_s(1);
 /// The step limit of one trial.
 const STEPS_MAX: u64 = 40_000;
@@ -66,7 +66,7 @@ pub enum Plan {
     Resync(ServerId),
 }
 
-/// How a trial differs from the plan.
+/// An extra failure that a trial restore adds to the operator's plan.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Variation {
     None,
@@ -76,7 +76,7 @@ pub enum Variation {
     Late(ServerId),
 }
 
-/// The result of a trial.
+/// The result of one trial restore, which runs on a copy of the simulation.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TrialOutcome {
     pub variation: Variation,
@@ -90,7 +90,7 @@ pub struct TrialOutcome {
     pub still: u64,
     /// The first few of the newly lost writes, oldest first.
     pub named: Vec<LostWrite>,
-    /// Invariants that are violated now and were not before.
+    /// The invariants that are violated after the trial and were not before it.
     pub red: Vec<String>,
     /// The state of each server at the end.
     pub servers: Vec<Standing>,
@@ -139,7 +139,7 @@ pub struct DrillView {
     pub done: Vec<TrialOutcome>,
     /// The total number of trials.
     pub all: usize,
-    /// For a joint restore, the number of acknowledged writes that the plan itself declares lost.
+    /// For a joint restore (a rollback of all servers), the number of acknowledged writes that it discards on purpose.
     pub declared: Option<u64>,
     /// The reason why the plan cannot be carried out, if it was refused.
     pub refused: Option<Text>,
@@ -244,7 +244,7 @@ impl Drills {
         });
     }
 
-    /// Returns the drill if it belongs to the current position.
+    /// Returns the progress and results of the trial restores, if they were started at the current position in the run.
     pub(crate) fn view(&self, run: &Run) -> Option<DrillView> {
         let drill = self
             .current
@@ -253,7 +253,7 @@ impl Drills {
         Some(drill.view.clone())
     }
 
-    /// Runs the drill for at most `steps` steps. Returns true while there is more to do.
+    /// Simulates the trial restores for at most `steps` steps. Returns true while there is more to do.
     pub(crate) fn advance(&mut self, run: &Run, status: &mut Status, steps: u64) -> bool {
         let shown = run.shown_moment();
         let Some(mut drill) = self.current.take_if(|drill| drill.view.runs()) else {
@@ -486,7 +486,7 @@ fn parts(plan: &Plan, world: &World) -> Vec<PlanStep> {
     parts.chain([PlanStep::Settle]).collect()
 }
 
-/// Returns the restore command's arguments if the plan is a joint restore.
+/// Returns the restore command's arguments if the plan is a joint restore (a rollback of all servers).
 fn order(plan: &Plan, world: &World) -> Option<RestoreOrder> {
     let Plan::Joint { backup, until } = plan else {
         return None;
@@ -502,7 +502,7 @@ fn restore(order: RestoreOrder) -> Command {
     Command::Vault(VaultOrder::Restore(order))
 }
 
-/// Lists the trials: the plan itself, and one for each additional server that could fail.
+/// Lists the trial restores to run: the plan as it is, and one for each server that could also crash or start late.
 fn variations(plan: &Plan, world: &World) -> Vec<Variation> {
     let voters = &world.ensemble().voters;
     let fails = |id: &ServerId| match plan {
@@ -519,7 +519,7 @@ fn variations(plan: &Plan, world: &World) -> Vec<Variation> {
     [Variation::None].into_iter().chain(others).collect()
 }
 
-/// Applies a variation to the steps of a plan.
+/// Adds a trial's extra failure (a crash or a late start) to the steps of a restore plan.
 fn varied(variation: Variation, parts: &[PlanStep]) -> VecDeque<PlanStep> {
     let mut parts: VecDeque<PlanStep> = parts.iter().cloned().collect();
     match variation {

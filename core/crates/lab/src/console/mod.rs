@@ -272,7 +272,7 @@ impl ConsoleControl<'_> {
         self.player
             .try_perform(commands, edit)
             .map_err(|(_, why)| why)?;
-        // The console's own command must not be reported as a jump to another moment.
+        // Mark the new position as printed, or the console would report its own command as a jump to another step.
         self.consoles.heard = (self.player.run.shown(), self.player.run.at());
         if !self.player.clock.is_playing() {
             self.consoles.plays = true;
@@ -387,7 +387,7 @@ impl ConsoleControl<'_> {
         while self.hear_once() {}
         if self.consoles.plays && !self.awaits() {
             self.consoles.plays = false;
-            // If the stage (the animated picture) is shown, playback continues until the run is quiet.
+            // A view with the animated picture does not pause at the reply, but plays on until nothing more happens.
             if self.player.staging().is_none() {
                 self.player.clock.pause();
             }

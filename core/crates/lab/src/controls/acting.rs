@@ -1,7 +1,7 @@
 //! Performs the reader's commands, and continues the run to show their result.
 //!
-//! The run is simulated ahead to find where to stop. The branch (this history of the run) marks those steps as `foreseen`, so
-//! that an edit at one of them overwrites the later ones instead of starting another branch.
+//! The run is simulated ahead to find where to stop. `BranchState::foreseen` marks those extra steps as provisional, so that a
+//! command given at one of them overwrites the later ones instead of starting another branch.
 
 use std::sync::Arc;
 
@@ -30,7 +30,7 @@ pub(crate) fn try_out(player: &mut Player, commands: Vec<Command>, watch: bool) 
     }
     let news = player.look_ahead(BranchState::next_news);
     if watch && player.staging().is_some() {
-        // Playback starts at the position before the command, because the stage animates the command itself too.
+        // Playback starts at the position before the command, so that the command itself is animated too.
         moves::play(player, before, news.unwrap_or(player.run.at()));
     } else if let Some(news) = news {
         next::go_on_to(player, news, watch);
@@ -119,7 +119,7 @@ pub(super) fn let_time_pass(player: &mut Player, watch: bool) -> bool {
 
 fn show_way(player: &mut Player, from: Position, end: u64, watch: bool) {
     if watch && player.staging().is_some() {
-        // Clear the summary of the previous action's result, which would hide the captions of the moves that are played now.
+        // Clear the summary of the previous action's result, which would hide the captions of the steps that are played now.
         player.reader.set_consequence(None);
         moves::play(player, from, end);
     } else {
@@ -127,7 +127,7 @@ fn show_way(player: &mut Player, from: Position, end: u64, watch: bool) {
     }
 }
 
-/// Extends the branch until the run is quiet, and returns that step.
+/// Simulates ahead until the run is quiet (no server or write changes its state any more), and returns that step.
 pub(super) fn grow_until_quiet(player: &mut Player) -> u64 {
     let (branch, at) = (player.run.branch(), player.run.at());
     let end = branch.quiet_after(at).unwrap_or(at);

@@ -26,8 +26,8 @@ use crate::notice::NoticeKind;
 use crate::player::Player;
 use crate::story;
 
-/// Updates everything that depends on the position: the task, the stage, the summary of what the reader's command caused, and the
-/// script text. It is called after every action.
+/// Updates everything that depends on the position in the run: the exercise, the animated picture, the summary of what the
+/// reader's command caused, and the script text. It is called after every action.
 pub(crate) fn settle(player: &mut Player) {
     task::update(player);
     player.update_stage();

@@ -9,8 +9,8 @@ use crate::run::BranchState;
 use crate::staging::Staging;
 use crate::unit::{Direction, Unit};
 
-/// Advances the current move, and returns true if it has ended. Time that is left over is dropped, so the next move always
-/// starts from its beginning.
+/// Advances the timer of the current move (an animated group of steps), and returns true if the move has ended. Time that is left
+/// over is dropped, so the next move always starts from its beginning.
 pub(super) fn pass(player: &mut Player, time_us: u64) -> bool {
     let is_over = player.staging_mut().is_some_and(|it| it.pass(time_us));
     if is_over {
@@ -20,8 +20,9 @@ pub(super) fn pass(player: &mut Player, time_us: u64) -> bool {
     is_over
 }
 
-/// Handles a press of the main button between two chapters. It skips the rest of the current animation, or else the reading pause
-/// after it, or else it advances by one move. Returns false if the stage is at rest at a chapter or another stopping point.
+/// Handles a press of the "Continue" button between two chapters. It skips the rest of the current animation, or else the reading
+/// pause after it, or else shows the next group of steps. Returns false if there is nothing to skip, because the picture has come
+/// to rest at a chapter or another stopping point.
 pub(super) fn hurry(player: &mut Player, watch: bool) -> bool {
     let (is_playing, is_on_the_way) = (player.clock.is_playing(), player.place().is_on_the_way);
     let Some(staging) = player.staging_mut() else {
@@ -49,7 +50,7 @@ pub(crate) fn hold(player: &mut Player) {
     }
 }
 
-/// Resumes the stage's paused playback, or else plays to the next chapter.
+/// Resumes the paused animation, or else plays to the next chapter.
 pub(super) fn resume(player: &mut Player) {
     if player
         .current_staging()
@@ -108,7 +109,7 @@ pub(crate) fn step(player: &mut Player, direction: Direction, watch: bool) {
     }
 }
 
-/// Shows the first move after the range of steps for which moves have been prepared, and extends the run if necessary.
+/// Shows the next move (animated group of steps) when those prepared so far have run out, and extends the run if necessary.
 fn step_beyond(player: &mut Player, position: Position, watch: bool) {
     let next_stop =
         |branch: &BranchState, at| branch.next_news(at).or(branch.next_stop(Unit::Beat, at));
@@ -125,7 +126,7 @@ fn begin_move(player: &mut Player, at: usize, watch: bool, way_end: Option<usize
     // A reader who sends many writes should not have to wait for the same captions each time, so repeated ones get no reading
     // time.
     let skims = player.is_interactive();
-    // In a task, the last caption stays on screen anyway, so the learner may act again without waiting for its reading time.
+    // In an exercise, the last caption stays on screen anyway, so the learner may act again before its reading time is over.
     let way_end = way_end.filter(|end| *end != at || !player.reader.is_in_task(&player.run));
     let Some(staging) = player.staging_mut() else {
         return;

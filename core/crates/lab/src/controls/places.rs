@@ -51,7 +51,7 @@ pub(crate) fn seek_bookmark(player: &mut Player, direction: Direction) {
     }
 }
 
-/// Several chapters can stop at the same step. This goes to the next of them, and returns false if there is none.
+/// Goes to the next chapter that is at the same step as the current one. Returns false if there is none.
 pub(super) fn turn_chapter(player: &mut Player) -> bool {
     let has_more = player.place().chapters_ahead() > 0;
     if has_more {

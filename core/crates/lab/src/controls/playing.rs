@@ -18,7 +18,7 @@ pub(crate) fn play(player: &mut Player) {
     }
 }
 
-/// Advances playback by this much wall time. Returns true if another step is shown now, or a move of the stage has ended.
+/// Advances playback by this much wall time. Returns true if another step is shown now, or an animation has ended.
 pub(crate) fn advance(player: &mut Player, wall_us: u64) -> bool {
     let mut time_us = wall_us * player.clock.pace() / 1_000;
     if player.staging().is_some() {

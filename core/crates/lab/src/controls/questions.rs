@@ -64,7 +64,7 @@ pub(super) fn say_answer_first(player: &mut Player) {
 
 /// Replaces the lesson with a version that has the same script, without running it again, and reopens all questions.
 pub(crate) fn restart_lesson(player: &mut Player, lesson: &Arc<Lesson>, library: &Library) {
-    // The moves that were prepared for the stage may extend past questions that are about to be reopened.
+    // The animations prepared so far may extend past questions that are about to be asked again, and would reveal the answers.
     player.forget_stage();
     player.clock.pause();
     if player.run.lesson() != Some(lesson) {

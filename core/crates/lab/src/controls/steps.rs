@@ -27,7 +27,7 @@ pub(crate) struct Growth {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum StopSearch {
-    /// The next stop of a unit, or a breakpoint before it.
+    /// The next step at which stepping by `unit` (such as a message or a chapter) ends, or a breakpoint before it.
     Stop {
         unit: Unit,
         since: u64,
@@ -125,7 +125,8 @@ pub(crate) fn by_unit(player: &mut Player, unit: Unit, direction: Direction) -> 
     let (branch, since) = (player.run.branch(), player.run.at());
     if direction == Direction::Back {
         let mut stop = branch.previous_stop(unit, since);
-        // Stepping forward goes by notable events where the reader's own branch has no more chapters, so stepping back does too.
+        // Past the last chapter of a branch that the reader has made, stepping forward goes by notable events instead of by
+        // chapters. Stepping back does the same.
         let is_own = branch.parent.is_some() && since > branch.from;
         if unit == Unit::Beat && is_own && branch.next_stop(unit, since).is_none() {
             stop = stop

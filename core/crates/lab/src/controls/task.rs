@@ -111,11 +111,11 @@ pub(crate) fn update(player: &mut Player) {
         return;
     };
     player.reader.enter_task(lesson);
-    // The keys that go to a chapter must not lead out of the task.
+    // The shortcuts for chapters must not go back to before the start of the exercise.
     if player.run.at() < start {
         player.jump(start);
     }
-    // Extending the run would rebuild the stage and cut off the current animation.
+    // Extending the run now would rebuild the picture and cut off the current animation.
     if player.clock.is_playing() {
         return;
     }
@@ -168,8 +168,8 @@ pub(crate) fn act(player: &mut Player, commands: Vec<Command>, watch: bool) {
     }
 }
 
-/// Skips to the end of the current engine step. The stage shows a restart as several moves within one step, and no command can be
-/// inserted between those moves.
+/// Skips to the end of the current engine step. Some steps, such as a restart, are animated in several parts, and no command can
+/// be inserted between those parts.
 fn finish_step(player: &mut Player) {
     while player.position().part > 0 {
         let before = player.position();

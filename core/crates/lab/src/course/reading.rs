@@ -44,7 +44,7 @@ pub struct Report {
     pub paths: Vec<String>,
     /// The problems, in the order of their lines.
     pub problems: Vec<Problem>,
-    /// The files have no error, and none of the lesson's `expect` claims has failed.
+    /// Whether the files have no error, and none of the lesson's `expect` assertions has failed.
     pub holds: bool,
 }
 
@@ -80,8 +80,8 @@ struct Loader<'a, S> {
 }
 
 impl Course {
-    /// Reads a unit and its lessons. If `check_steps` is set, the lesson files are also simulated and their claims are checked,
-    /// in at most that many steps in total; see [`Lesson::check_within`].
+    /// Reads a unit (a sequence of lessons) and its lessons. If `check_steps` is set, the lessons are also simulated and their
+    /// `expect` assertions are checked, in at most that many steps in total; see [`Lesson::check_within`].
     pub async fn read(
         unit: LessonFiles,
         source: &impl Source,

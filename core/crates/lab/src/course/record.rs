@@ -79,7 +79,7 @@ impl Record {
         self.0.iter().map(lesson).collect::<Vec<_>>().join(",")
     }
 
-    /// Records the reader's progress in the lesson that the lab shows. Returns true if the record has changed.
+    /// Records the reader's progress in the lesson that `lab` currently shows. Returns true if the record has changed.
     pub fn note(&mut self, course: &Course, lab: &Lab) -> bool {
         // While a new script is loading, the lab still shows the previous lesson.
         let shown = lab.lesson().filter(|_| lab.working().is_none());

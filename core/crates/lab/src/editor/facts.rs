@@ -13,11 +13,11 @@ use zablab_view::{caption, machines};
 /// The longest znode data that a suggested fact may contain. Longer data would make the script line hard to read.
 const DATA_BYTES_MAX: usize = 24;
 
-/// A claim of the script language that is true at a given position in the run.
+/// A statement that a script can `expect` or wait for, and that is true at a given position in the run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TrueFact {
     pub(super) claim: Claim,
-    /// The claim as a sentence.
+    /// The statement in plain words.
     pub words: Text,
 }
 
@@ -31,7 +31,8 @@ impl TrueFact {
 /// The facts that the editor suggests for the line of the cursor.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Facts {
-    /// The chapter at which the facts hold, if the cursor is on an answer that is checked at a different chapter.
+    /// The chapter at which the facts hold. It is set only if the cursor is on an answer whose `expect` is checked at another
+    /// chapter than the one that asks the question.
     pub checked_at: Option<String>,
     /// The facts. Those that have become true since the previous chapter come first.
     pub all: Vec<TrueFact>,
@@ -70,7 +71,7 @@ impl List<'_> {
     }
 
     fn offer_claim(&mut self, claim: Claim, words: Text) {
-        // A backtick would end the code span of an answer.
+        // The fact may be inserted into a Markdown code span, which a backtick would end.
         if self.replay.scene().holds(&claim) && !print::claim(&claim).contains('`') {
             self.all.push(TrueFact { claim, words });
         }
@@ -184,7 +185,7 @@ impl List<'_> {
         }
     }
 
-    /// Suggests each active and each pending list, unless all servers have only the list with which the run began.
+    /// Suggests facts about each active and each pending member list, unless all servers have only the initial configuration.
     fn add_lists(&mut self) {
         let world = self.replay.scene().world;
         let (mut active, mut pending) = (Vec::new(), Vec::new());

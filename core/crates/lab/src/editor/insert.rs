@@ -20,7 +20,7 @@ use zablab_script::scenario::ast::{Claim, Line};
 use zablab_script::scenario::{Action, print};
 use zablab_store::base::{Duration, Lang};
 
-/// The longest wait in which to search for a fact, because each candidate is checked at every step.
+/// The longest wait, in steps, that is searched for a fact to use in an `until` line. Each candidate is checked at every step.
 const SEARCHED_STEPS_MAX: u64 = 2_000;
 /// The default timeout of `until`.
 const USUAL_WAIT: Duration = Duration::from_s(60);
@@ -29,7 +29,7 @@ const USUAL_WAIT: Duration = Duration::from_s(60);
 enum Spot<T> {
     /// After all commands of the section on these lines.
     EndOf(Range<u32>),
-    /// At the `beat` on this line, which the author wrote so that the chapter stops before its last commands.
+    /// At the explicit `beat` (the script command that marks where a chapter pauses) on this line. More commands follow it.
     Beat(u32),
     /// At a line of the script, or within it.
     Inside(T),
@@ -38,9 +38,9 @@ enum Spot<T> {
 struct Split {
     /// The first script line that has not finished at this moment.
     line: u32,
-    /// A command that waits from the start of that line up to the moment, with its line break. It may be empty.
+    /// A script line, including its line break, that waits from the start of `line` up to this moment. It may be empty.
     before: String,
-    /// The remainder of that line.
+    /// The script text for the rest of `line`, after this moment.
     after: String,
 }
 
@@ -72,9 +72,9 @@ impl Draft {
         }
     }
 
-    /// Returns the edit that inserts one of [`Self::facts`] as an `expect` claim. The claim goes into the answer on `line` if
-    /// there is one, and otherwise into the script at this moment. For a wrong answer the fact is negated, because its claim has
-    /// to fail.
+    /// Returns the edit that inserts one of [`Self::facts`] as an `expect` assertion. It goes into the answer on `line` if there
+    /// is one, and otherwise into the script at this moment. For a wrong answer the fact is negated, because the assertion of a
+    /// wrong answer has to fail.
     pub fn insert_fact(&self, moment: &Moment, line: u32, fact: &TrueFact) -> Option<Edit> {
         if let Some(answer) = self.answer_at(moment, line) {
             let text = self.lines.text(answer).trim_end();
@@ -243,7 +243,7 @@ impl Draft {
         }
         let passed = section.start..split.line;
         let sets = |line: u32, key: &str| lines.setting(line, key).is_some();
-        // The `button` setting moves to the new first half, while `pace` and `show` apply to both halves.
+        // The chapter is split in two. Its `button` setting moves to the first half, and `pace` and `show` apply to both.
         let is_shared = |it: &u32| ["button", "pace", "show"].iter().any(|key| sets(*it, key));
         let settings: String = passed.clone().filter(is_shared).map(with_break).collect();
         let script = script_of(passed.clone()) + &split.before;

@@ -213,13 +213,14 @@ impl Draft {
         self.playable.as_ref().zip(self.runs.last())
     }
 
-    /// Has the script or a claim changed since the last [`Self::check`]?
+    /// Whether the script or an `expect` assertion has changed since the last [`Self::check`].
     pub fn needs_check(&self) -> bool {
         let playable = self.playable.as_ref();
         playable.is_some_and(|it| self.verdict_on(&judged(&it.lines).1).is_none())
     }
 
-    /// Checks the draft's claims, with the lesson's own seed and with others. This blocks, and simulates at most 42,000 steps.
+    /// Checks the draft's `expect` assertions, with the lesson's own seed and with others. This blocks, and simulates at most
+    /// 42,000 steps.
     pub fn check(&mut self) {
         let Some(playable) = &self.playable else {
             return;

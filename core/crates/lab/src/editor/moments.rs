@@ -42,7 +42,7 @@ impl Moment {
         }
     }
 
-    /// Returns the moment that a story shows, or `None` in the reader's own run.
+    /// Returns the position in the lesson that `story` shows, or `None` on a branch that the reader has made.
     pub(crate) fn of(story: StoryView, step: u64) -> Option<Self> {
         let story = Some(story).filter(|it| !it.own)?;
         let chapter = story.chapters.get(story.number.wrapping_sub(1));
@@ -101,7 +101,8 @@ impl Draft {
         }
     }
 
-    /// Returns the stops of a section's chapter and questions. Any other `beat` lines in its script are left out.
+    /// Returns the points at which the lesson pauses for a section's chapter and questions. Any other `beat` lines in the
+    /// section's script are left out.
     pub(super) fn stops_of(&self, section: Range<u32>) -> impl Iterator<Item = Stop<'_>> {
         let lesson = self.playable().map(Arc::as_ref);
         let is_of_heading =
@@ -136,7 +137,7 @@ impl Draft {
                 let on_the_way = steps.filter(|it| Some(it.end) != stop.step);
                 on_the_way.map_or(Moment::Chapter(id), |it| Moment::Step(it.end))
             }
-            // With `explained-at`, the reply appears at a later chapter, so it cannot be previewed at this one.
+            // If the question has an `explained-at` setting, its reply appears at a later chapter and cannot be previewed here.
             LineRole::Reply
                 if let Some(question) = lines.question(line)
                     && question

@@ -33,7 +33,7 @@ pub(super) struct Played {
     progress: Progress,
 }
 
-/// A run on which claims can be evaluated.
+/// A copy of the run at one step, from which it can be continued or `expect` assertions can be evaluated.
 #[derive(Clone, Debug)]
 pub(super) struct Checkpoint {
     runner: Runner,

@@ -4,7 +4,7 @@
 use super::lines::{LineRole, Lines};
 use crate::lesson::{LessonFiles, Problem};
 
-/// The result of the check. It stays valid as long as the author changes only prose.
+/// The cached result of checking a draft's `expect` assertions. It stays valid as long as the author changes only prose.
 #[derive(Clone, Debug)]
 pub(super) struct CheckResult {
     pub(super) judged: Vec<String>,
@@ -22,7 +22,7 @@ pub(super) fn judged(lines: &Lines) -> (Vec<u32>, Vec<String>) {
             LineRole::Chapter => format!("##{}", text.rsplit_once("{#").map_or("", |it| it.1)),
             LineRole::Setting => lines.setting(line, "checked-at")?.to_owned(),
             LineRole::Answer => format!("{}{}", is_ticked(text), code_spans(text)),
-            // An answer's claims may continue on a second line.
+            // An answer's `expect` assertions may continue on a second line.
             _ if text.contains("`expect") => code_spans(text),
             _ => return None,
         })

@@ -94,7 +94,7 @@ fn samples() -> impl Iterator<Item = (String, u64)> {
         .chain((1..=4).map(|seed| (random_lesson(seed), 2)))
 }
 
-/// The claims that fail with the lesson's own seed.
+/// The `expect` assertions that fail with the lesson's own seed.
 fn failures(draft: &Draft) -> Vec<Text> {
     let steps = lab_of(draft).run().branch().whole().timeline.len();
     let checked = draft.playable().expect("it plays").check_within(steps + 1);
@@ -188,7 +188,7 @@ fn a_fact_in_an_answer_agrees_with_its_tick_at_the_chapter_that_judges_it() {
         let facts = draft.facts(&moment, at);
         assert_eq!(facts.checked_at.as_deref(), checked_at);
         for fact in &facts.all {
-            // Remove the answer's existing claim. For a wrong answer, that claim fails anyway and would mask the inserted one.
+            // Remove the answer's existing `expect`. For a wrong answer it fails anyway, and would mask the inserted one.
             let own = EXAMPLE
                 .lines()
                 .nth(at as usize - 1)

@@ -19,9 +19,9 @@ pub struct Card {
     /// The id by which links name the scenario.
     pub id: String,
     pub title: Text,
-    /// The textbook's terms for its subject, shown below the title.
+    /// The textbook terms for the lesson's topic, shown below the title.
     pub term: Text,
-    /// The textbook terms for the scenario's subject, shown below the title.
+    /// The lesson's summary, which is its first paragraph.
     pub about: Text,
     pub group: Group,
     /// The estimated reading time.
@@ -72,8 +72,8 @@ impl Card {
         }
     }
 
-    /// Whether the scenario is part of a course, or follows a write that the reader sends. If so, a link to a position in it also
-    /// opens the story view.
+    /// Whether the scenario is part of a course, or has a `write` block (a write that the reader sends and tracks). If so, a link
+    /// to a position in it opens the story view, the page's mode for lessons.
     pub const fn is_lesson(&self) -> bool {
         self.has_write || self.group.is_course()
     }

@@ -56,8 +56,8 @@ impl Homework {
         lesson.task().is_some() || !questions(lesson).is_empty() || Practice::is_asked(lesson)
     }
 
-    /// Makes homework from a lesson. Each numbering of its servers is simulated, and those that give the same story become
-    /// variants.
+    /// Makes homework from a lesson. Each numbering of its servers is simulated, and those under which the lesson plays out the
+    /// same become variants.
     ///
     /// # Errors
     /// If nothing in it can be graded, or its `practice` line cannot be read.

@@ -165,7 +165,7 @@ impl Rewriter<'_> {
         format!("{line} stopped={late}\nuntil leader {leader}\n{starts}until quiet")
     }
 
-    /// Renumbers the servers in a script line or in a claim.
+    /// Renumbers the servers in a script line or in an answer's `expect` assertion.
     fn command(&self, line: &str) -> String {
         let all: Vec<Range<usize>> = words(line).collect();
         let is = |at: usize, word: &str| line[all[at].clone()].eq_ignore_ascii_case(word);

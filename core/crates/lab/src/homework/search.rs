@@ -17,8 +17,8 @@ use super::variant::Variant;
 use super::{read, rewrite};
 use crate::lesson::Lesson;
 
-/// The most numberings to try. Hand-ins name their variants, so changing this limit or the next two could make an old hand-in
-/// impossible to grade from its lesson file.
+/// The most server numberings to try. A student's file names the variant that it was made with, so changing this limit or the
+/// next two could make an old file impossible to grade from the lesson file.
 const NUMBERINGS_MAX: usize = 24;
 /// The most seeds to try for a numbering, which may have failed only because of random delays.
 const SEEDS_MAX: u64 = 8;
@@ -114,8 +114,8 @@ pub(super) fn lesson_in(lesson: &Lesson, variant: &Variant) -> Result<Lesson, Te
     read(rewrite::renumbered(lesson.files(), &config, variant))
 }
 
-/// Returns numberings other than the author's, in a fixed pseudo-random order. The first leader's id must be high enough that
-/// the servers up to it are a majority.
+/// Returns numberings other than the author's, in a fixed pseudo-random order. The highest id wins the first election, so the
+/// original leader's new id must be high enough that the servers with ids up to it form a majority.
 fn numberings(voters: u8) -> Vec<Vec<u8>> {
     let (mut dice, mut all) = (Dice::new(voters.into(), Subject::Generator), Vec::new());
     for _ in 0..50 * NUMBERINGS_MAX {
@@ -178,8 +178,8 @@ impl<'a> VariantSearch<'a> {
             return Err(new.what.clone());
         }
         self.play(&lesson, variant)?;
-        // Charge four runs to the step budget: one each for checking the claims, reaching the task, playing the solution, and
-        // checking that waiting alone does not solve the task.
+        // Charge four runs to the step budget: one each for checking the `expect` lines, reaching the exercise, playing its
+        // solution, and checking that waiting alone does not solve it.
         self.steps += 4 * self.length;
         let checked = lesson.check_with(0, u64::MAX);
         let mut new = checked
@@ -192,7 +192,7 @@ impl<'a> VariantSearch<'a> {
         }
     }
 
-    /// Runs a variant and returns its state at each chapter. Fails at the first claim that is false, or at the first chapter
+    /// Runs a variant and returns its state at each chapter. Fails at the first `expect` that is false, or at the first chapter
     /// whose state differs from the original's.
     fn play(&mut self, lesson: &Lesson, variant: &Variant) -> Result<Vec<EnsembleState>, Text> {
         let program = lesson.program().map_err(|it| it.problem.text())?;
@@ -264,7 +264,8 @@ impl EnsembleState {
     }
 }
 
-/// True if a script has member lists or sites, whose server numbers the rewriting does not follow.
+/// Whether a script uses reconfiguration, spare servers or sites. Such a script cannot be varied, because the server ids in those
+/// settings are not renumbered.
 pub(super) fn tells_machines_apart(program: &Program) -> bool {
     let config = program.config();
     let edits = |it: &Action| matches!(it, Action::Perform(command) if matches!(**command, Command::EditMembers { .. }));

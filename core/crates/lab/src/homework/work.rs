@@ -15,7 +15,7 @@ use crate::{Action, Given, Lab};
 pub struct Assignment {
     parts: Vec<Arc<Lesson>>,
     hand_in: HandIn,
-    /// The number of faults that the hand-in's attempt uses, or `None` if that attempt does not solve the task.
+    /// The number of faults that the student injected in the recorded attempt at the exercise, or `None` if it is not solved.
     solved_with: Option<u32>,
 }
 

@@ -113,7 +113,7 @@ pub(crate) fn compare(run: &Run, left: usize, right: usize) -> Option<Comparison
     })
 }
 
-/// Returns the first step that differs, and the later steps at which `Unit::Phase` stops.
+/// Returns the event lines of step `from` and of the later steps with a protocol event, such as a proposal or a commit.
 fn events(branch: &BranchState, from: u64) -> Vec<EventLine> {
     let world = branch.timeline.world();
     let steps = branch.timeline.steps(from..from + STEPS);

@@ -29,9 +29,9 @@ use crate::run::{Run, Shown, event};
 use crate::screen::Screen;
 use crate::what_if::Fork;
 
-/// How many of the most recent steps are searched for the history of a target.
+/// How many of the most recent steps are searched for the history of the selected object.
 const WINDOW: u64 = 768;
-/// How many steps ahead are searched for the next one that concerns the target.
+/// How many steps ahead are searched for the next one that concerns the selected object.
 const AHEAD: u64 = 256;
 /// For a transaction that is older than [`WINDOW`], how many steps after its commit are searched for its history.
 const AROUND: u64 = 256;
@@ -296,7 +296,7 @@ impl InspectInput<'_> {
         steps.map(|step| past(&step, timeline.world())).collect()
     }
 
-    /// Fills in the script line of each operation, or the reason why it is refused.
+    /// Tries each menu operation on a copy of the world, and fills in its script line or the reason why it is refused.
     fn judge_offers(&self, groups: &mut [Offers], cache: &mut InspectCache) {
         let Some(moment) = self.run.branch().timeline.here() else {
             return;

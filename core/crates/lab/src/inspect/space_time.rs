@@ -54,7 +54,7 @@ struct Tiles {
 #[derive(Clone, Debug)]
 struct Made {
     tile: Arc<Tile>,
-    /// The number of cells in the whole run when the tile was built.
+    /// The number of diagram columns in the whole run when the tile was built.
     cells: u64,
     /// The digest of the run just after this tile, which shows whether an edit has changed it; see [`digest_behind`].
     digest: Option<u32>,
@@ -65,7 +65,7 @@ struct Made {
 struct PendingTile {
     tile: u64,
     walk: Walk,
-    /// `None` until the walk has reached the tile's first step.
+    /// The builder of the tile. `None` until the replay has reached the tile's first step.
     weaver: Option<Weaver>,
 }
 
@@ -154,7 +154,7 @@ fn now(branch: &BranchState, shown: u64, us: Option<u64>) -> Now {
     let waits = index.step_at_cell(cells).and_then(|step| index.get(step));
     let at = match last {
         Some(last) if last.loud => cells * 2 - 1,
-        // The position is between two columns, or in the middle of a folded quiet period.
+        // The position is between two columns, or inside an idle period that the diagram has collapsed.
         _ if cells > 0 => cells * 2 + u64::from(waits.is_some_and(|next| next.folded)),
         _ => 0,
     };

@@ -232,8 +232,8 @@ impl Lab {
         controls::set_story(&mut self.player, asks);
     }
 
-    /// Sets whether the stage (the animated picture) is shown outside the story view. If so, playback there also advances by
-    /// moves.
+    /// Sets whether the animated picture is shown in views other than the one for lessons. If it is, playback in those views also
+    /// animates similar steps together instead of one by one.
     pub fn show_stage(&mut self, shown: bool) {
         controls::show_stage(&mut self.player, shown);
     }
@@ -247,7 +247,7 @@ impl Lab {
         questions::skip(&mut self.player, chapters);
     }
 
-    /// Replaces the responses, which are keyed by the chapters of their questions.
+    /// Replaces the reader's answers. Each is keyed by the id of the chapter that asks the question.
     pub(crate) fn set_answers(&mut self, given: BTreeMap<String, Given>) {
         self.player.reader.set_answers(given);
         self.player.cut_at_question();
@@ -433,7 +433,8 @@ impl Lab {
         }
     }
 
-    /// Creates a what-if branch. If the replay finishes at once, the branch is shown from its fork point until the run is quiet.
+    /// Changes a past event and replays the run from there in a new branch. If the replay finishes at once, the branch is shown
+    /// from its fork point until nothing more happens.
     fn change_past(&mut self, change: Change, watch: bool) {
         self.player.clock.end_tour();
         let edition = self.edition();

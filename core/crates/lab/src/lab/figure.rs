@@ -14,7 +14,7 @@ use crate::lesson::guide::Question;
 use crate::staging::{AFTER_MOTION_MS, reading_ms};
 use crate::unit::Direction;
 
-/// The most moves in one chart or animation.
+/// The most moves (animated groups of steps) in one exported chart or animation.
 pub const FIGURE_MOVES_MAX: usize = 60;
 
 /// The moves (animated groups of steps) from which a reader chooses a range for a figure.
@@ -153,7 +153,7 @@ impl Storyboard {
         chapters.iter().map(part).collect()
     }
 
-    /// Makes one move. Returns false if there is none in that direction.
+    /// Goes one move (an animated group of steps) forward or back. Returns false if there is none in that direction.
     fn make_move(&mut self, direction: Direction) -> bool {
         let (before, watch) = (self.lab.position(), false);
         self.lab.dispatch(Action::Move { direction, watch });

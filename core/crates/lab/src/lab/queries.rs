@@ -161,7 +161,7 @@ impl Lab {
             .wait_us(self.player.staging().map(|it| it.timer().wait_us()))
     }
 
-    /// Whether stepping by [`Unit::Notable`] would stop at the current step.
+    /// Whether the current step is a turning point, such as a new leader, a commit or a crash; see [`Unit::Notable`].
     pub fn is_turning_point(&self) -> bool {
         let run = &self.player.run;
         run.branch()
@@ -239,7 +239,7 @@ impl Lab {
         story::is_course_or_teachers(&self.player)
     }
 
-    /// The chapter, as `beat:NAME`, at which a lesson without questions opens if the URL selects a view.
+    /// For a lesson without questions, the chapter at which it opens if the URL selects a view. It has the form `beat:NAME`.
     pub fn start_without_questions(&self) -> Option<String> {
         self.lesson().filter(|it| it.guide.is_none())?.start.clone()
     }
@@ -284,7 +284,8 @@ impl Lab {
         task::view(&self.player)
     }
 
-    /// What the learner has done in the task so far. Returns `None` outside a task, and while the author's solution is shown.
+    /// What the learner has done in the exercise so far. Returns `None` outside an exercise, and while the author's solution is
+    /// shown.
     pub fn attempt(&self) -> Option<Attempt> {
         let run = &self.player.run;
         self.player
@@ -295,17 +296,17 @@ impl Lab {
 
     // The stage.
 
-    /// The move that the stage (the animated picture) shows, or `None` in a view without a stage.
+    /// The data for drawing the current group of steps in the animated picture, or `None` in a view without that picture.
     pub fn shot(&self) -> Option<Arc<Shot>> {
         self.player.staging()?.shot()
     }
 
-    /// The current position: the step, and how many of the stage's moves within the next step have been shown.
+    /// The current position: the step, and how many parts of the next step's animation have been shown.
     pub fn position(&self) -> Position {
         self.player.position()
     }
 
-    /// The elapsed time of the move's animation, or `None` if it has ended.
+    /// The elapsed time of the current animation, or `None` if it has ended.
     pub fn motion_ms(&self) -> Option<u32> {
         self.player.staging()?.timer().motion_ms()
     }
@@ -315,12 +316,12 @@ impl Lab {
         self.player.staging().map_or(0, |it| it.timer().held_ms())
     }
 
-    /// Whether the reader can click the objects on the stage. Some lessons offer the author's buttons instead.
+    /// Whether the reader can click the objects in the animated picture. Some lessons offer the author's buttons instead.
     pub fn has_hands(&self) -> bool {
         self.player.is_interactive()
     }
 
-    /// Whether an object on the stage has a menu. Outside a task, every object has one.
+    /// Whether an object in the animated picture has a menu. Outside an exercise, every object has one.
     pub fn has_menu(&self, target: &Target) -> bool {
         let session = self
             .player
@@ -330,7 +331,7 @@ impl Lab {
         session.is_none_or(|(session, world)| session.has_menu(target, world))
     }
 
-    /// The menu of an object on the stage, or `None` if the object does not exist at the current step.
+    /// The menu of an object in the animated picture, or `None` if the object does not exist at the current step.
     pub fn menu(&mut self, target: &Target) -> Option<Menu> {
         let Player { run, reader, .. } = &self.player;
         if !reader.is_in_task(run) {
@@ -342,7 +343,7 @@ impl Lab {
             .menu(&run.branch().timeline, reader.guide()?, target, general)
     }
 
-    /// Whether the corrected run is shown beside this one; `None` if there is none.
+    /// Whether a second run, with the demonstrated bug fixed, is shown beside this one; `None` if there is no such run.
     pub fn compares(&self) -> Option<bool> {
         self.player.beside.shows_corrected(&self.player.run)
     }
@@ -357,7 +358,7 @@ impl Lab {
 
     // Panels.
 
-    /// The state, history and operations of a target; `None` if it does not exist now.
+    /// The state, history and operations of an object, such as a server or a message; `None` if it does not exist now.
     pub fn explain(&mut self, target: &Target) -> Option<Inspection> {
         self.inspector.explain(source(&self.player), target)
     }
@@ -511,7 +512,7 @@ impl Lab {
         risk::risks(&self.player.run, &mut self.player.screen, plan)
     }
 
-    /// The restore drill that was started at the current step, if any.
+    /// The trial restores (run on copies of the simulation) that were started at the current step, if any.
     pub fn drill(&self) -> Option<DrillView> {
         self.drills.view(&self.player.run)
     }
@@ -570,14 +571,14 @@ impl Lab {
         Storyboard::of(self).present()
     }
 
-    /// The moves that lead to the current chapter. Between two chapters, and at the first chapter, they lead to the next chapter
-    /// instead.
+    /// The moves (animated groups of steps) that lead to the current chapter. Between two chapters, and at the first chapter,
+    /// they lead to the next chapter instead.
     pub fn recent_moves(&self) -> RecentMoves {
         Storyboard::of(self).recent_moves()
     }
 
-    /// The moves from the named position to the current one, or the reason why that range is invalid. Without a name, they begin
-    /// at the previous chapter.
+    /// The moves (animated groups of steps) from the named position to the current one, or the reason why that range is invalid.
+    /// Without a name, they begin at the previous chapter.
     pub fn moves_since(&self, name: Option<&str>) -> Result<Vec<Moment>, Text> {
         Storyboard::of(self).moves_since(name)
     }

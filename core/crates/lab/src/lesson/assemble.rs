@@ -91,8 +91,8 @@ pub(super) fn lesson(files: LessonFiles) -> Result<Lesson, Vec<Problem>> {
     })
 }
 
-/// Joins the lesson's English texts in lower case. The stage searches this string for terms such as "epoch" to decide what to
-/// draw. If the lesson has such a term in Chinese, its English equivalent is appended.
+/// Joins the lesson's English texts in lower case. This string is searched for terms such as "epoch" to decide what the animated
+/// picture shows. If the lesson has such a term in Chinese, its English equivalent is appended.
 fn wording(lesson: &Lesson, guide: &Guide, about: &Text) -> String {
     let chapters = lesson.chapters.values();
     let mut texts = vec![&lesson.title, about];
@@ -214,13 +214,14 @@ impl Assembly {
         if self.is_free(wanted) {
             return wanted.to_owned();
         }
-        // Leave room for the number, because an id may have at most 40 characters.
+        // Leave room for a numeric suffix, because an id may have at most 40 characters.
         let stem: String = wanted.chars().take(32).collect();
         let mut numbered = (self.lesson.chapters.len() + 1..).map(|n| format!("{stem}-{n}"));
         numbered.find(|it| self.is_free(it)).unwrap_or_default()
     }
 
-    /// Adds a chapter. A `beat` can have only one question, so each further question gets its own `beat` at the same step.
+    /// Adds a chapter. A `beat` (the script command that marks where a chapter pauses) can have only one question, so each
+    /// further question gets its own `beat` at the same step.
     fn add_chapter(&mut self, pair: Pair<Section>, mut id: String, name: Text, is_last: bool) {
         let section = pair.0;
         let pace = section.settings.get("pace");

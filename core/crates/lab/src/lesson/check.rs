@@ -21,7 +21,7 @@ pub(super) struct AnswerClaims {
     pub(super) claims: Vec<String>,
     /// The chapter of the question.
     pub(super) asked_at: String,
-    /// The chapter at which the claims are checked, and the line of the file that selects this chapter.
+    /// The chapter at which the `expect` assertions are checked. `chapter_line` is the line of the file that selects it.
     pub(super) chapter: String,
     pub(super) chapter_line: u32,
 }
@@ -31,7 +31,7 @@ pub(super) struct AnswerClaims {
 pub struct Checked {
     /// The problems of the run and the parser's warnings, in the order of their lines.
     pub problems: Vec<Problem>,
-    /// The script ran to its end with its own seed, and all that the lesson claims was true.
+    /// Whether the script ran to its end with its own seed, and all checks of the lesson passed.
     pub holds: bool,
 }
 
@@ -61,8 +61,8 @@ impl Lesson {
         self.check_within(u64::MAX)
     }
 
-    /// Like [`Self::check`], with a limit on the steps of all runs together, for a page that must not freeze. Claims beyond the
-    /// limit are not judged.
+    /// Like [`Self::check`], with a limit on the steps of all runs together, for a page that must not freeze. `expect` assertions
+    /// beyond the limit are not checked.
     pub fn check_within(&self, steps: u64) -> Checked {
         self.check_with(OTHER_SEEDS, steps)
     }
@@ -83,7 +83,7 @@ fn check(source: &LessonSource, other_seeds: u64, mut steps: u64, problems: &mut
     let (mut script, answers) = with_claims(source);
     let mut unread = Problems::default();
     let program = script.parse_leniently(&mut unread);
-    // The script itself has already been parsed, so any error here is in the claim of an answer.
+    // The script itself has already been parsed, so any error here is in the `expect` assertion of an answer.
     let are_read = unread.all.is_empty();
     for problem in unread.all {
         problems.warn(problem.line, problem.what);

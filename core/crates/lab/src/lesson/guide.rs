@@ -45,8 +45,8 @@ pub(crate) struct Write {
     pub(crate) head: Text,
     /// The label on the write's log records in the picture.
     pub(crate) label: Text,
-    /// The chapter after which this write becomes the one that the lesson follows. If it is empty, a later write is shown but
-    /// never followed.
+    /// The chapter after which the lesson tracks this write instead of the previous one. If it is empty and this is not the first
+    /// write, the write is shown but never tracked.
     pub(crate) after: String,
     /// The write is narrated together with the previous one.
     pub(crate) with: bool,
@@ -60,14 +60,14 @@ pub struct Question {
     pub stem: Text,
     /// A hint on where to look.
     pub hint: Text,
-    /// The beat at which the run reveals the answer and the reply is shown. Empty means at once.
+    /// The id of the chapter at which the run reveals the answer and the reply is shown. Empty means at once.
     pub then: String,
     /// Hides which servers have the write until the question is answered, because that would reveal the answer.
     pub quiet: bool,
     /// The possible answers, of which exactly one is right.
     pub answers: Vec<Choice>,
-    /// Whether `head` merely repeats the right answer. If so, the reply to a wrong answer is shown before `head`, because it
-    /// explains the chosen answer and not the right one.
+    /// Whether `head` merely repeats the right answer. If so, and a wrong answer was chosen, the explanation of that answer is
+    /// shown before `head`, so that it is not read as explaining the right one.
     pub head_is_answer: bool,
     /// A one-line summary of the correct outcome, shown whichever answer was chosen.
     pub head: Text,
@@ -89,7 +89,7 @@ pub struct Choice {
 }
 
 impl Guide {
-    /// Whether the lesson follows a write of the reader's, as opposed to only having questions.
+    /// Whether the lesson tracks a write that the reader sends, as opposed to only having questions.
     pub(crate) const fn has_write(&self) -> bool {
         !self.writes.is_empty()
     }

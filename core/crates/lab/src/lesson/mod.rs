@@ -89,7 +89,7 @@ pub struct Beat {
     pub caption: Text,
     /// The chapter's text with its formatting.
     pub prose: Prose,
-    /// On the way to this chapter, the reader presses the main button once for each move, instead of watching them all play.
+    /// Whether the steps before this chapter wait for a button press after each animation, instead of playing automatically.
     pub goes_by_moves: bool,
     /// The label of the story view's main button at this chapter. Empty means "Continue".
     pub next: Text,
@@ -128,7 +128,8 @@ impl Lesson {
         assemble::lesson(files)
     }
 
-    /// Reads a bundled lesson. If it has neither a question nor a goal, the reader may act freely in it, as in a plain script.
+    /// Reads a bundled lesson. If it has no question, no `write` block and no exercise, the reader may act freely in it, as in a
+    /// plain script.
     pub(crate) fn read_bundled(
         id: &str,
         [lesson, translation]: [&str; 2],

@@ -86,7 +86,7 @@ impl Outline {
         "\n".repeat(end + 2) + &lines[end + 2..].join("\n")
     }
 
-    /// Adds a block. For a minor heading, `asks` says whether answers follow it.
+    /// Adds a Markdown block. For a heading below level 2, `asks` says whether answers follow it, which makes it a question.
     fn add(&mut self, (line, block): (u32, Block), asks: bool, problems: &mut Problems) {
         let is_top = self.sections.is_empty();
         let section = self.sections.last_mut().unwrap_or(&mut self.top);

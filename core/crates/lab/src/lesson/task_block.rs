@@ -22,7 +22,8 @@ use crate::tools::Tool;
 /// The most hints and goals that fit on the page. Any further goals are merged into the last one.
 const HINTS_MAX: usize = 8;
 const GOALS_MAX: usize = 6;
-/// If the author gives a client no `offer`, its menu offers at most this many of its requests from the lesson's script.
+/// If the author has written no `offer` setting for a client, its menu lists at most this many of the requests that the client
+/// sends in the lesson's script.
 const REQUESTS_MAX: usize = 4;
 
 /// The lines of the Markdown file at which problems with a task's goal and solution are reported.
@@ -240,7 +241,7 @@ fn read_offers(keys: &Settings, task: &Task, problems: &mut Problems) -> Vec<Com
     offers
 }
 
-/// For each client to which the author gave no `offer`, offers the requests that it sends in the rest of the lesson's script.
+/// Fills the menu of each client that has no `offer` setting with the requests that it sends in the rest of the lesson's script.
 fn add_requests(task: &mut Task, actions: &[Action]) {
     let written = task.offers.len();
     for action in actions {

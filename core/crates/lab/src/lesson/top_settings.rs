@@ -62,7 +62,7 @@ impl Assembly {
         }
     }
 
-    /// Returns the subject and the text of each setting of the form `KEY subject: text`.
+    /// Returns the name and the text of each setting of the form `KEY NAME: text`, such as `name b: Colleague`.
     fn named(&self, pair: Pair<Section>, key: &str) -> Vec<(String, Text)> {
         let names = self.both(pair, |it| {
             let all = it.settings.all(key);

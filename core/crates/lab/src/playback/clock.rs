@@ -13,8 +13,8 @@ pub(crate) struct Clock {
     speed: Speed,
     /// The unit by which the step buttons move, if the reader has chosen one.
     unit: Option<Unit>,
-    /// The schedule of the next steps. It is kept during a pause, so that messages stay where they were last drawn. A view with a
-    /// stage needs none.
+    /// The schedule of the next steps. It is kept during a pause, so that messages stay where they were last drawn. A view with
+    /// the animated picture has its own timing and needs no schedule.
     plan: Option<Playback>,
     /// During a tour, the step at which playback stops. A tour is playback up to a chapter or an event.
     tour_end: Option<u64>,
@@ -33,7 +33,7 @@ impl Clock {
         self.is_playing = false;
     }
 
-    /// Pauses, and forgets the plan and the tour.
+    /// Pauses, and drops the schedule and the step at which playback was to stop.
     pub(crate) fn stop(&mut self) {
         (self.is_playing, self.plan, self.tour_end) = (false, None, None);
     }
@@ -121,14 +121,15 @@ impl Clock {
         self.plan.iter_mut().for_each(Playback::shown);
     }
 
-    /// Presentation time per wall time, in thousandths. It exceeds the selected speed when a long tour to a chapter is sped up.
+    /// The playback speed, in thousandths of the normal one. It exceeds the selected speed when a long way to a chapter is sped
+    /// up.
     pub(crate) fn pace(&self) -> u64 {
         let haste = self.plan.as_ref().map_or(1_000, Playback::haste);
         self.speed.per_mille() * haste / 1_000
     }
 
-    /// The wall time until what is shown next changes. `move_us` is the remaining time of the stage's current move, which takes
-    /// precedence over the schedule of steps.
+    /// The wall time until what is shown next changes. `move_us` is the time left for the current group of steps in the animated
+    /// picture, which takes precedence over the schedule of steps.
     pub(crate) fn wait_us(&self, move_us: Option<u64>) -> Option<u64> {
         let step_us = self.plan.as_ref().map(|it| it.wait_us().unwrap_or(0));
         let wait_us = move_us.or(step_us).filter(|_| self.is_playing)?;

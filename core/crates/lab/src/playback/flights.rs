@@ -52,7 +52,7 @@ impl Flight {
     }
 }
 
-/// The simulated departure and arrival times of a message, or of a transfer between a disk and the vault.
+/// The simulated departure and arrival times of a message, or of a file transfer between a disk and the backup storage.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Journey {
     pub(super) id: u64,

@@ -74,7 +74,7 @@ pub struct Playback {
     now_us: u64,
     last_us: u64,
     last_at: Instant,
-    /// During a tour to a chapter, the speed-up in thousandths.
+    /// During playback up to a chapter, the speed-up in thousandths.
     tour: Option<u64>,
 }
 
@@ -135,7 +135,7 @@ impl Playback {
         self.tour = Some((takes_us * 1_000 / TOUR_US).max(1_000));
     }
 
-    /// The factor by which a tour to a chapter is sped up, in thousandths.
+    /// The factor by which playback up to a chapter is sped up, in thousandths.
     fn haste(&self) -> u64 {
         self.tour.unwrap_or(1_000)
     }

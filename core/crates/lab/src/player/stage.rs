@@ -37,7 +37,7 @@ impl Player {
         self.reader.is_story() || self.wants_stage
     }
 
-    /// The current position: the step, and how many of the stage's moves within the next step have been shown.
+    /// The current position: the step, and how many parts of the next step's animation have been shown.
     pub(crate) fn position(&self) -> Position {
         self.current_staging()
             .map_or(Position::after(self.run.at()), Staging::position)
@@ -81,8 +81,8 @@ impl Player {
         }
     }
 
-    /// Prepares the stage's moves from a position to step `end`. Returns the indices of the first and the last move, or `None` if
-    /// there are none.
+    /// Prepares the moves (animated groups of steps) from a position to step `end`. Returns the indices of the first and the last
+    /// move, or `None` if there are none.
     pub(crate) fn stage_way(&mut self, from: Position, end: u64) -> Option<(usize, usize)> {
         self.stage_at(from);
         let mut staging = self.staging.take()?;
@@ -134,7 +134,7 @@ impl Player {
         let (run, reader, at) = (&self.run, &self.reader, self.position());
         let chapters = run.branch().timeline.recording().beats.iter();
         let mut ahead = chapters.filter(|it| run.shown() == 0 && Position::after(it.at_step) >= at);
-        // The next chapter's question counts too, so that the moves which lead to it do not reveal the answer.
+        // The next chapter's question counts too, so that the animations which lead to it do not reveal the answer.
         let open = ahead.next().and_then(|it| reader.open_question(&it.name));
         let explained = self
             .place()

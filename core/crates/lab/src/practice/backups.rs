@@ -11,7 +11,7 @@ use zablab_store::storage::backup::NotThere;
 
 /// A backup's name, and that of its parent if it is incremental.
 type Backup = (&'static str, Option<&'static str>);
-/// Backups that are used together. The last one is restored.
+/// The names of backups that a restore uses together. The last one is the one to restore.
 type Set = &'static [&'static str];
 
 const CHAIN: &[Backup] = &[("B1", None), ("B2", Some("B1")), ("B3", Some("B2"))];
@@ -146,7 +146,8 @@ fn setup(backups: &[Backup], dice: &mut Dice) -> (ScriptBuilder, Vec<u64>) {
         }
         script.line(format!("until backup {name} whole"));
     }
-    // Two more writes, so that a restore to the first of them would also change something.
+    // Two more writes after the last backup. The first may be asked about as a moment that no backup can restore, and the second
+    // keeps that moment from being the current state.
     for it in [value + 1, value + 2] {
         script.line(format!("a set /x \"{it}\""));
     }

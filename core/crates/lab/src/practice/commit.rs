@@ -52,7 +52,7 @@ pub(super) fn question(level: u8, dice: &mut Dice) -> CaseQuestion {
         outcome: wait.to_owned(),
         group: Group::Commit,
         show: "/x".to_owned(),
-        // The leader's ACK counter shows how many ACKs are needed, so it is hidden above the first level.
+        // The leader's ACK counter shows how many ACKs are needed, so only the easiest level displays it.
         hides_counts: level > 1,
         situation: text!(
             "{leader} has proposed {write}. Any ACK that is on its way arrives now, and nothing else happens.",
@@ -80,7 +80,7 @@ fn setup(level: u8, dice: &mut Dice) -> (ScriptBuilder, ServerId) {
         leader,
         followers,
     } = Ensemble::new(dice, count, &format!("observers={observers}"));
-    // Only cases near the quorum size are worth asking.
+    // The number of disks that get the proposal in time is a bare quorum or one less. Other cases would be too obvious.
     let disks = u64::from(count / 2) + dice.below(2);
     let quick = match level == 3 && dice.chance(1, 2) {
         true => some_of(dice, &followers, disks),
@@ -91,7 +91,7 @@ fn setup(level: u8, dice: &mut Dice) -> (ScriptBuilder, ServerId) {
         let fault = match level {
             _ if server == leader => slow,
             1 => *dice.pick(&[slow, "crash # power", &cut]),
-            // Above the first level, the picture hides the links along with the counters, so a cut link would be invisible.
+            // The harder levels hide the network links along with the counters, so a cut link would be invisible.
             _ => *dice.pick(&[slow, slow, "crash # power"]),
         };
         script.each(fault, &[server]);

@@ -12,7 +12,7 @@ pub(super) fn files(kind: Kind, question: &CaseQuestion) -> LessonFiles {
 }
 
 fn file(kind: Kind, question: &CaseQuestion, lang: Lang) -> String {
-    // Scripts and claims go only into the English file, because a translation holds only text.
+    // Scripts and `expect` assertions go only into the English file, because a translation holds only text.
     let in_original = |text: String| match lang {
         Lang::En => text,
         Lang::Zh => String::new(),

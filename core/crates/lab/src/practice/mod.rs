@@ -52,9 +52,10 @@ pub struct Answer {
     pub why: Text,
     /// Whether this answer is what happened in the simulation.
     pub is_right: bool,
-    /// If the answer is a server, that server, so that the learner can click it on the stage.
+    /// If the answer is a server, that server, so that the learner can click it in the picture.
     pub server: Option<ServerId>,
-    /// Claims of the script language that all hold at the end of the run only if this answer is right.
+    /// Conditions in the script language, such as `role 3 leading`. They all hold at the end of the run only if this answer is
+    /// right.
     facts: Vec<String>,
 }
 
@@ -63,9 +64,9 @@ struct CaseQuestion {
     /// The script up to the question. `outcome` continues it up to the step that reveals the answer.
     setup: String,
     outcome: String,
-    /// The lesson group, which decides which parts of the protocol the stage shows message by message.
+    /// The group of lessons that the question counts as. It decides which parts of the protocol are animated message by message.
     group: Group,
-    /// What the picture highlights, as a lesson's `show` names it.
+    /// What the picture highlights, in the syntax of a lesson's `show` setting.
     show: String,
     hides_counts: bool,
     situation: Text,
@@ -120,7 +121,7 @@ impl Case {
         &self.question.situation
     }
 
-    /// The question, with the names of this case.
+    /// The text of the question.
     pub const fn stem(&self) -> &Text {
         &self.question.stem
     }

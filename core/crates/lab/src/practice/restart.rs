@@ -160,7 +160,7 @@ fn setup(plan: &RestartPlan, dice: &mut Dice) -> (ScriptBuilder, ServerId) {
         }
         script.line(format!("a create {path} \"1\"\nrun 15ms"));
     }
-    // Both offsets lie after the header of the file or of the record.
+    // Each offset skips a header (of the snapshot file, or of the log record), so that the damage hits the content.
     let place = plan.damage.map(|it| match it {
         Damage::Snapshot => format!("snapshot.{:x} offset=40", zxid_of(plan.in_snapshot)),
         Damage::Record => format!("{LOG} offset={}", end_of_snapshots_records + 46),

@@ -46,8 +46,8 @@ pub(super) fn question(level: u8, dice: &mut Dice) -> CaseQuestion {
         setup: setup.into_text(),
         outcome: wait,
         group: Group::Zab,
-        // Highlighting the server's last write keeps that row from being folded together with others, so the logs can be compared
-        // there.
+        // The picture collapses runs of log rows, but not a highlighted row. Highlighting the server's last write thus keeps the
+        // logs comparable at that write.
         show: format!("{server}, {end}"),
         hides_counts: false,
         situation: text!(

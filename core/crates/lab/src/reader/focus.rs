@@ -32,7 +32,8 @@ impl Reader {
         writes.iter().rfind(has_begun).or(writes.first())
     }
 
-    /// The commands that send the lesson's first write and the writes that are marked `with` it, or `None` if it has no write.
+    /// The commands that send the lesson's first write, and any directly following writes that have `with` set. `None` if the
+    /// lesson has no `write` block.
     pub(crate) fn write_commands(&self, run: &Run) -> Option<Vec<Command>> {
         let lesson = self.guide.as_ref().filter(|it| it.has_write())?;
         let main = run.branches()[0].whole();
@@ -53,8 +54,8 @@ impl Reader {
         Some(writes.filter_map(asked).collect())
     }
 
-    /// Returns the writes that the most recent chapter highlights, the most important one last. Between two chapters, the next
-    /// chapter's writes are used as soon as the newest of them exists. The result is empty on a branch that the reader has made.
+    /// Returns the zxids that the most recent chapter highlights, the most important one last. Between two chapters, it switches
+    /// to the next chapter's zxids as soon as the last of those exists. The result is empty on a branch that the reader has made.
     fn pointed_at(&self, run: &Run, steps: u64) -> Vec<Zxid> {
         let Some(main) = run.branches().first().filter(|_| run.shown() == 0) else {
             return Vec::new();

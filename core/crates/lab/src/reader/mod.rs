@@ -36,7 +36,7 @@ pub enum Given {
 /// The part of [`Reader`] that is saved with the run.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ReaderProgress {
-    /// The responses, by the chapters of their questions.
+    /// The reader's answers, each keyed by the id of the chapter that asks the question.
     pub(crate) given: BTreeMap<String, Given>,
     /// Several chapters can stop at the same step. This counts how many of those at the current step the reader has already
     /// passed.
@@ -47,7 +47,7 @@ pub(crate) struct ReaderProgress {
 pub(crate) struct Reader {
     /// Whether the story view is shown. That view asks the questions of every lesson.
     is_story: bool,
-    /// The author's texts, by the names of their beats.
+    /// The author's texts for each chapter, by the chapter's name in the script.
     chapters: BTreeMap<String, lesson::Beat>,
     group: Option<Group>,
     /// The questions and names of the lesson, if this view uses them.
@@ -198,7 +198,7 @@ impl Reader {
         }
     }
 
-    /// Whether the reader has to press the main button once for each move on the way to the next chapter.
+    /// Whether the steps up to the next chapter wait for a button press after each animation, instead of playing automatically.
     pub(crate) fn goes_by_moves(&self, run: &Run) -> bool {
         let mut beats = run.branch().timeline.recording().beats.iter();
         let next = beats.find(|it| it.at_step > run.at());

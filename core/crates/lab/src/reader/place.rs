@@ -13,7 +13,7 @@ use crate::run::Run;
 pub(crate) struct ReaderPlace<'a> {
     pub(crate) run: &'a Run,
     pub(crate) reader: &'a Reader,
-    /// Whether the stage is still showing the moves that lead to a chapter or to another stopping point.
+    /// Whether the steps that lead to a chapter, or to another stopping point, are still being animated.
     pub(crate) is_on_the_way: bool,
 }
 
@@ -34,7 +34,7 @@ impl<'a> ReaderPlace<'a> {
         }
     }
 
-    /// The chapters of this step up to the one that is shown.
+    /// Of the chapters at the current step, the one that is shown and those before it.
     pub(crate) fn chapters_reached(self) -> Vec<&'a Beat> {
         let mut all: Vec<&Beat> = self.chapters().collect();
         all.truncate(all.len() - self.chapters_ahead());

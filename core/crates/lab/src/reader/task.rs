@@ -27,7 +27,7 @@ impl Reader {
         self.task_start(run).and(self.task.as_ref())
     }
 
-    /// Starts a session for the lesson's task, unless there is one already.
+    /// Sets up the state for checking attempts at the lesson's exercise, unless it exists already.
     pub(crate) fn enter_task(&mut self, lesson: &Lesson) {
         let is_current = |it: &Session| lesson.task.as_ref().is_some_and(|task| it.is_of(task));
         if !self.task.as_ref().is_some_and(is_current) {
@@ -39,7 +39,7 @@ impl Reader {
         self.task = None;
     }
 
-    /// Judges the shown branch. Returns the step at which the task is solved.
+    /// Checks the shown branch against the exercise's goals. Returns the step at which they are all met, if there is one.
     pub(crate) fn judge_attempt(&mut self, run: &Run) -> Option<u64> {
         self.task.as_mut()?.judge_run(&run.branch().timeline)
     }

@@ -86,7 +86,7 @@ impl BranchState {
         }
     }
 
-    /// Returns the step of the beat with this name.
+    /// Returns the step of the `beat` (a named moment of the script) with this name.
     pub(crate) fn beat(&self, name: &str) -> Option<u64> {
         let mut beats = self.timeline.recording().beats.iter();
         Some(beats.find(|beat| beat.name == name)?.at_step)
@@ -107,7 +107,7 @@ impl BranchState {
         self.script_with_places().0
     }
 
-    /// Returns the script, and a list in step order of the step at which each line has been executed.
+    /// Returns the script, and pairs of a step and the script line that has been executed by then, in step order.
     pub(crate) fn script_with_places(&self) -> (String, Vec<(u64, u32)>) {
         match &self.source {
             Some(source) => (source.to_string(), self.index.lines().to_vec()),

@@ -48,7 +48,7 @@ pub(crate) struct BranchIndex {
     invariants: [Option<u64>; 6],
     /// Snapshots and backups that were finished.
     copies: Vec<(u64, Copied)>,
-    /// What the frame and the model of writes need to know about earlier steps.
+    /// Facts about earlier steps, such as commits and replies, from which the state of each write is derived.
     pub(crate) notes: Notes,
 }
 
@@ -95,7 +95,7 @@ impl BranchIndex {
         self.take_decisions(step);
     }
 
-    /// Records the end of the script, where some further checks are made.
+    /// Records which invariants have been checked once the script has ended, because some checks run only then.
     pub(crate) fn close(&mut self, timeline: &Timeline) {
         self.note_invariants(timeline.monitor(), timeline.len());
     }
@@ -183,7 +183,7 @@ impl BranchIndex {
         deaths.filter_map(move |(at, (died, _))| (*died == server).then_some(*at))
     }
 
-    /// If a server crashed in the last of the first `steps` steps, returns that server and how often it has crashed by then.
+    /// If a server crashed in the step just before position `steps`, returns that server and how often it has crashed by then.
     pub(crate) fn death_at(&self, steps: u64) -> Option<(ServerId, u32)> {
         let (_, (server, _)) = self.deaths.iter().find(|(at, _)| *at == steps)?;
         let before = self.deaths_of(*server).take_while(|at| *at <= steps);

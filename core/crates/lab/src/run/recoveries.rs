@@ -25,8 +25,8 @@ pub(crate) struct Recoveries {
     open: BTreeMap<ServerId, OpenRecovery>,
     /// The files that an operator has put on each server's disk since that server crashed.
     by_hand: BTreeMap<ServerId, ByHand>,
-    /// The step and time at which each outage ended. That is when a server starts serving whose files were restored while no
-    /// server was serving.
+    /// The step and time at which each outage ended. An outage here means that a server's files were restored while no server was
+    /// serving. It ends when that server serves again.
     outages: Vec<(u64, Instant)>,
     /// The servers that have crashed and not restarted. The first start of a server is not a recovery.
     dead: BTreeSet<ServerId>,

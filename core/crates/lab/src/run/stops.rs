@@ -21,7 +21,7 @@ const STEPS_MAX: u64 = 4_000;
 const ECHO: Duration = Duration::from_ms(600);
 
 impl BranchState {
-    /// Returns the next stop of a unit after `at` steps, within the recorded part of the run.
+    /// Returns the next position after `at` at which stepping by `unit` ends, within the recorded part of the run.
     pub(crate) fn next_stop(&self, unit: Unit, at: u64) -> Option<u64> {
         let beats = || self.timeline.recording().beats.iter().map(|b| b.at_step);
         match unit {
@@ -36,7 +36,7 @@ impl BranchState {
         }
     }
 
-    /// Returns the last stop of a unit before `at` steps. The start of the run is a stop of every unit.
+    /// Returns the last position before `at` at which stepping by `unit` ends, or else the start of the run.
     pub(crate) fn previous_stop(&self, unit: Unit, at: u64) -> u64 {
         let beats = || self.timeline.recording().beats.iter().map(|b| b.at_step);
         let found = match unit {
@@ -60,7 +60,7 @@ impl BranchState {
         broken.collect::<Vec<_>>().into_iter()
     }
 
-    /// Returns the position at the end of the instant in which the next step happens.
+    /// Returns the position after all steps that happen at the same simulated time as the next step.
     fn next_instant(&self, at: u64) -> Option<u64> {
         let now = self.timeline.index(at)?.at;
         let end = self.instant(at + 1).end;
@@ -69,7 +69,7 @@ impl BranchState {
         (!goes_on).then_some(end)
     }
 
-    /// Returns the range of steps that happen at the same simulated time as the last of the first `at` steps.
+    /// Returns the range of steps that happen at the same simulated time as the step just before position `at`.
     pub(crate) fn instant(&self, at: u64) -> Range<u64> {
         let briefs = self.timeline.briefs();
         let Some(last) = briefs.get(at.saturating_sub(1)) else {

@@ -86,14 +86,14 @@ impl Traces {
         }
     }
 
-    /// Returns the next stop of a unit after `at` steps.
+    /// Returns the next position after `at` at which stepping by `unit` ends.
     pub(crate) fn next(&self, unit: Unit, at: u64) -> Option<u64> {
         let rest = self.steps.get(at as usize..)?;
         let found = rest.iter().position(|trace| trace.size >= unit)?;
         Some(at + found as u64 + 1)
     }
 
-    /// The last stop of a unit before `at` steps.
+    /// Returns the last position before `at` at which stepping by `unit` ends.
     pub(crate) fn previous(&self, unit: Unit, at: u64) -> Option<u64> {
         let before = self.steps.get(..(at as usize).checked_sub(1)?)?;
         let found = before.iter().rposition(|trace| trace.size >= unit)?;
@@ -107,7 +107,7 @@ impl Traces {
         Some(at + found as u64 + 1)
     }
 
-    /// Returns the coarsest unit that stops after this step.
+    /// Returns the coarsest unit of stepping (such as a message or a protocol event) that would pause after this step.
     pub(crate) fn size(&self, step: u64) -> Unit {
         let trace = self.steps.get(step as usize);
         trace.map_or(Unit::Micro, |trace| trace.size)

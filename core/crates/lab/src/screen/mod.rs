@@ -87,7 +87,7 @@ impl Screen {
                 Some(follow) => follow.find(&writes),
                 None => pointed_at.last().and_then(followed),
             },
-            // Two writes that a chapter compares are shown side by side, like those that a lesson names.
+            // If a chapter highlights exactly two writes and the lesson has no `write` block, those two are shown side by side.
             named: match (named.is_empty(), pointed_at.len()) {
                 (true, 2) => pointed_at.iter().map(followed).collect(),
                 _ => named.iter().map(|follow| follow.find(&writes)).collect(),

@@ -35,7 +35,7 @@ pub(super) struct Query<'a> {
 
 #[derive(Debug)]
 pub(super) struct QueryTerm {
-    /// The parts of the query that count as matched if a lesson contains any of the forms.
+    /// The parts of the query that count as matched if a lesson contains any form of this term, such as a synonym.
     pub(super) parts: PartSet,
     pub(super) forms: Vec<Form>,
 }

@@ -71,8 +71,8 @@ pub(crate) fn anchor(player: &Player) -> Anchor {
         return Anchor::Part(at, part);
     }
     let here = player.place().chapters_reached();
-    // If several chapters stop at this step, the link names the one that is shown in a teacher's lesson, and the first one
-    // otherwise.
+    // Several chapters may be at this step. In a lesson from a teacher's file, the link names the one that is shown. Otherwise it
+    // names the first.
     if let Some(beat) = player
         .run
         .teachers_files()

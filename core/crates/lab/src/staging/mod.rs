@@ -42,7 +42,7 @@ pub struct MoveProgress {
     pub can_go_back: bool,
 }
 
-/// What the moves are made from.
+/// The inputs from which the moves (animated groups of steps) are built.
 pub(crate) struct StageInput<'a> {
     pub(crate) run: &'a Run,
     pub(crate) reader: &'a Reader,
@@ -88,7 +88,7 @@ impl Staging {
         self.is_stale = true;
     }
 
-    /// Whether the stage still shows the run's current position.
+    /// Whether the animated picture still shows the run's current position.
     pub(crate) fn is_current(&self, run: &Run, beside: &SideBySide) -> bool {
         !self.is_stale && self.turns.is_of(run, beside) && self.position().steps == run.at()
     }
@@ -146,7 +146,7 @@ impl Staging {
         let end = (start + 1..turns.all.len())
             .find(is_chapter)
             .unwrap_or(turns.all.len() - 1);
-        // With no chapter ahead, progress is shown only for the current playback.
+        // If there is no next chapter, progress is reported only while automatic playback has a target.
         let is_open = !is_chapter(&end) && self.way_end.is_none();
         MoveProgress {
             count: at,

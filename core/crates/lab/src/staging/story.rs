@@ -45,7 +45,7 @@ impl StageInput<'_> {
             let authored = self.reader.chapter(&chapter.name).into_iter();
             let mut questions = self.reader.questions();
             let asked = questions.find(|it| it.at == chapter.name);
-            // The previous chapter's question counts too, because this chapter shows its answer.
+            // The znodes in the previous chapter's question count as mentioned too, because this chapter shows its answer.
             let stems = [asked, std::mem::replace(&mut asked_before, asked)];
             let paths = authored
                 .flat_map(|it| [&it.spotlight, &it.caption.en])
@@ -79,7 +79,7 @@ impl StageInput<'_> {
         let group = if is_of_backups {
             Some(Group::Backup)
         } else {
-            // These two courses have no fixed focus. As in a teacher's lesson, the words in their texts decide what is shown.
+            // These two courses have no preset for what is animated in detail. The words in each lesson's texts decide that.
             self.reader
                 .group()
                 .filter(|it| !matches!(it, Group::Zab | Group::Persistence))
@@ -117,8 +117,8 @@ impl StageInput<'_> {
             focus.catch_ups &= words.any(|it| matches!(it, "diff" | "trunc" | "snap"));
             focus.recoveries &= !is_of_backups || texts.contains("replay");
         }
-        // In a task, all writes and elections are shown move by move, so that the learner can inject a fault between any two
-        // moves.
+        // In an exercise, all writes and elections are animated in detail, so that the learner can inject a fault at any point in
+        // them.
         if self.reader.is_in_task(self.run) {
             (focus.writes, focus.elections) = (None, true);
         }
@@ -133,8 +133,8 @@ impl StageInput<'_> {
         things.map(str::to_owned).collect()
     }
 
-    /// Picks the server whose files the stage lists. That is the server whose log or epoch file a chapter highlights (snapshots
-    /// are drawn anyway). Failing that, if the texts mention files, it is the first server that loses a whole file.
+    /// Picks the server whose files the animated picture lists. That is the server whose log or epoch file a chapter highlights
+    /// (snapshots are drawn anyway). Failing that, if the texts mention files, it is the first server that loses a whole file.
     #[inline(never)]
     fn server_with_files(&self, speaks_of_files: bool) -> Option<ServerId> {
         let timeline = &self.run.branches().first()?.whole().timeline;

@@ -21,7 +21,7 @@ const STRETCH: u64 = 20_000;
 /// How many moves ahead are searched for one that both runs have.
 const LOOK_AHEAD: usize = 8;
 
-/// The turns of one stretch of a run.
+/// The sequence of animations for one range of steps. Each turn animates the main run, the side-by-side run, or both.
 #[derive(Clone, Debug)]
 pub(super) struct Turns {
     source: TurnsKey,
@@ -105,7 +105,8 @@ impl Turns {
         (Arc::new(turns), at)
     }
 
-    /// Returns these turns with a move that ends at `steps`, if that lies in this stretch.
+    /// Regroups the steps so that an animation ends exactly at position `steps`. Nothing changes if that is outside the covered
+    /// range.
     pub(super) fn with_stop(self: Arc<Self>, input: &mut StageInput, steps: u64) -> Arc<Self> {
         let span = self.stage.span();
         match self.stops.contains(&steps) || !span.contains(&steps) {
@@ -181,7 +182,7 @@ impl Turns {
         (shot(&self.stage, before.0, now.0, overlay), other)
     }
 
-    /// Stages the run beside this one, if there is one, and puts the moves of both in order.
+    /// Builds the animations of the side-by-side run, if there is one, and merges them with those of the main run.
     fn merged(&mut self, input: &mut StageInput) -> Vec<Turn> {
         let seen = input.run.branch().timeline.len();
         let stops: Vec<u64> = self
@@ -303,8 +304,8 @@ fn line(lines: (Option<&Text>, Option<&Text>), names: Option<&[Text; 2]>) -> Tex
     text!("({name}) {line}", "（{name}）{line}"; name, line)
 }
 
-/// Returns the range of at most [`STRETCH`] steps that contains a step. These ranges are aligned to the first chapter, where a
-/// story begins.
+/// Returns the range of at most [`STRETCH`] steps that contains a step. These ranges are aligned to the first chapter, where the
+/// reader starts watching.
 fn stretch(run: &Run, steps: u64) -> Range<u64> {
     let timeline = &run.branch().whole().timeline;
     let first = timeline

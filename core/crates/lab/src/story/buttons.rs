@@ -10,7 +10,7 @@ use zablab_view::frame::{ClientState, ClientView, Frame, ServerRow};
 use crate::player::Player;
 use crate::tools::{Tool, ToolButton};
 
-/// The buttons of all servers, in the order of the lesson's tools.
+/// The buttons of all servers. For each server, they are in the order of the lesson's `tools`.
 pub(super) fn tool_buttons(player: &Player) -> Vec<ToolButton> {
     let frame = player.screen.frame();
     let chosen = player.reader.guide().map(|lesson| &lesson.tools[..]);

@@ -28,7 +28,7 @@ fn is_stuck(frame: &Frame) -> bool {
     electors(frame) < usize::from(frame.ensemble.majority)
 }
 
-/// What the reader's own commands did to the write, at the moment shown.
+/// Summarizes the effect of the reader's own commands as of the current step, such as a lost write or the result of a read.
 pub(crate) fn consequence(player: &Player) -> Option<Consequence> {
     let frame = player.screen.frame();
     if player.run.branch().is_untouched() {
@@ -96,8 +96,8 @@ fn after_fault(player: &Player, frame: &Frame) -> Option<Consequence> {
     })
 }
 
-/// Whether the state of the write is worth reporting. On an interactive stage, a safely committed write is reported only right
-/// after it was sent.
+/// Whether the state of the tracked write is worth reporting. Where the reader can click the objects in the picture, a safely
+/// committed write is reported only if the last command was a write.
 fn is_news(player: &Player, write: &FollowedView) -> bool {
     let has_written = matches!(player.run.last_command(), Some((_, Command::Invoke { request, .. })) if request.is_write());
     !player.is_interactive() || has_written || write.fate != Fate::Kept

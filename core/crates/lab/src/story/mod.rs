@@ -50,7 +50,7 @@ pub struct StoryView {
     pub number: usize,
     /// Whether the run is exactly at the chapter `number`, and not between two chapters.
     pub here: bool,
-    /// The reader's position among the moves of the stage.
+    /// How far the reader is through the animations that lead to the next chapter.
     pub moves: MoveProgress,
     /// Whether the current branch was made by the reader, and not loaded from a script.
     pub own: bool,
@@ -67,9 +67,9 @@ pub struct StoryView {
     pub tool_buttons: Vec<ToolButton>,
     /// Whether the main button sends a write. It does so in a sandbox while a server is serving.
     pub writes: bool,
-    /// Whether the reader can click the objects on the stage, which makes `tool_buttons` unnecessary.
+    /// Whether the reader can click the objects in the animated picture, which makes `tool_buttons` unnecessary.
     pub has_hands: bool,
-    /// The lesson follows a write, whose client is called "you".
+    /// Whether the lesson tracks a particular write. The client of that write is shown as "you".
     pub lesson: bool,
     /// Whether the reader is free to experiment: on a branch that they have made, or past the last chapter of a run that has no
     /// questions or writes to guide them.
@@ -90,9 +90,9 @@ pub struct StoryView {
     pub challenge: Option<Text>,
     /// At the last chapter, the title of the lesson's task if it has a goal.
     pub task: Option<Text>,
-    /// The chapter at which the challenge starts, if that is an earlier one.
+    /// At the last chapter, the earlier chapter to which the run rewinds when the reader starts to experiment, if any.
     pub back_to: Option<Text>,
-    /// Whether the corrected run is shown beside this one, or `None` if the lesson has no corrected run.
+    /// Whether a second run, with the demonstrated bug fixed, is shown beside this one. `None` if the lesson has no such run.
     pub compares: Option<bool>,
     /// At the last chapter, the lesson that follows.
     pub then: Option<Card>,
@@ -100,9 +100,9 @@ pub struct StoryView {
     pub next_course: Option<Group>,
     /// Whether this is the last chapter of a bundled lesson that has no next lesson.
     pub leads_to_list: bool,
-    /// At the last chapter, a note that the run had ZabLab's corrections, which no release has.
+    /// At the last chapter, a note that the simulation included ZabLab's bug fixes, which no ZooKeeper release has.
     pub corrections_note: Option<Text>,
-    /// What the reader's own commands did to the write.
+    /// A summary of the effect of the reader's own commands, such as a lost write.
     pub consequence: Option<Consequence>,
 }
 
@@ -164,7 +164,7 @@ pub(crate) fn story_view(player: &Player, library: &Library) -> StoryView {
         false => Chapter::default(),
     };
     let chapters: Vec<Chapter> = beats.iter().map(chapter).collect();
-    // A chapter counts as reached only after the reading time of the last move that leads to it.
+    // A chapter counts as reached only after the last caption before it has had its reading time.
     let is_passed =
         |beat: &&Beat| beat.at_step <= player.run.at() && Some(beat.at_step) != player.end_of_way();
     let number = beats.iter().filter(is_passed).count();

@@ -31,7 +31,8 @@ const SERVER_VERBS: [&str; 11] = [
 ];
 
 impl Task {
-    /// Whether the target may have a menu in this task. No command is tried, so this is cheap enough to call for every move.
+    /// Whether an object may have a menu in this exercise. No command is tried, so this is cheap enough to call for every
+    /// animation.
     pub(super) fn has_menu(&self, target: &Target, world: &World) -> bool {
         let any = |verbs: &[&str]| verbs.iter().any(|it| self.allowed.has(it));
         let has_offer = |of: fn(&Command) -> bool| self.offers.iter().any(of);
@@ -174,7 +175,8 @@ impl MenuContext<'_> {
 
     fn is_pointless(&self, command: &Command) -> bool {
         match command {
-            // A learner who steps move by move can time a crash by hand, and needs no scheduled one.
+            // The learner can step to any point and crash the server there, so a scheduled crash is listed only if the author
+            // offers it.
             Command::CrashAt { .. } => !self.task.offers.contains(command),
             Command::Disk { server, fault } => {
                 let disk = &self.world.host(*server).disk;

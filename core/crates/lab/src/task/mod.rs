@@ -18,7 +18,7 @@ pub use session::{ActionView, GoalView, TaskView};
 /// The earlier name of [`AttemptOutcome`], kept for compatibility.
 pub type Outcome = AttemptOutcome;
 
-/// What a learner does in a task, apart from acting on the stage and letting time pass.
+/// What a learner does in an exercise, apart from giving commands and letting time pass.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TaskAction {
     /// Goes back to just before the action of this index in [`TaskView::actions`], and forgets what came later.

@@ -189,7 +189,7 @@ impl Session {
         self.judge.task().has_menu(target, world)
     }
 
-    /// Reduces the sandbox's menu to what the task allows at the step that `timeline` shows.
+    /// Reduces `general`, the unrestricted menu of an object, to what the exercise allows at the step that `timeline` shows.
     pub(crate) fn menu(
         &self,
         timeline: &Timeline,

@@ -236,7 +236,7 @@ impl Upload<'_> {
         })
     }
 
-    /// Like [`Self::piece`], for bytes that also count as progress.
+    /// Adds bytes to the current file like [`Self::piece`], and also counts them towards the import's progress.
     pub(crate) fn bytes(&mut self, offset: u64, bytes: &[u8]) -> bool {
         self.read(|reading| {
             reading.done += bytes.len() as u64;

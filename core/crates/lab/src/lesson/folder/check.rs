@@ -23,7 +23,7 @@ use zablab_sim::world::config::Config;
 use zablab_view::Lang;
 use zablab_view::followed::Follow;
 
-/// The values of `free.N.fate`.
+/// The valid values of the TOML key `free.N.fate`.
 const FATES: [&str; 5] = ["lost", "answered", "unanswered", "stuck", "open"];
 
 /// Checks a lesson folder, given the contents of its `scenario.zab` and `scenario.toml`, and returns all mistakes.
@@ -55,9 +55,9 @@ struct Check {
 /// Why an `expect` line of a question was inserted into the script for checking. Each variant holds the TOML key of the line.
 #[derive(Clone)]
 enum AddedClaim {
-    /// The claim proves the marked answer, so it must hold.
+    /// The `expect` line proves the answer that is marked as right, so it must hold.
     Truth(String),
-    /// The claim states what a wrong answer predicts, so it must fail.
+    /// The `expect` line states what a wrong answer predicts, so it must fail.
     Refuted(String),
 }
 
@@ -111,7 +111,7 @@ impl Check {
         }
     }
 
-    /// Checks that each beat of the script has its texts, and each text has its beat.
+    /// Checks that each `beat` (named moment) of the script has texts in the TOML file, and that each text has its `beat`.
     fn chapters(&mut self, entries: &Entries, program: &Program) {
         let beats = beats(program);
         for beat in BTreeSet::from_iter(&beats) {
@@ -233,7 +233,8 @@ impl Check {
         }
     }
 
-    /// Checks that the named clients, backups and tools exist, and so does the start of free play.
+    /// Checks the names in the TOML file: its clients, its backups and the chapter in `end.from` must occur in the script, and
+    /// the server buttons in `end.tools` must be known.
     fn names(&mut self, entries: &Entries, lesson: &Guide, program: &Program) {
         let (mut clients, mut backups) = (BTreeSet::new(), BTreeSet::new());
         for command in commands(program) {
@@ -396,7 +397,7 @@ fn beats(program: &Program) -> Vec<&str> {
     names.collect()
 }
 
-/// Checks that claims parse. There is one per line, such as `expect role 3 down`.
+/// Checks the syntax of assertions, given one per line, such as `expect role 3 down`.
 fn read_claims(lines: &str, servers: usize) -> Result<(), String> {
     // A script must create a client before it refers to it.
     let words: Vec<&str> = lines.split_whitespace().collect();

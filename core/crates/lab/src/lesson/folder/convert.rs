@@ -38,7 +38,7 @@ pub fn convert_lesson(script: &str, texts: &str) -> Result<LessonFiles, Flaw> {
 #[derive(Default)]
 struct ScriptParts<'a> {
     set_up: Vec<&'a str>,
-    /// Each beat with the lines that lead to it.
+    /// The name of each `beat` (named moment of the script), with the script lines that lead to it.
     chapters: Vec<(&'a str, Vec<&'a str>)>,
 }
 
@@ -59,7 +59,7 @@ impl<'a> ScriptParts<'a> {
         }
         match parts.chapters.last_mut() {
             None => parts.set_up = lines,
-            // These lines follow the last stop. Only an explicit `beat` within the block can express that.
+            // Lines after the last `beat` join the last chapter. That `beat` is written out, so the chapter pauses before them.
             Some((_, last)) if !lines.is_empty() => {
                 last.push(last_beat);
                 last.extend(lines);

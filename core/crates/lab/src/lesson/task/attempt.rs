@@ -93,7 +93,7 @@ pub(crate) fn actions(timeline: &Timeline, steps: Range<u64>) -> Vec<Action> {
     actions
 }
 
-/// If the last of the first `steps` steps is a client's request, returns that client.
+/// Returns the client that sent a request in the step just before position `steps`, if one did.
 pub(crate) fn requester(timeline: &Timeline, steps: u64) -> Option<ClientId> {
     let recording = timeline.recording();
     let last = recording.commands[..recording.commands_before(steps)].last()?;
@@ -105,8 +105,8 @@ pub(crate) fn requester(timeline: &Timeline, steps: u64) -> Option<ClientId> {
     }
 }
 
-/// If a request was sent in the last of the first `steps` steps, returns the step count at which it has reached its server. Until
-/// then the stage has nothing to show for it. Returns `None` if it does not arrive soon.
+/// If a client sent a request in the step just before position `steps`, returns the position at which the request has reached its
+/// server. Until then the animated picture has nothing to show for it. Returns `None` if it does not arrive soon.
 pub(crate) fn request_arrival(timeline: &Timeline, steps: u64) -> Option<u64> {
     let from = End::Client(requester(timeline, steps)?);
     let is_it = |step: &Step| matches!(&step.cause, Cause::Delivered(it) if it.from == from && !is_background_message(&it.payload));

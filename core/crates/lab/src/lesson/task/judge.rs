@@ -134,8 +134,8 @@ impl Judge {
         if let Progress::Failed(error) = first.advance(u64::MAX) {
             return Err(error.problem.text());
         }
-        // The learner's branch starts at the time of the last step before the task, but the script may have advanced the clock
-        // beyond that. The recording ends at the right time, so the judge replays the recording instead of the script.
+        // The learner's branch starts at the time of the last step before the exercise, but the script may have advanced the
+        // clock beyond that. The recorded commands end at the right time, so they are replayed instead of the script.
         let program = recorded(first.timeline());
         options.steps_max = first.timeline().len() + ATTEMPT_STEPS_MAX;
         let ensemble = Program::of([Action::Ensemble(program.config())]);

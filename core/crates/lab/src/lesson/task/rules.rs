@@ -7,7 +7,7 @@ use zablab_sim::world::Command;
 use zablab_sim::world::command::{CommandClass, FAULTS, Fault};
 use zablab_store::base::Text;
 
-/// The rows of [`FAULTS`] without the repairs, which need no permission.
+/// The entries of [`FAULTS`] that are real faults. The others are repairs, which an exercise always allows.
 fn faults() -> impl Iterator<Item = &'static Fault> {
     FAULTS.iter().filter(|it| it.class.is_fault())
 }
