@@ -56,7 +56,7 @@ impl Unit {
     }
 }
 
-/// Returns the coarsest unit, apart from beats, that stops after a step of this weight.
+/// Returns the coarsest unit, other than [`Unit::Beat`], that stops after a step of this importance (`weight`).
 pub(crate) const fn step_size(weight: Weight) -> Unit {
     match weight {
         Weight::Background => Unit::Micro,

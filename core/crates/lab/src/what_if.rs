@@ -3,9 +3,9 @@
 //! For example, to show what happens if an ACK is lost, a new branch forks just before that message is sent, and begins with a
 //! command such as `lose 2 1 ack 1.7`. The later commands of the original branch are then repeated on the new one.
 //!
-//! A later command keeps its instant, and comes after as many events of that instant as before (or after all of them, if there
-//! are fewer now). Commands that the world refuses are skipped and named in the notice. The branch runs in slices up to the
-//! instant at which the old one ends.
+//! A replayed command keeps its simulated time. Among the events at that same time it keeps its position, or comes last if there
+//! are now fewer. Commands that have become impossible are skipped and reported to the user. The branch is simulated a limited
+//! number of steps at a time, up to the time at which the old one ends.
 //!
 //! The result is an ordinary branch, which its script describes completely.
 //!
@@ -26,7 +26,7 @@ use crate::player::Player;
 use crate::run::{BranchState, Run};
 use crate::work::{Work, WorkKind};
 
-/// The most skipped commands that a notice names. The rest are counted.
+/// The maximum number of skipped commands that are listed to the user. The rest are only counted.
 const NAMED: usize = 3;
 
 /// A what-if branch whose later commands are still being replayed.
@@ -287,7 +287,7 @@ fn branch_notice(branch: &BranchState, old: &str, skipped: &[(String, Text)]) ->
     )
 }
 
-/// A few words for a command.
+/// A short description of a command, without a full stop.
 fn what(command: &Command) -> Text {
     let said = caption::Caption::Command(Arc::new(command.clone()));
     said.text().without_stop()

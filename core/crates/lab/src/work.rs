@@ -20,7 +20,7 @@ pub enum WorkKind {
     Script,
     /// A saved run is being replayed.
     Restore,
-    /// The run is being extended until the next stop.
+    /// The run is being simulated further, to find the next step at which stepping stops.
     Search,
     /// A what-if branch is being made, and `line` of `lines` later commands have been replayed.
     Branch,

@@ -18,7 +18,7 @@ const LINE_MAX: [usize; 2] = [22, 42];
 
 /// Returns what is wrong with a text.
 fn complaints(text: &Text, most: [usize; 2]) -> Vec<String> {
-    // The glossary marks do not count towards the length.
+    // The brackets of markup such as `{term}` and `[S1]` do not count towards the length.
     let text = &glossary::plain(text);
     let mut wrong = Vec::new();
     let words = text.en.split_whitespace().count();
@@ -65,7 +65,7 @@ fn cited(text: &str) -> Vec<String> {
     of_interest.map(str::to_owned).collect()
 }
 
-/// Shows a scenario at each of its beats.
+/// Seeks to each beat (named moment) of a scenario, and calls `look` with the beat's name.
 pub(super) fn at_each_beat(id: &str, mut look: impl FnMut(&str, &mut Lab)) {
     let mut lab = unveiled(id);
     for name in lab.beats() {
@@ -106,7 +106,8 @@ fn every_beat_is_told_in_both_languages_and_tells_what_is_there() {
         let authored = scenario.beats();
         let moments = told(id);
         let sandbox = Lab::open(Some(id)).group() == Some(Group::Sandbox);
-        // A lesson whose chapters have button labels needs no spotlight, because the marks in its texts already point at things.
+        // A lesson that labels its main button needs no `spotlight` (a list of things to highlight), because markup such as
+        // `[S1]` in its texts already points at things.
         let is_lesson = authored.values().any(|beat| !beat.next.is_empty());
         if !sandbox && !(4..=9).contains(&moments.len()) {
             wrong.push(format!("{id}: {} beats", moments.len()));
@@ -142,8 +143,8 @@ fn every_beat_is_told_in_both_languages_and_tells_what_is_there() {
             if same[0] != same[1] {
                 here.push(format!("the languages cite different things: {same:?}"));
             }
-            // Message names are resolved only on the stage, so they are not counted here. A znode path resolves to the last write
-            // to it.
+            // Each name in `spotlight` must resolve to something to highlight. Message names are not counted, because they are
+            // resolved only when the picture is drawn. A znode path resolves to the last write to it.
             let is_message =
                 |it: &str| Packet::WORDS.contains(&&*it.to_lowercase()) || it == "CONNECT";
             let words = authored[&name].spotlight.split_whitespace();
@@ -247,7 +248,8 @@ fn each_correction_has_a_lesson_beside_the_run_without_it() {
     }
     let all = Switch::ALL.iter().copied();
     let others: Vec<Switch> = all.filter(|switch| !shown.contains(switch)).collect();
-    // Each of these corrections has a pair of scenarios instead: one in an unmodified release, and one with the correction.
+    // No lesson turns these bug fixes off. Each is shown by a pair of scenarios instead: one in an unmodified release, and one
+    // with the fix.
     let pairs = [
         Switch::TruncDropsSnapshots,
         Switch::ReattachChild,

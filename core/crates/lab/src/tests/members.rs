@@ -1,4 +1,5 @@
-//! Runs whose members change: the server table, the captions, Details, the menus and the console.
+//! Tests of how runs with membership changes appear in the server table, the captions, the Details panel, the menus and the
+//! console.
 
 use super::console::answered;
 use super::*;
@@ -6,7 +7,7 @@ use crate::drill::Plan;
 use zablab_view::Target;
 use zablab_view::inspect::Press;
 
-/// S4 is a joiner, and S5 stays a spare machine.
+/// S4 is started and synced without a `reconfig`, so it is not a member yet. S5 is never added.
 const JOINER: &str = "ensemble servers=3 spare=2 reconfig=yes super=secret sites=east:1,2/west:3
 until quiet
 client a server=2
@@ -22,7 +23,7 @@ fn ids(frame: &Frame, is_it: fn(&zablab_view::frame::ServerRow) -> bool) -> Vec<
     rows.map(|row| row.id.0).collect()
 }
 
-/// Performs an entry of a page in the menu of S1.
+/// Opens the submenu `page` in the menu of S1, and performs its entry `id`.
 fn choose(lab: &mut Lab, page: &str, id: &str) {
     let menu = lab.menu(&Target::Server(ServerId(1))).expect("a menu");
     let row = menu.rows.into_iter().find(|it| it.id == page);

@@ -60,13 +60,13 @@ fn frames(lab: &mut Lab) -> Vec<Arc<Frame>> {
     steps.map(after).collect()
 }
 
-/// The consequence that is shown for the reader's fault or write.
+/// The headline that tells the reader what came of their fault or write, such as "Your write is lost."
 fn consequence(lab: &Lab) -> String {
     let said = lab.story_view().consequence;
     said.map(|it| it.head.en).unwrap_or_default()
 }
 
-/// Runs the current job to its end.
+/// Runs the lab's background work, such as executing a script, to its end.
 fn finish(lab: &mut Lab) {
     while lab.work(500) {}
 }

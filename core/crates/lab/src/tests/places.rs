@@ -199,7 +199,7 @@ fn branches_are_compared_from_the_first_step_that_differs() {
         .expect("each server is told");
     assert_eq!(s2.sides[1].en, "down");
     assert!(!s2.same());
-    // The mark is shown on both branches, and disappears when the comparison ends.
+    // The first differing step is reported on both branches, and is cleared when the comparison ends.
     lab.dispatch(Action::Compare(Some((0, 1))));
     assert_eq!(lab.differs_from(), Some(from));
     lab.dispatch(Action::SwitchBranch(0));

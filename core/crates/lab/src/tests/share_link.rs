@@ -1,4 +1,4 @@
-//! Links that carry a run, and the line of the script that belongs to a moment.
+//! Tests of share links, which encode a whole run, and of finding the script line that belongs to the current step.
 
 use super::*;
 
@@ -156,7 +156,7 @@ fn the_line_of_the_moment_is_the_last_that_was_carried_out() {
             .expect("a line")
             .to_owned()
     };
-    // In a handwritten script, waits are lines too.
+    // In a handwritten script, the current line can also be one that waits, such as `until`.
     for (beat, line) in [("elected", "beat elected"), ("written", "beat written")] {
         lab.dispatch(Action::SeekBeat(beat.to_owned()));
         assert_eq!(line_at(&lab), line);
@@ -166,7 +166,7 @@ fn the_line_of_the_moment_is_the_last_that_was_carried_out() {
     assert_eq!(line_at(&lab), "until leader within=5s");
     lab.dispatch(Action::Seek(0));
     assert_eq!(line_at(&lab), "ensemble servers=3 seed=7");
-    // In a recording, the lines are commands and beats.
+    // After a user's command the script is generated from the run. The current line is then the last command or `beat` line.
     lab.dispatch(Action::Seek(u64::MAX));
     lab.dispatch(Action::Perform(Command::Pause(ServerId(3))));
     assert_eq!(line_at(&lab), "pause 3");

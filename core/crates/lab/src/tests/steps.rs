@@ -16,7 +16,7 @@ fn step(lab: &mut Lab, unit: Unit, direction: Direction) -> u64 {
     lab.frame().step
 }
 
-/// Returns the steps at which a unit stops, from the start to the end of the recorded run.
+/// Steps forward by `unit` from the start to the end of the recorded run, and returns the step numbers at which it stops.
 fn stops(lab: &mut Lab, unit: Unit, most: usize) -> Vec<u64> {
     lab.dispatch(Action::Seek(0));
     let total = lab.transport().total;
@@ -77,7 +77,7 @@ fn beats_are_the_named_moments_and_behind_them_comes_the_end() {
     }
     let total = lab.transport().total;
     assert_eq!(step(&mut lab, Unit::Beat, Direction::Forward), total);
-    // No further beat can come, so the run is not extended.
+    // The script has no further beat (named moment) to step to, so the run is not extended.
     assert_eq!(step(&mut lab, Unit::Beat, Direction::Forward), total);
     assert_eq!(lab.transport().total, total);
 }

@@ -240,7 +240,8 @@ fn the_picture_says_what_data_disks_and_roles_say() {
     assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
 }
 
-/// Returns where the server table, the story and the ledger disagree about a write.
+/// Returns where three views disagree about a write: the server table, the writes that the lesson tracks, and the table of the
+/// clients' writes (the ledger).
 fn disagreements(lab: &mut Lab) -> Vec<String> {
     let (frame, ledger) = (lab.frame(), lab.ledger());
     let world = &lab.run().branch().timeline.here().expect("a moment").world;

@@ -108,7 +108,7 @@ fn a_lost_message_of_the_past_starts_a_branch_that_keeps_the_later_commands() {
             .and_then(|m| m.step.clone());
         let lost = |o: &Outcome| matches!(o, Outcome::Lost(m) if m.id == number);
         assert!(step.expect("a step").outcomes.iter().any(lost), "{word}");
-        // All of the user's commands are still there, except those that the notice names.
+        // The new branch repeats the user's commands, unless the page reports that some were left out.
         let lines = commands(&lab);
         let kept = main
             .lines()

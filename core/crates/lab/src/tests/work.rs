@@ -1,4 +1,5 @@
-//! Tests that long jobs run in slices, and that an invalid script changes nothing.
+//! Tests that long work, such as running a script, is done a limited number of steps at a time, and that an invalid script
+//! changes nothing.
 
 use super::*;
 
@@ -7,7 +8,7 @@ fn line(more: usize) -> u32 {
     u32::try_from(SCRIPT.lines().count() + more).expect("a short script")
 }
 
-/// A script with enough steps to need many slices.
+/// A script with enough steps to need many calls of `Lab::work`.
 fn long_script() -> String {
     format!("{SCRIPT}run 60s\n")
 }

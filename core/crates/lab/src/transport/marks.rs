@@ -56,7 +56,7 @@ fn thin_flags(player: &Player) -> Vec<Mark> {
     flags.collect()
 }
 
-/// Creates a mark without an anchor, so no link can refer to it.
+/// Creates a slider mark without an anchor (a position's name in URLs), so no link can refer to it.
 fn mark(step: u64, kind: MarkKind, name: Text) -> Mark {
     Mark {
         step,

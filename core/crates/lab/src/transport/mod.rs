@@ -21,7 +21,7 @@ pub use self::scale::Scale;
 pub use crate::notice::{Notice, NoticeKind};
 pub use crate::run::EventLine;
 
-/// The most moments that [`places`] offers.
+/// The maximum number of jump targets that [`places`] returns.
 const OFFERED: usize = 24;
 
 /// The state of the controls.
@@ -48,7 +48,7 @@ pub struct Transport {
     pub compared: Option<(usize, usize)>,
     /// The marks on the timeline, in step order.
     pub marks: Vec<Mark>,
-    /// Backups, and when they were copied.
+    /// The backups, each with the range of steps during which it was copied.
     pub covers: Vec<Cover>,
     /// The writes that no backup covers at the current step.
     pub gap: Option<CoverGap>,
@@ -62,14 +62,14 @@ pub struct Transport {
     pub redo: Option<Text>,
 }
 
-/// A place on the timeline.
+/// A marker on the timeline slider, such as for a chapter or a crash.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Mark {
     /// The number of steps before the mark.
     pub step: u64,
     pub kind: MarkKind,
     pub name: Text,
-    /// The anchor for a link to the mark, if it has one.
+    /// The name by which a link refers to this position, if it has one.
     pub anchor: Option<String>,
 }
 

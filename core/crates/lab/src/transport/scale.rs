@@ -12,7 +12,7 @@ const CHAPTERS_MIN: usize = 3;
 pub struct Scale {
     total: u64,
     shortened: Option<(u64, u64)>,
-    /// The share of the line that the shortened stretch gets, in tenths.
+    /// The share of the slider that the `shortened` range of steps gets, in tenths.
     tenths: u64,
 }
 
@@ -32,12 +32,12 @@ impl Scale {
         }
     }
 
-    /// The first and the last step of the stretch that is drawn shorter than it is.
+    /// The first and the last step of the range that is compressed on the slider, if there is one.
     pub const fn shortened(self) -> Option<(u64, u64)> {
         self.shortened
     }
 
-    /// The place of a step on a line of that length.
+    /// The position of `step` on a slider of the given `length`.
     pub fn place(self, step: u64, length: u64) -> u64 {
         let step = step.min(self.total);
         let Some((from, to)) = self.shortened else {
@@ -49,7 +49,7 @@ impl Scale {
         (outside * (10 - self.tenths) + within * length / (to - from) * self.tenths) / 10
     }
 
-    /// Returns the first step that lies at or after a place.
+    /// Returns the first step at or after the position `place` on a slider of the given `length`.
     pub fn step_at(self, place: u64, length: u64) -> u64 {
         let (mut low, mut high) = (0, self.total);
         while low < high {

@@ -60,7 +60,7 @@ impl Limits {
     }
 }
 
-/// Why a run of the command stopped.
+/// Why one pass through a quota command stopped. The command is run again from its start after each reply.
 enum Stop {
     /// This request has no reply yet.
     Ask(Box<Request>),

@@ -18,7 +18,7 @@ pub struct Spec {
     pub flags: &'static [&'static str],
     /// The options that take one value.
     pub valued: &'static [&'static str],
-    /// Whether they exclude each other.
+    /// Whether the options exclude each other.
     pub group: Group,
 }
 

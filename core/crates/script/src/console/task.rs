@@ -57,7 +57,7 @@ impl Turn {
         }
     }
 
-    /// A final turn, which prints one line and sends no further request.
+    /// Prints one line and sends no further request, which ends the command.
     pub fn last(line: String) -> Self {
         Self {
             print: vec![line],

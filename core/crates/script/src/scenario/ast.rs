@@ -56,13 +56,13 @@ pub enum Action {
         /// The number of events to run at that instant, or `None` for all of them.
         after: Option<u64>,
     },
-    /// Runs until a claim holds.
+    /// `until`: runs until the condition holds.
     Until {
         claim: Claim,
-        /// The time limit. If the claim does not hold by then, the expectation fails.
+        /// The time limit. If the condition does not hold by then, the expectation fails.
         within: Duration,
     },
-    /// A claim that must hold now.
+    /// `expect`: a condition that must hold now.
     Expect(Claim),
     /// A named moment in the script (a *beat*). Lessons use beats to divide a run into chapters.
     Beat(String),
@@ -109,7 +109,7 @@ pub enum Fact {
     /// The transaction, or the newest write to the znode, is durable on disk in a complete log record or a snapshot.
     /// The server may be down.
     Stored { target: Target, on: On },
-    /// This confirmed write is lost. `None` claims that no confirmed write is lost.
+    /// This write is lost although a client was told that it succeeded. `None` means that no such write is lost.
     Lost(Option<Target>),
     /// Whether one of the invariants `I1` to `I6` holds. Scripts call an invariant a `lamp`.
     Lamp {
@@ -117,7 +117,7 @@ pub enum Fact {
         /// True to expect that it holds (green), false to expect that it is broken (red).
         green: bool,
     },
-    /// Whether a property holds, by name `S1` to `S20`.
+    /// Whether a checked property holds. `name` is its id, such as `S9`.
     Property {
         name: String,
         /// True when it holds.
@@ -201,14 +201,15 @@ pub enum Fact {
         /// The item that the recipe took last, or the value that it knows.
         data: Option<Vec<u8>>,
     },
-    /// The numbers of writes that the external store has accepted and rejected.
+    /// The numbers of writes that the external store (a service outside ZooKeeper that lock holders write to) has accepted and
+    /// rejected.
     Store {
         /// Counts only this client's writes. `None` counts all.
         by: Option<String>,
         accepted: Option<u64>,
         refused: Option<u64>,
     },
-    /// Whether the store has never accepted a write with an older token than an earlier write.
+    /// Whether the external store has never accepted a write with an older fencing token than an earlier write.
     StoreInOrder(bool),
     /// The state of a backup.
     Backup(String, BackupState),
@@ -249,7 +250,8 @@ pub enum Fact {
     Crash(ServerId),
     /// A server is up to date and serves.
     Synced(ServerId),
-    /// Nothing is pending, and every live server is in broadcast.
+    /// The ensemble is idle: every live server serves and has caught up, and only background messages such as pings are in
+    /// flight.
     Quiet,
 }
 

@@ -1,8 +1,9 @@
 //! Checks the run of a random scenario.
 //!
-//! - Class A: every safety property holds, every claim of the ending is reached, liveness holds.
-//! - Class B: the run ends without a panic, a second run of its script is the same, and every breach
-//!   names the steps to look at and the assumption that was broken.
+//! - Class A (only faults that ZooKeeper must survive): every safety property holds, the script's final expectations are met,
+//!   and liveness holds.
+//! - Class B (any fault): the run ends without a panic, a second run of its script is the same, and every violation names
+//!   the steps to look at and the assumption that was broken.
 //!
 //! An even seed has a second scenario, in which the members change.
 
@@ -33,7 +34,7 @@ pub struct Failure {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Tally {
     pub steps: u64,
-    /// The number of broken properties, which only class B allows.
+    /// The number of violated properties. It is 0 unless the scenario has faults that ZooKeeper need not survive (class B).
     pub violations: u32,
 }
 
@@ -116,7 +117,7 @@ pub fn complaints(runner: &Runner, class: Class) -> Vec<String> {
     }
 }
 
-/// Describes a breach, with its witness steps and broken assumption.
+/// Describes a violation, with the steps that show it and the broken assumption that explains it.
 fn told(v: &Violation, world: &World) -> String {
     let witness: Vec<String> = v.witness.iter().map(|s| s.0.to_string()).collect();
     let assumption = match &v.assumption {
@@ -130,7 +131,7 @@ fn told(v: &Violation, world: &World) -> String {
     )
 }
 
-/// An error if a breach has no witness, or is a safety breach without a broken assumption.
+/// An error if a violation names no steps that show it, or concerns a safety property and names no broken assumption.
 fn unexplained(v: &Violation, world: &World) -> Option<String> {
     if v.witness.is_empty() {
         return Some(format!("no witness: {}", told(v, world)));
@@ -142,7 +143,7 @@ fn unexplained(v: &Violation, world: &World) -> Option<String> {
     None
 }
 
-/// All verdicts without the causes of breaches. Finding a cause takes replays, which the second run skips.
+/// All verdicts, with the cause of each violation removed. Finding a cause takes replays, which the second run skips.
 fn findings(runner: &Runner) -> Vec<Verdict> {
     let verdicts = runner.timeline().monitor().properties().into_iter();
     let plain = verdicts.map(|(_, mut verdict)| {

@@ -26,9 +26,9 @@ pub use crate::world::command::DamageKind;
 /// An assumption that did not hold.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum BrokenAssumption {
-    /// A correction is off, either in the release or individually. With it turned on, the property holds.
+    /// A bug fix is off, because the release lacks it or it was turned off. With it turned on, the property holds.
     SwitchOff(Switch),
-    /// Corrections are turned off, and no replay has shown whether one of them matters.
+    /// Some bug fixes are off, and no replay has shown whether one of them matters.
     SwitchesUntried,
     /// `forceSync=no`: nothing waits for an fsync.
     ForceSyncOff,
@@ -36,7 +36,8 @@ pub enum BrokenAssumption {
     Damaged(Damage),
     /// Member lists were edited by hand, so that two leaders could have quorums with no server in common.
     ListsDiffer(Arc<ListsDiffer>),
-    /// The release reads or applies writes differently from `zablab`, in a way that no switch covers.
+    /// The release reads or applies writes differently from the fully fixed profile `zablab`, in a way that no switch for an
+    /// individual bug fix covers.
     Release(Profile),
     /// The property holds only if all of these causes are removed.
     Several(Vec<Self>),
@@ -81,7 +82,7 @@ pub(super) struct Assumptions {
     switches: Switches,
     force_sync: bool,
     damages: Arc<Vec<Damage>>,
-    /// Every damaging command, including those for a lying disk that has not ignored an fsync yet.
+    /// Every damaging command, including those that made a disk ignore fsyncs, even if it has not ignored one yet.
     commanded: Arc<Vec<Damage>>,
     /// The first step in which a server lost power. A power loss breaks no assumption, but a missing fsync has no effect without
     /// one.
@@ -134,7 +135,7 @@ impl Assumptions {
         Some(server)
     }
 
-    /// Records a completed fsync. If the disk is lying, it counts as damaged from now on.
+    /// Records a completed fsync. If the disk only pretended to sync, it counts as damaged from now on.
     pub(super) fn swallowed(&mut self, server: ServerId, at: StepId) {
         let kind = DamageKind::Lying;
         let known = |d: &Damage| d.server == server && d.kind == kind;
@@ -172,7 +173,7 @@ impl Assumptions {
         concerned: Option<ServerId>,
     ) -> Option<BrokenAssumption> {
         let unforced = || (!self.force_sync).then_some(BrokenAssumption::ForceSyncOff);
-        // Separate quorums make separate histories, but they cannot make an epoch file go back.
+        // Disjoint quorums make histories diverge, but they cannot make the epoch in a file decrease (S2).
         let lists = self.lists.clone().filter(|_| property != Property::S2);
         lists
             .map(BrokenAssumption::ListsDiffer)
@@ -232,7 +233,8 @@ impl Assumptions {
         newest.cloned().map(BrokenAssumption::Damaged)
     }
 
-    /// Finds an old history that an operator brought back. It can spread to other servers through elections and SNAP.
+    /// The newest damage in which an operator restored old data or set an epoch, if `property` is about histories. Such damage
+    /// can spread to other servers through elections and SNAP.
     fn spread_damage(&self, property: Property) -> Option<BrokenAssumption> {
         let spreads = |d: &&Damage| {
             matches!(

@@ -31,7 +31,7 @@ enum Factor {
     Damage(ServerId, DamageKind),
     ForceSyncOff,
     SwitchOff(Switch),
-    /// The release's differences from `zablab` other than its switches.
+    /// The release's differences from the fully fixed profile `zablab`, other than the bug fixes that have a switch.
     Release,
 }
 
@@ -95,7 +95,7 @@ impl Trial {
 }
 
 impl Monitor {
-    /// True if the suspect of some breach has not been tested by replay yet.
+    /// True if the suspected cause of some violation has not been tested by replay yet.
     pub fn has_untested_breach(&self) -> bool {
         !self.findings.untested.is_empty()
     }
@@ -156,7 +156,8 @@ impl Search<'_> {
         }
         let unchanged = self.play(&[]);
         if !unchanged.is_broken {
-            // The replay does not reproduce the breach. That would need the original script, which is not available.
+            // The replay does not reproduce the violation even with nothing removed, so the suspected cause cannot be tested.
+            // That would need the original script, which is not available.
             return suspect;
         }
         let round = |number: u8| -> Vec<Factor> {
@@ -214,8 +215,8 @@ impl Search<'_> {
         }
     }
 
-    /// Whether a switch can plausibly affect the broken property. Only a few corrections concern what must be on disk
-    /// in time. Those that only add an fsync affect nothing but timing in a run without a power loss.
+    /// Whether turning this bug fix off can plausibly break the violated property. Only a few fixes affect when data must be on
+    /// disk. In a run without a power loss, fixes that only add an fsync affect nothing but timing.
     fn is_related(&self, switch: Switch) -> bool {
         let is_of_disks = |it: Property| it == Property::S2 || it.is_of_durability();
         let only_forces = matches!(

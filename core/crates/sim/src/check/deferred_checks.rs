@@ -26,7 +26,7 @@ pub(super) struct DeferredChecks {
     pub cut_to: Option<Zxid>,
     /// The servers that began to serve.
     pub served: ServerSet,
-    /// The last record that was applied, and the sessions that it may concern.
+    /// The last record that was applied in this step.
     pub applied: Option<Arc<Record>>,
     pub sessions: Vec<SessionId>,
 }

@@ -269,8 +269,8 @@ impl Monitor {
                 self.restores.forget(server);
                 let leader = step.after.or(step.before).and_then(|s| s.leader);
                 self.ghost.replace_history(server, leader, *zxid);
-                // With different member lists, two leaders can have the same epoch. The epoch of the snapshot then does not
-                // say what the tree lacks, so the learner takes that from the leader that sent it.
+                // With different member lists, two leaders can have the same epoch. The snapshot's epoch then does not tell which
+                // transactions the tree lacks, so copy the known gap from the leader that sent it.
                 if let Some(leader) = leader.filter(|_| self.findings.assumptions.lists_differ()) {
                     self.ghost.model_mut(server).hole = self.ghost.model(leader).hole;
                 }

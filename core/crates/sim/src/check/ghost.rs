@@ -28,7 +28,8 @@ use zablab_store::model::{Ensemble, Epoch, Members, Record, Zxid};
 /// Everything that the monitor knows about one zxid.
 #[derive(Clone, Debug)]
 pub(super) struct LedgerEntry {
-    /// The transaction that the fields about disks, ACKs and the commit refer to. See [`LedgerEntry::give_way`].
+    /// The transaction that the fields about disks, ACKs and the commit refer to. It changes if a leader reuses the zxid; see
+    /// [`LedgerEntry::give_way`].
     pub record: Arc<Record>,
     /// The first transaction with this zxid, if it has since been replaced.
     given_way: Option<Arc<Record>>,
@@ -104,10 +105,9 @@ pub(super) struct ServerModel {
     pub fuzzy_to: Zxid,
     /// A SNAP replaced its history up to this zxid, so older records in its log are obsolete.
     pub replaced: Zxid,
-    /// The uncommitted transactions that the SNAP of `replaced` contained.
+    /// The uncommitted transactions in the SNAP that set `replaced`.
     pub received: Vec<Zxid>,
-    /// It was loaded from a log with a gap between these two zxids, so its later snapshots lack the transactions in the
-    /// gap.
+    /// The zxids around a gap in a log that the server has loaded. Its later snapshots lack the transactions in the gap.
     pub hole: Option<(Zxid, Zxid)>,
     /// Set to `(zxid, at)` after an operator restored an older tree. The tree ends at `zxid`, but replaces the server's history up
     /// to `at`, so the transactions between the two are undone.
@@ -211,7 +211,7 @@ impl Ghost {
         self.ledger.get(&zxid)
     }
 
-    /// Returns the ledger entry for a transaction, creating it if needed. Different bytes under the same zxid are a
+    /// Returns the entry for a transaction's zxid, creating it if needed. A different transaction under the same zxid is a
     /// conflict.
     pub(super) fn sight(
         &mut self,
@@ -423,8 +423,8 @@ impl Ghost {
         model.solid = 0;
     }
 
-    /// The committed sequence after a joint restore to `end`: the history that leads to `end`, plus the confirmed
-    /// writes that the restore did not list in `named`, which must still be preserved.
+    /// The committed sequence after several servers were restored from a backup up to `end`. It is the history that leads to
+    /// `end`, plus the confirmed writes that are not in `named`, the list of losses that the restore declared.
     pub(super) fn sequence_to(&self, end: Zxid, named: &[Zxid]) -> Vec<Arc<Record>> {
         let promised = |zxid: &Zxid, entry: &LedgerEntry| {
             entry.place.is_some() && entry.confirmed.is_some() && !named.contains(zxid)

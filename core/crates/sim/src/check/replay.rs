@@ -19,7 +19,7 @@ use zablab_store::tree::{Database, TreeRules};
 
 /// The number of transactions between two checkpoints.
 const MARK_EVERY: usize = 1024;
-/// How many transactions the head may lag behind the committed sequence before `keep_up` advances it.
+/// How many committed transactions may be left unapplied before `keep_up` applies them to `head`.
 const LAG_MAX: usize = 256;
 
 /// The expected databases at the positions of the committed sequence.
@@ -34,7 +34,7 @@ pub(super) struct Replay {
     turns: VectorSync<Turn>,
 }
 
-/// A position at which a joint restore replaced the rest of the sequence.
+/// A position at which a restore from a backup replaced the rest of the committed sequence.
 #[derive(Clone, Debug)]
 struct Turn {
     places: usize,
@@ -49,7 +49,7 @@ impl Replay {
         Self::starting_from(Database::new())
     }
 
-    /// Starts from `base`, the result of an older history.
+    /// Starts from `base`, the database before the first transaction of the committed sequence.
     pub(super) fn starting_from(base: Database) -> Self {
         let mut marks = VectorSync::new_sync();
         marks.push_back_mut(Arc::new(base.clone()));
@@ -61,7 +61,7 @@ impl Replay {
         }
     }
 
-    /// Lets the head catch up when it is far behind.
+    /// Applies the outstanding committed transactions to `head` once there are `LAG_MAX` of them.
     pub(super) fn keep_up(&mut self, committed: &VectorSync<Arc<Record>>) {
         if committed.len() - self.places >= LAG_MAX {
             self.catch_up(committed, committed.len());

@@ -22,7 +22,7 @@ pub(super) struct Survey {
     pub base: Zxid,
     /// The zxid of the newest snapshot that would survive a power loss.
     pub base_durable: Zxid,
-    /// The log beyond the older of the two snapshots, in order.
+    /// The log records after the older of `base` and `base_durable`, in order.
     pub log: Vec<Found>,
     /// The database that recovery produces, if it accepts the disk.
     pub database: Option<Database>,
@@ -63,8 +63,8 @@ impl Survey {
     }
 }
 
-/// The zxid of the newest snapshot that would survive a power loss. A name that is not durable yet
-/// is still safe if it replaced a complete snapshot, because one of the two will survive.
+/// The zxid of the newest snapshot that would survive a power loss. A snapshot whose directory entry is not durable yet still
+/// counts if it replaced a complete snapshot of the same name, because one of the two will survive.
 fn durable_snapshot(disk: &Disk, tmp: bool) -> Zxid {
     let before = |name: &str| {
         let durable = disk.durable_content(name);

@@ -22,12 +22,12 @@ pub struct Cone {
 }
 
 impl Cone {
-    /// True if the actor's step is in this cone, which must be a past cone.
+    /// True if the actor's step is in this causal past. Valid only on a result of [`past`].
     pub fn has_before(&self, actor: Actor, step: u64) -> bool {
         self.edge.get(&actor).is_some_and(|last| step <= *last)
     }
 
-    /// True if the actor's step is in this cone, which must be a future cone.
+    /// True if the actor's step is in this causal future. Valid only on a result of [`future`].
     pub fn has_after(&self, actor: Actor, step: u64) -> bool {
         self.edge.get(&actor).is_some_and(|first| step >= *first)
     }

@@ -262,7 +262,8 @@ fn of_message(message: &Message) -> Class {
     class(topic, weight)
 }
 
-/// The importance of a client recipe entering this state. Gaining or losing a lock or the leadership matters most.
+/// The importance of a recipe (a client program such as a lock) entering this state. Gaining or losing a lock or the leadership
+/// matters most.
 pub const fn recipe(state: RecipeState) -> Weight {
     match state {
         RecipeState::Starting | RecipeState::Leaving => Weight::Event,

@@ -25,7 +25,7 @@ pub struct Site {
     pub servers: Vec<ServerId>,
 }
 
-/// A closed range of durations the world draws from.
+/// An inclusive range from which the simulation picks random durations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Range {
     pub lo: Duration,

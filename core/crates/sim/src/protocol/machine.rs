@@ -59,7 +59,7 @@ pub enum Input {
     },
     /// An operator requests a snapshot stream from the admin server, which also writes a snapshot to disk.
     StreamSnapshot,
-    /// An operator restores the tree from such a stream through the admin server.
+    /// An operator restores the tree from a snapshot stream through the admin server.
     Restore(Arc<Database>),
 }
 

@@ -161,7 +161,7 @@ pub enum Profile {
     V3_9_4,
 }
 
-/// The corrections that no release has.
+/// The bug fixes that no real release has.
 const IN_NO_RELEASE: &[Switch] = &[
     Switch::TruncDropsSnapshots,
     Switch::ForceTruncation,
@@ -177,8 +177,8 @@ const IN_NO_RELEASE: &[Switch] = &[
     Switch::RefuseGap,
 ];
 
-/// The corrections that 3.8.0 also lacks. They put a learner's disk writes in a safe order, and make the learner wait for these
-/// writes before it votes.
+/// The bug fixes that 3.8.0 lacks in addition to `IN_NO_RELEASE`. They put a learner's disk writes in a safe order, and make the
+/// learner wait for these writes before it votes.
 const LACKING_3_8_0: [Switch; 4] = [
     Switch::EpochAfterLog,
     Switch::FsyncBeforeNewleaderAck,

@@ -109,7 +109,8 @@ fn a_joint_restore_shows_its_price_before_and_after() {
     assert_eq!(lab.vault().backups, []);
 }
 
-/// The cost of the disaster agrees with the ledger at every step, not only at the end.
+/// At every step, not only at the end, the backup panel counts as many lost writes as the table of the clients' writes (the
+/// ledger).
 #[test]
 fn an_undeclared_loss_has_its_price_from_the_moment_it_happens() {
     let mut lab = Lab::open(Some("restored-one"));
@@ -229,7 +230,7 @@ wipe 3
     assert_eq!(lab.ledger().lost, 0);
 }
 
-/// A joint restore can bring back writes that an earlier one discarded.
+/// Restoring all servers from a newer backup brings back writes that an earlier restore discarded.
 #[test]
 fn a_later_restore_brings_back_what_an_earlier_one_ended() {
     let to = |name: &str| {

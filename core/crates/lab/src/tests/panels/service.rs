@@ -306,7 +306,7 @@ fn confirmed_writes_are_kept_and_say_where_they_are() {
         assert_eq!((row.told, row.durable, row.voters), (Some(S3), 3, 3));
         assert_eq!(row.applied, [S1, S2, S3]);
     }
-    // After seeking back, the ledger shows the state at that earlier step.
+    // After seeking back, the ledger (the table of the clients' writes) shows the state at that earlier step.
     lab.dispatch(Action::SeekBeat("apart".into()));
     let view = lab.ledger();
     let z = row(&view, "create /z");

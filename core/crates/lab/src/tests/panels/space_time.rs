@@ -8,7 +8,7 @@ use zablab_view::space_time::{
 
 const EVERYTHING: std::ops::Range<u64> = 0..u64::MAX;
 
-/// Queries a window of the diagram repeatedly, until all its tiles are built.
+/// Queries a range of the diagram until all of it is computed. The diagram is built incrementally, in sections called tiles.
 fn window(lab: &mut Lab, cells: std::ops::Range<u64>) -> SpaceTime {
     let branch = lab.transport().branch;
     for _ in 0..10_000 {
@@ -20,7 +20,7 @@ fn window(lab: &mut Lab, cells: std::ops::Range<u64>) -> SpaceTime {
     panic!("the window never becomes complete");
 }
 
-/// Every tile of a run.
+/// All tiles (fixed-width sections) of the run's diagram.
 fn tiles(lab: &mut Lab) -> Vec<Arc<Tile>> {
     let cells = window(lab, 0..1).cells;
     let all = (0..cells.div_ceil(TILE)).map(|tile| {

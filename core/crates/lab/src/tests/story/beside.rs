@@ -17,7 +17,7 @@ fn answers(lab: &Lab) -> [ClientOutcome; 2] {
     })
 }
 
-/// The lesson at a chapter after its question, which was skipped.
+/// Opens a lesson, skips the question in the chapter `question`, and goes to `chapter`.
 fn past_question(id: &str, question: &str, chapter: &str) -> Lab {
     let mut lab = Lab::open(Some(id));
     lab.dispatch(Action::SeekBeat(question.to_owned()));
@@ -138,7 +138,7 @@ fn what_another_belief_loses_zookeeper_had_not_promised() {
     assert!(gone(&lab.frame()) && gone(&there), "it was on no disk");
 }
 
-/// For each server, the zxid counter that the followed write has there, and whether another write has taken its place.
+/// For each server, the zxid counter that the write tracked by the lesson has there, and whether another write has displaced it.
 fn own_places(frame: &Frame) -> Vec<(Option<u32>, bool)> {
     let write = frame.followed.as_ref().expect("there is a write");
     let places = write.places.iter();

@@ -4,7 +4,8 @@ use super::*;
 use crate::lesson::{Lesson, LessonFiles};
 use crate::{Given, Tool};
 
-/// A run of the reader's own in a bundled lesson whose task is replaced by one without a goal.
+/// Opens a bundled lesson in free play, where the reader experiments with the run. The lesson's task is replaced by one without a
+/// goal, which starts at the chapter `from` and allows the verbs in `allow`.
 fn free(id: &str, from: &str, allow: &str) -> Lab {
     let bundled = Library::default().lesson(id).expect("it is bundled");
     let (chapters, _) = (bundled.files().lesson.split_once("## Task")).expect("it has a task");
@@ -31,7 +32,7 @@ fn free(id: &str, from: &str, allow: &str) -> Lab {
     lab
 }
 
-/// Presses that button of a server.
+/// Presses the server's button for `tool`.
 fn press(lab: &mut Lab, tool: Tool, server: u8) {
     let is_it = |deed: &ToolButton| (deed.tool, deed.server) == (tool, ServerId(server));
     let deed = lab.story_view().tool_buttons.into_iter().find(is_it);
@@ -42,7 +43,7 @@ fn press(lab: &mut Lab, tool: Tool, server: u8) {
     });
 }
 
-/// Presses the main button, at most five times, until the consequence that is shown has the headline `wanted`.
+/// Presses the main button, at most five times, until the page reports an outcome with the headline `wanted`.
 fn comes_to(lab: &mut Lab, wanted: &str) {
     let mut heads = vec![consequence(lab)];
     while heads.last().is_some_and(|head| head != wanted) && heads.len() < 6 {

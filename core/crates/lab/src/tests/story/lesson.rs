@@ -280,7 +280,7 @@ fn a_scenario_asks_only_who_follows_its_story() {
     told.dispatch(Action::Give(Given::Answer(right.expect("one is right"))));
     assert_eq!(told.transport().total, whole);
 
-    // Coming from the full view, the questions before the current step count as skipped.
+    // When the reader switches from the detailed view to the guided one, questions before the current step count as skipped.
     full.dispatch(Action::SeekBeat("new-leader".to_owned()));
     let at = full.frame().step;
     full.ask_questions(true);

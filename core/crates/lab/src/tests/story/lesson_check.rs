@@ -1,4 +1,4 @@
-//! An author's mistakes are found and reported with their location.
+//! Tests that mistakes in a lesson's files are found and reported with their location.
 
 use crate::check_lesson;
 use crate::scenarios::SCENARIOS;
@@ -17,13 +17,13 @@ fn our_lessons_are_right_and_so_is_what_a_new_one_begins_with() {
     assert!(count > 0);
 }
 
-/// Returns the single flaw of the template after a replacement in its texts.
+/// Replaces `was` by `is` in the lesson template's `scenario.toml`, and returns the one problem that the checker reports.
 fn texts_with(was: &str, is: &str) -> String {
     assert!(TEXTS.contains(was), "{was}");
     one(SCRIPT, &TEXTS.replacen(was, is, 1))
 }
 
-/// Returns the single flaw of the template after a replacement in its script.
+/// Replaces `was` by `is` in the lesson template's script, and returns the one problem that the checker reports.
 fn script_with(was: &str, is: &str) -> String {
     assert!(SCRIPT.contains(was), "{was}");
     one(&SCRIPT.replacen(was, is, 1), TEXTS)

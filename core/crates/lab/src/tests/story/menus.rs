@@ -45,7 +45,7 @@ fn choose(lab: &mut Lab, target: &Target, lines: &[&str]) {
     panic!("{lines:?} does nothing");
 }
 
-/// Plays, and returns the lines that were shown and the seconds that they took.
+/// Lets the playback finish. Returns the narration texts that were shown, and the playback time in seconds.
 fn watch(lab: &mut Lab) -> (Vec<String>, u32) {
     assert!(lab.is_playing(), "{:?}", lab.notice());
     let (mut lines, mut tenths) = (Vec::new(), 0);

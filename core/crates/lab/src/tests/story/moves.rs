@@ -20,7 +20,7 @@ fn lesson() -> Lab {
     Lab::open_story(Some("leader-dies"))
 }
 
-/// The text labels on the stage once its animation has ended.
+/// The text labels in the picture once its animation has ended.
 pub(super) fn labels(lab: &Lab) -> Vec<String> {
     let animation = lab
         .shot()
@@ -33,7 +33,7 @@ fn has_label(lab: &Lab, text: &str) -> bool {
     labels(lab).iter().any(|it| it == text)
 }
 
-/// Makes one move forward, and skips any question. Returns false at the last chapter.
+/// Skips any open question, and advances by one move (a group of similar steps). Returns false at the last chapter.
 fn forward(lab: &mut Lab) -> bool {
     if lab.is_asking() {
         lab.dispatch(Action::Give(Given::Skipped));

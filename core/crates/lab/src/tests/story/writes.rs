@@ -12,7 +12,7 @@ fn said(lab: &Lab) -> String {
     format!("{} {}", said.head.en, said.text.en)
 }
 
-/// Runs a script and adds one harmless command, because a consequence is shown only after the reader has done something.
+/// Runs a script and adds one harmless command, because the page reports an outcome only after the reader has done something.
 fn touched(script: &str) -> Lab {
     let mut lab = at_end(script);
     lab.dispatch(Action::Perform(Command::Heal(None)));

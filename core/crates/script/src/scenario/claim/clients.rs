@@ -18,7 +18,7 @@ impl Scene<'_> {
         found.recipe().map(|running| &running.standing)
     }
 
-    /// The numbers of writes that the store has accepted and rejected.
+    /// The numbers of writes that the external store has accepted and rejected, from the client `by` or from all clients.
     pub(super) fn stored(&self, by: Option<&str>) -> (u64, u64) {
         let of = |write: &&StoreWrite| {
             let client = self.world.clients().get(usize::from(write.client.0));

@@ -27,7 +27,7 @@ use zablab_store::storage::epochs::EpochFile;
 use zablab_view::LogIndex;
 use zablab_view::breach;
 
-/// Everything that a claim is evaluated on.
+/// The state on which a condition of `until` or `expect` is evaluated.
 #[derive(Clone, Copy, Debug)]
 pub struct Scene<'a> {
     pub world: &'a World,
@@ -189,7 +189,7 @@ impl Scene<'_> {
         }
     }
 
-    /// Describes the actual state for a claim that does not hold.
+    /// Describes the actual state, for the message about a failed `until` or `expect`.
     pub fn saw(&self, claim: &Claim) -> String {
         match &claim.fact {
             Fact::Leader(_) => match self.leader() {
@@ -318,7 +318,7 @@ impl Scene<'_> {
         process.is_some_and(|p| p.serves() && p.status().phase == Phase::Broadcast)
     }
 
-    /// The hosts meant by `on`.
+    /// The hosts that `on` selects. `On::All` selects those that are up.
     fn hosts(&self, on: &On) -> Vec<&Host> {
         match on {
             On::All => self.world.hosts().iter().filter(|h| h.is_up()).collect(),
@@ -326,7 +326,7 @@ impl Scene<'_> {
         }
     }
 
-    /// The hosts meant by `on`, whether they run or not.
+    /// The hosts that `on` selects. Here `On::All` also includes those that are down, but no spare machines.
     fn disks(&self, on: &On) -> Vec<&Host> {
         match on {
             On::All => self.world.hosts().iter().filter(|h| !h.is_spare).collect(),
@@ -343,7 +343,7 @@ impl Scene<'_> {
             || snapshot.is_some_and(|end| zxid <= end && self.monitor.leads_to(zxid, end))
     }
 
-    /// The newest transaction of a target, committed or not.
+    /// The zxid that `target` names or, for a path, that of the newest write to it, committed or not.
     fn newest_known(&self, target: &Target) -> Option<Zxid> {
         match target {
             Target::Zxid(zxid) => Some(*zxid),
@@ -399,7 +399,7 @@ impl Scene<'_> {
         self.world.clients().iter().any(pending)
     }
 
-    /// The newest committed transaction of a target.
+    /// Like `newest_known`, but considers only committed transactions.
     fn newest_of(&self, target: &Target) -> Option<Zxid> {
         match target {
             Target::Zxid(zxid) => self.monitor.is_committed(*zxid).then_some(*zxid),
@@ -517,7 +517,7 @@ impl Scene<'_> {
         }
     }
 
-    /// The first reason why the ensemble is not quiet, if there is one.
+    /// The first reason why the script condition `quiet` (the ensemble is idle) does not hold, if there is one.
     fn unquiet(&self) -> Option<String> {
         let has_leader = self.world.config().protocol.has_leader();
         let lead = self.leader().and_then(|leader| self.status(leader));

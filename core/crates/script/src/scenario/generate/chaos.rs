@@ -38,7 +38,8 @@ impl Player {
         }
     }
 
-    /// Where member lists are edited by hand, they are the only fault of class B.
+    /// Whether the scenario may damage disks. Only class B does, and not when it edits member lists by hand, so that those edits
+    /// are its only fault that ZooKeeper need not survive.
     fn damages_disks(&self) -> bool {
         self.class == Class::B && self.reconfigurer.is_none()
     }
@@ -187,7 +188,8 @@ impl Player {
         self.perform(Command::Late { packet, by })
     }
 
-    /// The packets that a trap may wait for. Those of a reconfiguration are left out where there is none.
+    /// The packet types that a random `lose` or `late` fault may match. The two types of a reconfiguration are left out unless
+    /// the scenario changes its members.
     fn packet_words(&self) -> &'static [&'static str] {
         let unused = if self.reconfigurer.is_some() { 0 } else { 2 };
         &Packet::WORDS[..Packet::WORDS.len() - unused]
@@ -260,7 +262,7 @@ impl Player {
         self.perform(Command::Disk { server, fault })
     }
 
-    /// True when there is a last record to tear.
+    /// True if the server's log has a last record that a torn write could damage.
     fn has_record(&self, server: ServerId) -> bool {
         let disk = &self.world().host(server).disk;
         damage::tear(&mut disk.clone(), &mut self.dice.clone()).is_some()

@@ -17,10 +17,11 @@ use zablab_store::model::{Ensemble, Member, MemberChange, Members, Request, Zxid
 
 const PASSWORD: &str = "secret";
 const SPARE: u8 = 3;
-/// How often the operator looks for servers that cannot recover by themselves, a second apart.
+/// The maximum number of times that the operator looks for servers that cannot recover by themselves, once per second.
 const REPAIRS_MAX: u32 = 20;
 
-/// The operator's own random numbers, and the machines that run but were never asked to join.
+/// The state of the simulated operator who changes the membership: its own RNG, and the machines that run but were never asked to
+/// join.
 pub(super) struct Reconfigurer {
     dice: Dice,
     joiners: Vec<ServerId>,
@@ -37,7 +38,7 @@ impl Reconfigurer {
         Self { dice, joiners }
     }
 
-    /// A random change of the list in force.
+    /// A random change to the active member list `present`.
     fn change(&mut self, present: &Members, leader: Option<ServerId>) -> MemberChange {
         let mut members = present.ensemble.members();
         let mut change = MemberChange::default();
@@ -52,8 +53,8 @@ impl Reconfigurer {
             let other = self.dice.pick(&members).id;
             leaving.push(leader.filter(|_| self.dice.chance(1, 2)).unwrap_or(other));
         }
-        // A request that names a present member expects the present version. Otherwise it could wait in a client's queue
-        // and then bring back a machine that has left meanwhile.
+        // A request that lists an existing member is made conditional on the current config version. Otherwise it could wait in a
+        // client's queue and then bring back a machine that has left meanwhile.
         if self.dice.chance(1, 3) {
             let is_observer = !any.is_observer;
             joining.push(Member { is_observer, ..any });
@@ -78,7 +79,7 @@ fn joined(entries: impl Iterator<Item = String>) -> Option<String> {
 }
 
 impl Player {
-    /// Perhaps adds a machine, and perhaps asks for a change, with a fault shortly after it.
+    /// Randomly adds a machine, and randomly requests a `reconfig` that is shortly followed by a fault.
     pub(super) fn reconfigure(&mut self) -> Result<(), ScriptError> {
         self.read_without_leader()?;
         if self.class == Class::B {
@@ -134,7 +135,7 @@ impl Player {
         self.perform(Command::AcceptReadOnly { client })
     }
 
-    /// Restarts some machines with a random list of voters, which names them all.
+    /// Picks a random list of voters, and restarts some of the machines in it with that list written into their files.
     fn edit_by_hand(&mut self) -> Result<(), ScriptError> {
         let machines = self.world().config().machines();
         let Some(operator) = &mut self.reconfigurer else {
@@ -219,7 +220,8 @@ impl Player {
         requests.any(|it| it.request.is_reconfig() && matches!(it.outcome, RequestOutcome::Pending))
     }
 
-    /// Starts a server, and returns false if it is neither in its own list nor needed.
+    /// Starts a stopped server, first giving it a member list that includes it if its own does not. Returns false and leaves it
+    /// down if it is in neither its own list, the active one nor a newer pending one.
     fn start_if_needed(&mut self, server: ServerId) -> Result<bool, ScriptError> {
         let world = self.world();
         if !world.host(server).ensemble().contains(server) {

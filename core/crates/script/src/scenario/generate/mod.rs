@@ -5,13 +5,13 @@
 //! script reproduces the run.
 //!
 //! ```text
-//!   ensemble ─► clients ─► { requests, faults, a little time } × 6..14 ─► peace ─► last words
+//!   ensemble ─► clients ─► { requests, faults, a little time } × 6..14 ─► repairs ─► a final write
 //! ```
-//! **Class A** holds what ZooKeeper promises to survive: crashes at any moment and at crash points,
-//! cuts, partitions, pauses, slow, late and lost packets, clock jumps, full disks, torn pending
-//! bytes (every power loss tears). **Class B** adds what nobody promises to survive: flipped bits,
-//! deleted files, wiped, lying and torn disks, old backups put in place, and a correction that is turned
-//! off. In both an operator may use the vault (`operator`), and restore all servers jointly.
+//! **Class A** has the faults that ZooKeeper promises to survive: crashes at any moment and at crash points, cut links,
+//! partitions, pauses, slow, late and lost packets, clock jumps, full disks, and unsynced bytes that a power loss tears.
+//! **Class B** adds those that nobody promises to survive: flipped bits, deleted files, wiped disks, ignored fsyncs, torn log
+//! records, old backups put in place, and a bug fix that is turned off. In both classes a simulated operator may take backups and
+//! restore all servers from one (see `operator`).
 //!
 //! [`programs`] generates another kind of class A scenario, in which each client has its own workload and everything is
 //! read back at the end.
@@ -68,14 +68,14 @@ pub fn play(seed: u64, class: Class) -> (Runner, Option<ScriptError>) {
     Player::new(seed, class).run()
 }
 
-/// Like [`play`] for class A, with an operator who adds machines and changes the member list. The operator draws from a
-/// stream of its own, so [`play`] gives the same scenarios as it always did.
+/// Like [`play`] for class A, with an operator who adds machines and changes the member list. The operator has its own RNG
+/// stream, so the scenarios of [`play`] do not depend on it.
 pub fn play_with_reconfigurations(seed: u64) -> (Runner, Option<ScriptError>) {
     play_with_operator(seed, Class::A)
 }
 
-/// Like [`play_with_reconfigurations`], but the operator also writes lists by hand, which may make two ensembles. The other
-/// faults are those of class A, so these lists must explain every breach.
+/// Like [`play_with_reconfigurations`], but the operator also edits member lists by hand, which may split the ensemble in two.
+/// ZooKeeper must survive all the other faults, so any violated property must be due to these edits.
 pub fn play_with_edited_lists(seed: u64) -> (Runner, Option<ScriptError>) {
     play_with_operator(seed, Class::B)
 }
@@ -100,9 +100,9 @@ struct Player {
     slowed: Vec<(Endpoint, Endpoint)>,
     /// Servers that may die at a crash point.
     trapped: Vec<ServerId>,
-    /// The number of packet traps that were set.
+    /// The number of `lose` and `late` faults that were set up. Each waits for a matching packet.
     packet_traps: u32,
-    /// Disks that are full, lying or slow.
+    /// The servers whose disks are full, slow or ignore fsyncs.
     sick_disks: Vec<ServerId>,
     /// The number of clients created so far.
     clients: u32,
@@ -191,7 +191,8 @@ impl Player {
         })
     }
 
-    /// Where members change, a client also knows the spare machines, because all that it began with may leave.
+    /// The servers that a new client is told about. If the membership changes, these are all machines including the spares,
+    /// because all initial members may leave. Otherwise the list is empty.
     fn connect_string(&self) -> Vec<ServerId> {
         let machines = self.world().config().machines();
         machines.filter(|_| self.reconfigurer.is_some()).collect()

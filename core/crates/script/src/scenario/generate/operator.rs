@@ -18,15 +18,15 @@ use zablab_store::base::{Duration, ServerId};
 use zablab_store::model::{Epoch, Zxid};
 use zablab_store::storage::ReadFiles;
 
-/// Copy rates in bytes per second. A small disk then takes between a few seconds and one event.
+/// Backup copy rates in bytes per second. Copying a small disk takes from a few seconds down to a single event.
 const RATES: [u64; 4] = [1 << 10, 8 << 10, 64 << 10, 1 << 20];
 /// The name of the backup policy.
 const RULE: &str = "rule";
-/// The maximum capacity, in bytes, of a vault that is made small.
+/// When the capacity of the backup storage is limited, fewer than this many bytes are left free.
 const SMALL: u64 = 6_000;
 
 impl Player {
-    /// Gives a few random orders, if this seed has an operator.
+    /// Issues a few random backup commands, if this seed has a backup operator.
     pub(super) fn operate(&mut self) -> Result<(), ScriptError> {
         let Some(mut own) = self.operator.take() else {
             return Ok(());
@@ -38,7 +38,7 @@ impl Player {
         done
     }
 
-    /// Repairs the vault, and stops the policy and all log shipping.
+    /// Repairs the backup storage, and stops the backup policy and all log shipping.
     pub(super) fn mend_vault(&mut self) -> Result<(), ScriptError> {
         let vault = self.world().vault();
         let mut orders = Vec::new();
@@ -75,7 +75,8 @@ impl Player {
         Ok(())
     }
 
-    /// A plausible order. It may still be refused, for example if the backup does not cover the restore point.
+    /// A plausible backup or restore command. It may still be refused, for example if the backup does not cover the restore
+    /// point.
     fn order(&mut self) -> VaultOrder {
         let order = match self.dice.below(24) {
             0..=3 => None,
@@ -195,7 +196,7 @@ impl Player {
         })
     }
 
-    /// A joint restore. Servers that are down with an empty disk may be left out.
+    /// A restore of all servers from one random backup. Servers that are down with an empty disk may be left out.
     fn joint_restore(&mut self) -> Option<VaultOrder> {
         let name = self.a_backup(|backup| backup.manifest.is_whole())?;
         let backup = self.world().vault().get(&name)?;

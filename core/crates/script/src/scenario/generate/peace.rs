@@ -18,11 +18,12 @@ use zablab_store::model::{Acl, ErrorCode, Request};
 /// most a minute. ZooKeeper: `FastLeaderElection.maxNotificationInterval`.
 const QUIET_AFTER: u64 = 90;
 
-/// The maximum number of restarts per server. Under class B a server may never start again.
+/// The maximum number of restarts per server, needed because a server with a damaged disk may never start again.
 const STARTS_MAX: u32 = 20;
 
 impl Player {
-    /// Repairs all faults. Under class A it also adds the final expectations.
+    /// Repairs all faults. If the scenario has only faults that ZooKeeper must survive (class A), also adds the final
+    /// expectations.
     pub(super) fn make_peace(&mut self) -> Result<(), ScriptError> {
         self.mend_everything()?;
         if self.class == Class::B {
@@ -61,10 +62,11 @@ impl Player {
             self.perform(Command::Resume(*server))?;
         }
         if waits || !paused.is_empty() {
-            // A held event may still stop a resumed server, such as a snapshot that found the disk full.
+            // An event that was deferred during the pause may still stop a resumed server, such as a snapshot that found the disk
+            // full.
             self.play(Action::Run(Duration::from_s(1)))?;
         }
-        // Crashing a server clears its crash traps.
+        // Crashing a server clears the crash points that are still armed on it.
         for server in std::mem::take(&mut self.trapped) {
             if self.world().host(server).is_up() {
                 let kind = CrashKind::Process;
@@ -97,8 +99,8 @@ impl Player {
         }
     }
 
-    /// A new client writes. A leftover packet trap may make the outcome unknown, so it retries with another client, at
-    /// most once per trap.
+    /// Expects a write by a new client to succeed. A `lose` or `late` fault that has not fired yet may make the outcome unknown,
+    /// so the write is retried with another client, at most once per such fault.
     fn last_words(&mut self) -> Result<(), ScriptError> {
         for attempt in 0..=self.packet_traps {
             let client = format!("last{attempt}");

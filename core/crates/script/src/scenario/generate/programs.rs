@@ -5,7 +5,7 @@
 //! A are checked, and one client per server reads back every znode that may exist.
 //!
 //! ```text
-//!   5 servers ─► clients ─► { their requests, faults, a little time } × 15..30 ─► peace ─► read back
+//!   5 servers ─► clients ─► { their requests, faults, a little time } × 15..30 ─► repairs ─► read back
 //! ```
 
 use std::collections::BTreeSet;

@@ -32,7 +32,7 @@ pub fn config(seed: u64, class: Class, dice: &mut Dice) -> Config {
     config
 }
 
-/// For class B, randomly picks a real release with its defects, turns a correction off, or disables fsync.
+/// Randomly makes the configuration unsafe: picks a real release with its defects, turns a bug fix off, or disables fsync.
 fn break_something(config: &mut Config, dice: &mut Dice) {
     if dice.chance(1, 3) {
         config.profile = *dice.pick(&[Profile::V3_8_0, Profile::V3_9_4]);

@@ -145,7 +145,7 @@ struct Scope {
     clock_ms: i64,
     clients: BTreeSet<String>,
     backups: BTreeSet<String>,
-    /// The names of backup policies and log shippings. Each names its backups with its own name and a number.
+    /// The names of backup policies and log shipping jobs. Their backups are named after them, with a number appended.
     rules: BTreeSet<String>,
 }
 

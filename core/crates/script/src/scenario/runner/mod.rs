@@ -60,10 +60,10 @@ impl Default for Options {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Check {
     pub at: Position,
-    /// The claim as script text.
+    /// The condition as script text.
     pub text: String,
     pub ok: bool,
-    /// The actual state, if the claim failed.
+    /// The actual state, if the condition failed.
     pub saw: Option<String>,
 }
 
@@ -84,11 +84,11 @@ pub trait Witness {
     fn line(&mut self, _at: Instant, _line: &Line) {}
     /// Called after each step.
     fn step(&mut self, _step: &Step, _timeline: &Timeline) {}
-    /// Called after a claim is evaluated.
+    /// Called after the condition of an `expect` or `until` is evaluated.
     fn check(&mut self, _at: Instant, _check: &Check) {}
 }
 
-/// A witness that ignores everything.
+/// Ignores all events.
 impl Witness for () {}
 
 /// Runs a script.
@@ -129,7 +129,7 @@ enum Wait {
     Events(Instant, u64),
     /// Waits for this many events.
     Steps(u64),
-    /// Waits until the line's claim holds, or until this deadline.
+    /// Waits until the condition of an `until` line holds, or until this deadline.
     Claim(Instant),
 }
 
@@ -142,7 +142,8 @@ impl Runner {
         Self::under(config, program, options)
     }
 
-    /// Turns off the search for causes, for callers that run many scripts and only ask what breaks.
+    /// Turns off the replays that find the cause of a violated property, for callers that run many scripts and only need to know
+    /// which properties break.
     #[must_use]
     pub fn without_causes(mut self) -> Self {
         self.finds_causes = false;
@@ -213,9 +214,9 @@ impl Runner {
         self.advance_with(u64::MAX, witness)
     }
 
-    /// Appends a line and runs it. The generator uses this, and so does the page for each click. All earlier lines must
-    /// have run, and the run stays open. Because the script is still growing, causes are from now on searched only by
-    /// [`Self::find_causes`].
+    /// Appends a line and runs it, without ending the run. The generator uses this, and so does the page for each click. All
+    /// earlier lines must have run. Because the script is still growing, the replays that find the cause of a violation are from
+    /// now on done only by [`Self::find_causes`].
     pub fn play(&mut self, action: Action, witness: &mut impl Witness) -> Result<(), ScriptError> {
         let line = self.program.lines.len() as u32 + FIRST_LINE;
         let at = Position { line, column: 1 };
@@ -287,7 +288,7 @@ impl Runner {
         &self.checks
     }
 
-    /// True when every claim so far held.
+    /// True if every `expect` and `until` so far succeeded.
     pub fn all_held(&self) -> bool {
         self.checks.iter().all(|c| c.ok)
     }
@@ -315,7 +316,7 @@ impl Runner {
         })
     }
 
-    /// True when every claim held and nothing else is broken.
+    /// True if every `expect` and `until` succeeded, and no property is violated unexpectedly.
     pub fn passed(&self) -> bool {
         self.all_held() && self.unforeseen().is_empty()
     }
@@ -575,7 +576,7 @@ impl Runner {
     }
 }
 
-/// True when a claim says that a property is broken.
+/// True if the condition of an `expect` or `until` says that `property` is violated.
 fn says_broken(claim: &Claim, property: Property) -> bool {
     match &claim.fact {
         Fact::Lamp { name, green } => {
@@ -589,7 +590,7 @@ fn says_broken(claim: &Claim, property: Property) -> bool {
     }
 }
 
-/// The property that a claim is about, if it names one.
+/// The property that the condition of an `expect` or `until` names, if any.
 fn named_property(claim: &Claim) -> Option<Property> {
     match &claim.fact {
         Fact::Property { name, .. } => Property::from_name(name),
@@ -597,7 +598,7 @@ fn named_property(claim: &Claim) -> Option<Property> {
     }
 }
 
-/// The configuration with another release. Corrections that were turned off by name stay off.
+/// The configuration with another release. Bug fixes that were explicitly turned off stay off.
 fn under_profile(config: &Config, profile: Profile) -> Config {
     let own = config.profile.switches();
     let named = config.switches.off().filter(|s| own.on(*s));

@@ -34,13 +34,13 @@ pub enum Kind {
     StaleAfterSync,
     /// Two writes have one zxid.
     SameZxid,
-    /// A write's reply differs from the model's at that zxid.
+    /// A write's reply differs from what the reference model of the tree gives at that zxid.
     WrongResult,
-    /// A read's reply differs from the model's at that zxid.
+    /// A read's reply differs from what the reference model of the tree gives at that zxid.
     WrongRead,
     /// A confirmed write is missing when the tree is read back at the end.
     Lost,
-    /// A node of the model was not read back in the end.
+    /// A node that should exist was not read back at the end of the run.
     NotReadBack,
     /// A write was answered and is not in the committed order.
     Uncommitted,
@@ -48,7 +48,8 @@ pub enum Kind {
     Misplaced,
     /// The committed order has a write that no client requested.
     Unasked,
-    /// For a write whose reply never arrived, the recorded outcome differs from the model's.
+    /// For a write whose reply never arrived, the outcome in its transaction differs from that in the reference model of the
+    /// tree.
     WrongRecord,
     /// An event arrived without a matching watch, or arrived twice.
     UnwatchedEvent,

@@ -50,12 +50,13 @@ impl Node {
     }
 }
 
-/// The session of a write and its position in the order.
+/// The session and the zxid of a write that is applied to the model.
 #[derive(Clone, Copy, Debug)]
 pub struct OrderPosition {
     pub session: SessionId,
     pub zxid: Zxid,
-    /// Assume that the leader still counts children that a session close removed. See the module `history`.
+    /// If true, assumes that the leader still counts children that a session close removed, so that deleting their parent fails
+    /// with NOTEMPTY.
     pub slow_close: bool,
 }
 

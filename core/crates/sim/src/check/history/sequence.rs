@@ -12,7 +12,7 @@ use crate::world::client::RequestOutcome;
 use zablab_store::base::SessionId;
 use zablab_store::model::{ErrorCode, Reply, ReplyBody, Request, Zxid};
 
-/// One transaction of the order.
+/// A transaction to apply to the model, classified by its origin.
 enum Write<'a> {
     /// A write whose reply reached the client.
     Told(Answered<'a>),

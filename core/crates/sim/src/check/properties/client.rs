@@ -19,7 +19,7 @@ struct Seen {
     entry: u32,
     at: StepId,
     zxid: Zxid,
-    /// Its last successful write, and the path when it set data.
+    /// The session's last successful write: its zxid, its path if it set data, and the step.
     write: Option<(Zxid, Option<String>, StepId)>,
 }
 
@@ -36,8 +36,8 @@ impl ClientOrder {
         }
     }
 
-    /// Forgets the last write of each session for which `gone` returns true. A joint restore discarded it,
-    /// so later reads need not show it.
+    /// Forgets each session's last write if `gone` returns true for its zxid. A restore from a backup discarded that write, so
+    /// later reads need not show it.
     pub(in crate::check) fn turned(&mut self, gone: impl Fn(Zxid) -> bool) {
         let blind = |seen: &Seen| seen.write.as_ref().is_some_and(|(zxid, ..)| gone(*zxid));
         let sessions = self.sessions.iter().filter(|(_, seen)| blind(seen));

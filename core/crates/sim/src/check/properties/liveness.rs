@@ -23,8 +23,8 @@ use zablab_store::model::{TxnBody, Zxid};
 /// How often a server may leave an established leader during the fault-free (calm) period.
 const FLAPS_MAX: u32 = 3;
 
-/// The length of the calm period. It allows for an election at the maximum back-off, an initLimit each for
-/// discovery, synchronisation and the start of broadcast, one write, and the expiry of the longest session
+/// The length of the fault-free period after which liveness is checked. It allows for an election at the maximum back-off, an
+/// initLimit each for discovery, synchronisation and the start of broadcast, one write, and the expiry of the longest session
 /// including rounding and one failover.
 pub fn calm(config: &Config) -> Duration {
     let election = Duration::from_s(61);
@@ -172,7 +172,7 @@ impl Case<'_> {
         }
     }
 
-    /// L5: every open session that predates the calm period belongs to an active client.
+    /// L5: every open session that predates the fault-free period belongs to an active client.
     fn sessions(&mut self, able: &[&Host]) {
         let leader = able
             .iter()

@@ -36,7 +36,7 @@ struct Restored {
     database: Database,
     /// The zxid of the last transaction in the restored tree.
     zxid: Zxid,
-    /// Its position in the server's history. Later transactions are applied on top of it.
+    /// The zxid up to which the restored tree replaces the server's history. Later transactions are applied on top of the tree.
     at: Zxid,
     /// The step that restored it.
     step: StepId,
@@ -44,7 +44,7 @@ struct Restored {
     pending: bool,
 }
 
-/// The last restore of each server, and what is known of joint ones.
+/// The state of the S20 check: the last restore of each server, and the restores of several servers that dropped all sessions.
 #[derive(Clone, Debug, Default)]
 pub(in crate::check) struct Restores {
     of: BTreeMap<ServerId, Restored>,

@@ -43,7 +43,7 @@ struct Answer {
     txn: Option<Zxid>,
 }
 
-/// Three voters and what was observed of them.
+/// The test harness: three voters that are driven by hand, and the monitor that checks them.
 pub(super) struct Stage {
     pub monitor: Monitor,
     pub figures: BTreeMap<ServerId, Figure>,

@@ -39,7 +39,8 @@ impl Peer {
             return;
         };
         if yields && leading.epoch.is_some_and(|epoch| accepted > epoch) {
-            // Accept the same epoch, so that the next epoch is higher no matter who is elected.
+            // The learner has accepted a higher epoch than this leader's. Accept it too before stepping down, so that the next
+            // epoch is higher no matter who is elected.
             let then = Then::LearnerAccepted(accepted);
             self.write_epoch(cx, EpochFile::Accepted, accepted, then);
             cx.out.push(Effect::Close(from));

@@ -243,9 +243,9 @@ impl Peer {
 
     /// Handles a notification: replies if the sender needs it, and counts the vote if this server is looking.
     ///
-    /// An observer, like any server without a vote in the lists here, is answered only while it is LOOKING. Otherwise the two
-    /// would exchange notifications forever, because the observer itself answers a LOOKING voter. It is told the last elected
-    /// leader even during a new election, so it may first try to connect to a dead one.
+    /// A sender that votes in none of this server's member lists, such as an observer, is answered only while it is LOOKING.
+    /// Otherwise the two would exchange notifications forever, because an observer itself answers a LOOKING voter. The reply
+    /// names the last elected leader even during a new election, so the sender may first try to connect to a dead one.
     pub(super) fn on_notification(&mut self, cx: &mut Cx<'_>, from: ServerId, heard: Heard) {
         if !self.membership.counts(from) {
             if heard.state == Role::Looking && !self.has_answered_stranger(from) {

@@ -98,7 +98,7 @@ pub struct Learning {
     pub leader: ServerId,
     pub observer: bool,
     pub stage: LearnStage,
-    /// Only used for display.
+    /// The protocol phase, which is only used for display.
     pub phase: Phase,
     /// The epoch that was offered.
     pub epoch: Epoch,
@@ -257,9 +257,9 @@ impl Peer {
         self.start_job(cx, steps, Then::Truncated(zxid));
     }
 
-    /// Requests a SNAP, because truncating would leave no snapshot to load. The disk may hold one of a quorum's copies,
-    /// so nothing is deleted until the leader's tree is safely stored. The server reconnects and reports an empty
-    /// history, which forces a SNAP.
+    /// Requests a SNAP, because truncating would leave no snapshot to load. A committed write may need this disk for its quorum,
+    /// so nothing is deleted until the leader's tree is safely stored. The server reconnects and reports an empty history, which
+    /// forces a SNAP.
     fn ask_for_snap(&mut self, cx: &mut Cx<'_>) {
         cx.out.decide(Decision::NeedsSnap);
         self.needs_snap = true;
@@ -273,7 +273,7 @@ impl Peer {
     pub(super) fn reload_truncated(&mut self, cx: &mut Cx<'_>, zxid: Zxid) {
         cx.out.decide(Decision::Truncated { to: zxid });
         if let Part::Learning(learning) = &mut self.part {
-            // The truncated records came from its own log, and were never confirmed as committed.
+            // The truncated records came from this server's own log, and were never confirmed as committed.
             learning.last_committed = learning.last_committed.min(zxid);
         }
         if self.load(cx) {

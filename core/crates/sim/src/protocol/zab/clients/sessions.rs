@@ -204,7 +204,7 @@ impl Peer {
             .gather()
     }
 
-    /// Arms the timer for the end of the current bucket.
+    /// Arms the timer that expires sessions. It fires at the next whole tick, because expiry times are rounded up to ticks.
     pub(in crate::protocol::zab) fn await_bucket(&self, cx: &mut Cx<'_>) {
         let end = bucket(cx.now, 0, self.config.tick);
         cx.out.arm(Timer::SessionBucket, end.since(cx.now));

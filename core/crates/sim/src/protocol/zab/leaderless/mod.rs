@@ -79,7 +79,7 @@ impl Peer {
         self.leaderless.gossip.is_planned() || self.leaderless.clocks.is_waiting()
     }
 
-    /// Handles the timer for the next gossip round or the next write.
+    /// Handles the timer that applies the writes that are due (`by-timestamp`) or starts the next round (`gossip`).
     pub(super) fn on_turn(&mut self, cx: &mut Cx<'_>) {
         match self.config.protocol {
             Protocol::ByTimestamp => self.take_turns(cx),
