@@ -40,7 +40,7 @@ pub enum VaultTask {
     Restore,
     /// The next piece of the named backup.
     Piece(Arc<str>, u64),
-    /// The next incremental backup that the named log shipping takes.
+    /// The next incremental backup of the named log shipping (a continuous backup of a server's log).
     Ship(Arc<str>, u64),
     /// The next scheduled backup of the backup policy.
     Policy(u64),
@@ -50,7 +50,7 @@ pub enum VaultTask {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SyncDone {
     pub server: ServerId,
-    /// Identifies the process that asked for it, so that a restarted process is not notified.
+    /// Identifies the server process that requested the fsync, so that a restarted process is not notified.
     pub incarnation: u64,
     pub id: WriteId,
     /// The changes that this fsync makes durable.
@@ -59,7 +59,7 @@ pub struct SyncDone {
     pub records: Vec<Arc<Record>>,
 }
 
-/// An input for a server that the world generates itself.
+/// An input that the simulator generates for a server, such as a connection event or a disk error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Signal {
     Boot,
@@ -69,7 +69,7 @@ pub enum Signal {
     Opened(ServerId, ConnId, bool),
     /// A quorum connection is gone.
     Closed(ServerId, ConnId),
-    /// Part of the large message with this id has been transferred on the connection with a peer.
+    /// Part of a SNAP has been transferred to or from this peer. The `u64` is the id of the message.
     Passes(ServerId, u64),
     /// The disk refused a write.
     DiskFailed,

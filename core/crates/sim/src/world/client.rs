@@ -219,7 +219,7 @@ impl Client {
         self.servers.first().copied()
     }
 
-    /// `servers` must not be empty.
+    /// Creates a client with the connect string `servers`, which must not be empty.
     pub(super) fn new(
         id: ClientId,
         name: String,
@@ -297,8 +297,8 @@ impl Client {
         timeout.divided_by(self.servers.len() as u64)
     }
 
-    /// The bounds of the pause before the next server is tried. A client that never had a session retries at once, so that a
-    /// script need not wait until a new ensemble accepts clients.
+    /// The minimum and maximum delay before the client tries the next server. A client that never had a session uses a short fixed
+    /// delay, so that it connects soon after a new ensemble starts to accept clients.
     pub(super) fn pause(&self) -> (Duration, Duration) {
         if self.session == SessionId(0) {
             return (KNOCK_AFTER, KNOCK_AFTER);

@@ -59,7 +59,7 @@ pub enum Command {
     PauseClient { client: String },
     /// A client's frozen process continues.
     ResumeClient { client: String },
-    /// Sets whether the external store rejects writes with an outdated fencing token.
+    /// Sets whether the external store, which lock holders write to, rejects writes with an outdated fencing token.
     Fencing(bool),
     /// A server crashes now.
     Crash { server: ServerId, kind: CrashKind },

@@ -557,8 +557,8 @@ impl World {
         }
     }
 
-    /// Counts the attempt as failed if the connection never got a session. Only the first pass over the server list is
-    /// reported.
+    /// Counts a failed connection attempt if the connection never got a session. Only failures during the first pass over the
+    /// server list are added to `outcomes`.
     fn count_failed_attempt(&mut self, id: ClientId, outcomes: &mut Vec<Outcome>) {
         let client = self.client_mut(id);
         let connecting = client.state == ClientState::Connecting && !client.closing;

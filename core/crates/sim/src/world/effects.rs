@@ -282,7 +282,7 @@ impl World {
         })
     }
 
-    /// Crashes a process that has reached the crash point of a trap.
+    /// Crashes a process that has reached the point at which `trap`, a crash scheduled earlier, was waiting.
     pub(super) fn spring(&mut self, trap: Sprung, outcomes: &mut Vec<Outcome>) {
         let point: Option<CrashPoint> = Some(trap.point);
         self.die(trap.server, trap.kind, trap.keep, point, outcomes);

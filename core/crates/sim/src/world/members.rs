@@ -154,8 +154,8 @@ impl World {
         self.host_mut(id).member_files.save(membership.clone());
     }
 
-    /// Makes a new leader's member list the ensemble's current one if reconfiguration is off, because lists then have no versions
-    /// to compare.
+    /// With reconfiguration off, makes the new leader's member list the ensemble's current one. Lists have no versions in that
+    /// mode, so there is no newest list to choose.
     pub(super) fn note_leader(&mut self, id: ServerId) {
         if !self.config.reconfig {
             self.members = Arc::clone(&self.host(id).member_files.membership.active);

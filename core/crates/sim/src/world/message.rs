@@ -7,7 +7,7 @@ use crate::protocol::{ClientPacket, ServerPacket};
 use zablab_store::base::{ClientId, ConnId, Instant, ServerId, StepId};
 use zablab_store::model::Zxid;
 
-/// One end of a message or of a cut.
+/// An endpoint of a network link: a server or a client.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub enum End {
     Server(ServerId),

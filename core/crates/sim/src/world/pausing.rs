@@ -84,7 +84,8 @@ impl World {
         Ok(())
     }
 
-    /// Appends the process's events that are due right now, so that they run after the held ones.
+    /// Moves a resumed process's events that are due right now to the end of `held`, so that they run after the events that were
+    /// held during its pause.
     fn with_due(&mut self, mut held: Queue<Event>, end: End) -> Queue<Event> {
         let due = self
             .agenda

@@ -42,7 +42,7 @@ impl Running {
         self.program.behind()
     }
 
-    /// Removes the recipe's request at this index of the client's history from the unanswered ones, and returns its tag.
+    /// Marks the request at index `entry` of the client's history as answered, and returns the tag (id) that the recipe gave it.
     fn tag_of(&mut self, entry: u32) -> Option<Tag> {
         let at = self.asked.iter().position(|(e, _)| *e == entry)?;
         Some(self.asked.swap_remove(at).1)

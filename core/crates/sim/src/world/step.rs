@@ -75,7 +75,7 @@ pub enum Cause {
     DiskFailed,
     /// A client's connection to a server opened.
     ClientConnected,
-    /// A client's connection is gone, at the actor's end.
+    /// The client or server that handles this step learns that a client connection has closed.
     ClientDisconnected(ClientId),
     /// A client wakes up: reconnects, sends a ping, or gives up waiting.
     ClientTimer,

@@ -182,7 +182,7 @@ impl World {
         self.network.slowness(a, b)
     }
 
-    /// Advances the clock without a step. It must not skip an event that would make one.
+    /// Advances the clock to `at` without producing a step. No event that would produce a step may be due before `at`.
     pub fn advance_to(&mut self, at: Instant) {
         self.pass_silent(at);
         debug_assert!(
@@ -411,7 +411,7 @@ impl World {
         self.server_step_after(Vec::new(), id, cause, input)
     }
 
-    /// Like `server_step`, for a step that already has outcomes.
+    /// Like `server_step`, but appends to the `outcomes` that the caller has already collected for this step.
     pub(super) fn server_step_after(
         &mut self,
         mut outcomes: Vec<Outcome>,
@@ -483,7 +483,7 @@ impl World {
         }
     }
 
-    /// Converts an end to the form that commands use.
+    /// Converts an `End`, which identifies a client by id, to an `Endpoint`, which uses its name as commands do.
     pub fn endpoint(&self, end: End) -> Endpoint {
         match end {
             End::Server(id) => Endpoint::Server(id),

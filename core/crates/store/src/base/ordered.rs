@@ -124,8 +124,8 @@ impl<K: Ord + Clone, V: Clone> Ordered<K, V> {
             Arc::make_mut(&mut self.chunks[at]).insert(place, (key, value));
             self.len += 1;
         } else if place == 0 {
-            // The key is larger than every key in this full chunk. Not splitting the chunk means that
-            // ascending keys fill each chunk completely.
+            // The key is larger than every key in this full chunk, so add it in front of the chunk instead of splitting it. Keys
+            // that are inserted in ascending order then fill each chunk completely.
             self.add_behind(at, key, value);
         } else {
             let rest = Arc::make_mut(&mut self.chunks[at]).split_off(CHUNK / 2);

@@ -16,7 +16,8 @@ use rand_pcg::Pcg32;
 use super::Mix;
 use super::time::Duration;
 
-/// A subject that draws from its own stream. The number selects the stream, so it must never change.
+/// A part of the simulation that has its own stream of random numbers. The discriminant selects the stream, so it must never
+/// change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Subject {
     /// Time-outs and back-offs.

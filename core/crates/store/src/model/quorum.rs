@@ -56,7 +56,7 @@ impl Ensemble {
         self.is_voter(id) || self.observers.contains(&id)
     }
 
-    /// Weight of a vote for `id` as a leader: a voter of weight 0 cannot lead.
+    /// The voting weight of server `id`. A server of weight 0 cannot be elected leader.
     pub fn weight(&self, id: ServerId) -> u32 {
         match &self.quorum {
             Quorum::Majority => u32::from(self.is_voter(id)),

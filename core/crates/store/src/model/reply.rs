@@ -18,8 +18,8 @@ pub struct Stat {
     pub mtime: i64,
     /// The number of changes to the data.
     pub version: i32,
-    /// The number of changes to the children. It is derived from the stored value as
-    /// `2 * stored - children`.
+    /// The number of creations and deletions of children. A server stores only the number of creations, and computes this value as
+    /// `2 * creations - current children`.
     pub cversion: i32,
     /// The number of changes to the ACL.
     pub aversion: i32,

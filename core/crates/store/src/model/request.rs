@@ -84,7 +84,7 @@ impl CreateMode {
 /// Whether a request that cannot be decoded consumes a zxid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Taken {
-    /// The leader decodes the request first, so no zxid is used.
+    /// The leader fails to decode the request before it assigns a zxid, so none is used.
     Nothing,
     /// The leader assigns a zxid first, and logs an error transaction with it.
     Logged,

@@ -59,8 +59,8 @@ impl Zxid {
         self.counter() == 0
     }
 
-    /// True when `self` directly follows `prev` in a log: the next counter, or a first one of a
-    /// later epoch.
+    /// True if `self` can directly follow `prev` in a log: it is the next zxid of the same epoch, or has counter 1 in a later
+    /// epoch.
     pub fn follows(self, prev: Self) -> bool {
         self == prev.next() || (self.epoch() > prev.epoch() && self.counter() == 1)
     }

@@ -364,7 +364,7 @@ impl Anatomy {
                     ItemKind::Broken
                 };
                 self.starts.push((place.at(), PartKind::Item(kind, place)));
-                // The reader consumed the checksum before it found the mismatch.
+                // After a checksum mismatch the reader is already past the checksum, so the unread bytes start at its position.
                 if seal {
                     self.end_at(items.position(), PartKind::Unread);
                 }
@@ -372,7 +372,7 @@ impl Anatomy {
         }
     }
 
-    /// Adds the parts after the last complete one: any remaining data, then any zeros.
+    /// Adds the last parts of the file from offset `at` on: any remaining data as one part of `kind`, then any trailing zeros.
     fn end_at(&mut self, at: u64, kind: PartKind) {
         let data_end = self.content.data_end().max(at);
         if data_end > at {

@@ -108,8 +108,8 @@ impl Directory {
         let waiting = self.pending.partition_point(|p| p.seq <= upto);
         let mut unnamed = false;
         for p in self.pending.drain(..waiting) {
-            // A file that was removed before its creation became durable was referenced only by the journal, so it can now be
-            // freed.
+            // A removal can free a file even if it changes no durable name: if the file's creation never became durable, the
+            // pending change was the last reference to it.
             unnamed |= matches!(p.change, NameChange::Unlink { .. });
             unnamed |= p.change.apply(&mut self.durable, p.file);
         }

@@ -79,7 +79,8 @@ impl Change {
         }
     }
 
-    /// The number of positions at which a power loss can interrupt this change.
+    /// The number of positions at which a power loss can interrupt this change: one per byte of a write, or one for a change of
+    /// length.
     fn cuts(&self) -> u64 {
         match self {
             Self::Write { bytes, .. } => bytes.len() as u64,

@@ -80,9 +80,9 @@ pub struct Peer {
     /// The newest notifications that arrived before the election began, during start-up or an observer's delay.
     pub(super) early_votes: BTreeMap<ServerId, Heard>,
     pub(super) settling: bool,
-    /// The role that it is leaving, until its pending writes finish. It still reports this role to other servers.
+    /// The role that the server is leaving. It still reports this role to other servers until its pending writes finish.
     pub(super) leaving: Option<Role>,
-    /// A truncation would have left no snapshot, so it will request a SNAP.
+    /// True if the server must ask its leader for a SNAP, because a TRUNC would have left it without a snapshot to load.
     pub(super) needs_snap: bool,
     /// Discard the in-memory state and reload from disk once the pending writes finish.
     reload: bool,
@@ -95,13 +95,13 @@ pub struct Peer {
 }
 
 impl Peer {
-    /// A process that has not booted yet and counts by the member list in `config`.
+    /// Creates a server process that has not booted yet. It takes its member list from `config`.
     pub fn new(id: ServerId, config: Arc<Config>) -> Self {
         let membership = Membership::from_zoo_cfg(config.ensemble.clone());
         Self::with_membership(id, config, membership)
     }
 
-    /// Like [`Self::new`], but with the lists that the process finds in the files beside its `zoo.cfg`.
+    /// Like [`Self::new`], but with the member lists (active and pending) that the process finds in the files beside its `zoo.cfg`.
     pub fn with_membership(id: ServerId, config: Arc<Config>, membership: Membership) -> Self {
         Self {
             id,
@@ -251,7 +251,7 @@ impl Peer {
         matches!(&self.part, Part::Learning(l) if l.mode.is_some() && l.stage < LearnStage::Serving)
     }
 
-    /// The zxid for its vote. This is the last applied one, which at an election includes everything logged.
+    /// The zxid that the server puts in its vote: the last applied one, which at an election includes everything logged.
     pub(super) fn last_zxid(&self) -> Zxid {
         if self.trusted {
             self.db.last_zxid
@@ -487,7 +487,7 @@ impl Peer {
         } else if !reload {
             self.reset_log();
             self.leave(cx, LeaveReason::DiskError);
-            // A server that had already left its role was only waiting for the jobs that were just cleared.
+            // Start the election of a server that had already left its role: it was only waiting for the disk jobs cleared above.
             self.vote_when_settled(cx);
         }
     }
@@ -558,7 +558,7 @@ impl Peer {
         self.vote_when_settled(cx);
     }
 
-    /// True while memory holds a received tree that no file holds.
+    /// True if a SNAP or TRUNC from the leader has changed the in-memory tree, and no snapshot on disk holds the result yet.
     fn holds_partial_sync(&self) -> bool {
         matches!(&self.part, Part::Learning(l) if l.dirty)
     }
@@ -601,7 +601,7 @@ impl Peer {
         }
     }
 
-    /// Starts the election as soon as the log queue and the jobs are idle.
+    /// Starts a pending election once the log queue and all other disk writes (the jobs) have finished.
     pub(super) fn vote_when_settled(&mut self, cx: &mut Cx<'_>) {
         if !self.settling || !self.pipeline.is_settled() || !self.jobs.is_idle() {
             return;

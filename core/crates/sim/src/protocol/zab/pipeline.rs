@@ -98,8 +98,7 @@ impl Peer {
         self.pump_log(cx);
     }
 
-    /// Adds records to the queue as if the log thread were busy, so that they are not even written until
-    /// its next turn (ZOOKEEPER-4785).
+    /// Queues records as if the log thread were busy: they are not written until another fsync has finished (ZOOKEEPER-4785).
     pub(super) fn log_later(&mut self, cx: &mut Cx<'_>, records: Vec<Arc<Record>>) {
         let entries = records
             .into_iter()
@@ -122,7 +121,7 @@ impl Peer {
         self.pipeline.since_roll += 1;
     }
 
-    /// What an fsync of the log must cover.
+    /// The target of an fsync of the log: the open log file, or the directory if no file is open.
     pub(super) fn log_target(&self) -> SyncTarget {
         match self.pipeline.writer.current() {
             Some(name) => SyncTarget::Files(vec![name.clone()]),

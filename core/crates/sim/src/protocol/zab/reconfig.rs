@@ -211,14 +211,16 @@ impl Peer {
         if self.keeps_role() {
             return self.on_leader_packet(cx, commit);
         }
-        // A real server usually shuts down before another thread has sent the reply, so the caller does not learn the outcome.
+        // Disconnect the clients before the commit. A real server that changes its role usually shuts down before it has sent the
+        // reply, so the client that requested the `reconfig` does not learn the outcome.
         self.close_clients(cx);
         self.on_leader_packet(cx, commit);
         self.next_leader = Some(leader);
         self.leave(cx, LeaveReason::Reconfigured);
     }
 
-    /// Takes over the lists that came with NEWLEADER. A change that only this server has seen is dropped with its proposal.
+    /// Adopts the leader's active and pending member lists, which came with NEWLEADER. A pending list that only this server has
+    /// seen is dropped, as is the proposal that carried it.
     pub(super) fn adopt_members_of_leader(&mut self, cx: &mut Cx<'_>, theirs: Membership) {
         self.activate(cx, theirs.active, None);
         let active = self.membership.active.version;
@@ -226,8 +228,8 @@ impl Peer {
         self.leave_unless_role_is_kept(cx);
     }
 
-    /// At UPTODATE, activates a list that was pending when this epoch began. The leader is established, so both quorums have
-    /// agreed to it.
+    /// At UPTODATE, activates a member list that was pending when this epoch began. The leader is established by then, so quorums
+    /// of both the old and the new list have agreed to it.
     pub(super) fn activate_recovered_members(&mut self, cx: &mut Cx<'_>) {
         if let (Part::Learning(learning), Some(members)) = (&self.part, &self.membership.pending)
             && members.version <= Zxid::new(learning.epoch, 0)

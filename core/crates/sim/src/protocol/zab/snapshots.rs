@@ -116,8 +116,8 @@ impl Peer {
         }
     }
 
-    /// True if the log is durable up to `zxid`. The start of an epoch has no record, so a fully synced log
-    /// counts as covering it.
+    /// True if the log is durable up to `zxid`. A fully synced log always qualifies, because `zxid` may be the start of an epoch,
+    /// which has no log record.
     fn is_durable_to(&self, zxid: Zxid) -> bool {
         let settled = self.pipeline.is_idle() && self.pipeline.durable == self.pipeline.logged;
         settled || self.pipeline.durable >= zxid
@@ -147,7 +147,7 @@ impl Peer {
         );
     }
 
-    /// Writes the file from which the admin command `snapshot` streams. The file stays on the disk.
+    /// Writes the snapshot file that the admin command `snapshot` streams to its caller. The file stays on the disk afterwards.
     pub(super) fn leave_streamed_snapshot(&mut self, cx: &mut Cx<'_>) {
         let zxid = self.db.last_zxid;
         let there = purge::whole_snapshots(cx.disk, false)
@@ -163,9 +163,9 @@ impl Peer {
         self.start_job(cx, steps, Then::SnapshotDone { zxid, fuzzy_to });
     }
 
-    /// Writes a learner's snapshot after synchronisation: temporary name, fsync, rename. Older logs would
-    /// leave a gap before the next log, so they are deleted once the snapshot is durable. After a TRUNC,
-    /// real releases write a routine snapshot instead.
+    /// Writes a learner's snapshot after synchronisation: temporary name, fsync, rename. The older logs are deleted once the
+    /// snapshot is durable, because there would be a gap between them and the next log. After a TRUNC, real releases write the
+    /// snapshot like a periodic one instead: under its final name and without fsync.
     pub(super) fn write_synced_snapshot(&mut self, cx: &mut Cx<'_>) {
         let careful = self.config.switches.on(Switch::ForceTruncation) || !self.is_cutting();
         let usual = policy(&self.config);

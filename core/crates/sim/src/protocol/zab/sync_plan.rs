@@ -95,7 +95,7 @@ pub enum SyncReason {
 pub enum NoDiskLog {
     /// It starts after the learner's last zxid, because older files were purged or never existed.
     BeginsLater,
-    /// The log files after the learner's exceed a third of the size of the newest snapshot, so a SNAP is
+    /// The log files after the one with the learner's last zxid exceed a third of the newest snapshot's size, so a SNAP is
     /// preferred.
     TooLong,
     /// It does not reach the committed log, or cannot be read.
@@ -107,7 +107,7 @@ pub struct SyncPlan {
     pub mode: SyncMode,
     /// The zxid of the DIFF, TRUNC or SNAP packet.
     pub zxid: Zxid,
-    /// Transactions sent after it.
+    /// The number of transactions sent after the DIFF, TRUNC or SNAP packet.
     pub count: u32,
     pub reason: SyncReason,
 }
@@ -122,9 +122,8 @@ pub struct PlannedSync {
 
 /// Plans the synchronisation of a learner whose last zxid is `peer`.
 ///
-/// `committed` is the committed log in memory, oldest first; `last` the leader's last processed
-/// zxid; `disk_log` yields the records after `peer` up to the oldest of the committed log, or why it
-/// cannot.
+/// `committed` is the leader's in-memory log of committed transactions, oldest first, and `last` is its last processed zxid.
+/// `disk_log` reads the log on disk from `peer` on, or returns why that log cannot be used.
 pub fn plan(
     peer: Zxid,
     committed: &[Arc<Record>],
@@ -156,8 +155,8 @@ pub fn plan(
     }
     match disk_log() {
         Ok(mut records) if records.iter().any(|r| r.zxid() == min) => {
-            // Take the record `min` from the disk, because the committed log in memory is empty if the leader started from a
-            // snapshot that includes its last write.
+            // Use the disk's records up to and including `min`. Memory may not have the record `min`: the committed log is empty if
+            // the leader started from a snapshot that includes its last write.
             records.retain(|r| r.zxid() <= min);
             records.extend(committed.iter().skip(1).cloned());
             walk(peer, &records, last, max, SyncReason::InDiskLog { min })

@@ -36,8 +36,8 @@ pub struct LearnerState {
     pub serving: bool,
     /// When it was last heard from. The timeout restarts at UPTODATE, because the learner sends nothing before that.
     pub heard: Instant,
-    /// Until this time it counts towards the quorum check, even if it is still synchronising. ZooKeeper:
-    /// `LearnerHandler.tickOfNextAckDeadline`.
+    /// Until this time, the learner counts as present when the leader checks that it still has a quorum, even if the learner is
+    /// still synchronising. ZooKeeper: `LearnerHandler.tickOfNextAckDeadline`.
     pub counts_until: Instant,
     /// The unacknowledged proposals sent since its NEWLEADER ack, each with its send time.
     pub unacked: Queue<(Zxid, Instant)>,
@@ -265,7 +265,7 @@ impl Peer {
 /// How often the leader looks for unused containers and expired TTL nodes.
 pub(super) const REAPER_INTERVAL: Duration = Duration::from_s(60);
 
-/// The records on disk after `peer`, or why the log there may not be used.
+/// Reads the log on disk from the learner's last zxid (`peer`) on, or returns why that log cannot be used to synchronise it.
 fn disk_log(
     cx: &Cx<'_>,
     peer: Zxid,

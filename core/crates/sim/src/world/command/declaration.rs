@@ -12,7 +12,7 @@ pub struct Fault {
     pub name: &'static str,
     pub syntax: Syntax,
     pub class: CommandClass,
-    /// The caption of the step in which it happens.
+    /// Builds the caption that is shown for the simulation step in which the fault happens.
     pub sentence: fn(ServerId, Argument<'_>) -> Text,
     /// The fault's entries in the page's menus. Empty if the fault is available only in scripts.
     pub menu: &'static [MenuEntry],
@@ -98,7 +98,7 @@ pub enum Argument<'a> {
 }
 
 impl<'a> Argument<'a> {
-    /// The number to show in a sentence: the factor, the epoch, the milliseconds or the byte offset. Zero if there is none.
+    /// The argument's number for the fault's caption: the factor, the epoch, the milliseconds or the byte offset. Otherwise zero.
     pub(super) fn number(self) -> i64 {
         match self {
             Self::None | Self::File(_) => 0,
@@ -109,7 +109,7 @@ impl<'a> Argument<'a> {
         }
     }
 
-    /// The file name to show in a sentence. Empty if there is none.
+    /// The argument's file name for the fault's caption. Empty if there is none.
     pub(super) const fn file(self) -> &'a str {
         match self {
             Self::File(file) | Self::Bit { file, .. } => file,
@@ -118,24 +118,25 @@ impl<'a> Argument<'a> {
     }
 }
 
-/// How a command counts for the checker, and for the limit on the number of faults in a lesson's task.
+/// The category of a command. It tells the checker whether the command can excuse a broken guarantee, and tells a lesson's task (an
+/// exercise) whether the command counts towards its limit on faults.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CommandClass {
     /// Normal work of a client or an operator.
     Operation,
-    /// Ends a fault. A task always allows it.
+    /// Ends a fault. A lesson's task always allows repairs.
     Repair,
     /// A fault that ZooKeeper must survive (class A), so it never excuses a broken guarantee.
     Fault,
     /// A fault that breaks an assumption of the protocol (class B).
     Damage(DamageKind),
-    /// An operator resets one server to an old state. This also breaks an assumption of the protocol, but a task does not count it
-    /// as a fault.
+    /// An operator resets one server to an old state. Like `Damage`, this breaks an assumption of the protocol, but it does not
+    /// count towards the limit on faults in a lesson's task.
     Restore(DamageKind),
 }
 
 impl CommandClass {
-    /// Whether it counts against the fault budget of a task.
+    /// Whether a command of this class counts towards the limit on faults in a lesson's task.
     pub const fn is_fault(self) -> bool {
         match self {
             Self::Fault | Self::Damage(_) => true,
@@ -143,7 +144,7 @@ impl CommandClass {
         }
     }
 
-    /// The damage that it does to the disk of its server.
+    /// The damage that a command of this class does to its server's disk, if any.
     pub const fn damage(self) -> Option<DamageKind> {
         match self {
             Self::Damage(kind) | Self::Restore(kind) => Some(kind),
@@ -177,7 +178,7 @@ pub enum DamageKind {
 #[derive(Debug)]
 pub struct MenuEntry {
     pub section: MenuSection,
-    /// Its `data-` name on the page, unique among the entries for one server or file.
+    /// The id of the menu entry, unique among the entries for one server or file. The page puts it in a `data-` attribute.
     pub id: &'static str,
     pub label: fn(Argument<'_>) -> Text,
     /// A second line of text that explains the consequence, if the label does not.
@@ -256,7 +257,7 @@ pub enum Affected<'a> {
     /// One packet on a link.
     Packet(&'a PacketMatch),
     AllLinks,
-    /// The external store, the backup storage (vault), or the ensemble as a whole.
+    /// The external store that lock holders write to, the backup storage (vault), or the ensemble as a whole.
     Other,
 }
 

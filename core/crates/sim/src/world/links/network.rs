@@ -209,7 +209,7 @@ impl Network {
         known.any(|conn| conn.id == id && !conn.dead)
     }
 
-    /// Whether `me` still listens on that connection with `peer`.
+    /// Whether server `me` still has its end of connection `id` with `peer` open.
     pub fn listens(&self, me: ServerId, peer: ServerId, id: ConnId) -> bool {
         let both = [(me, peer), (peer, me)];
         let mut known = both.iter().filter_map(|key| self.conns.get(key));

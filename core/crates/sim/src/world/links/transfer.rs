@@ -47,7 +47,8 @@ impl World {
         tree.is_some_and(|tree| tree.id < message.id)
     }
 
-    /// For a message that takes time, signals to both ends once per tick that the transfer is progressing.
+    /// Starts the periodic signals that tell sender and receiver that a SNAP transfer is progressing. Does nothing for a message
+    /// without transfer time.
     pub(in crate::world) fn notice_bytes(&mut self, message: &Arc<Message>) {
         if self.transfer_time(&message.payload) == Duration::ZERO {
             return;

@@ -61,7 +61,7 @@ pub(super) struct Making {
     prefix: String,
     data: Data,
     mode: CreateMode,
-    /// Missing ancestors that must be created first. They are taken from the end.
+    /// Missing ancestor znodes that must be created first. The one nearest to the root is last, and is created next.
     above: Vec<String>,
     stage: Stage,
 }

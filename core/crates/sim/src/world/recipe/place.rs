@@ -57,7 +57,7 @@ pub(super) struct QueuePosition {
 }
 
 impl QueuePosition {
-    /// A place among the children of `dir`. The name of its znode begins with `mark`.
+    /// Starts joining the line formed by the children of `dir`. `mark` is the name prefix of the client's znode.
     pub(super) fn new(dir: String, mark: String) -> Self {
         let data = mark.trim_end_matches('-').as_bytes().into();
         Self {

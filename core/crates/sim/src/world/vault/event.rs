@@ -98,20 +98,20 @@ pub enum VaultEvent {
     },
     /// A restore of all servers together (a joint restore) begins, and declares which writes it will keep and lose.
     Declared(Declared),
-    /// The files for a restore are staged beside the server's own.
+    /// A restore has copied the backup's files to a server, but has not replaced the server's own files yet.
     Staged {
         backup: Arc<str>,
         server: ServerId,
         bytes: u64,
     },
-    /// The joint restore is done: every server has the new files, and starts.
+    /// The restore of all servers together is done: every server has the new files, and starts.
     Restored {
         /// What the restore keeps and loses, updated with the writes that were confirmed after it began.
         declared: Declared,
         /// The new epoch, which the restore wrote to the servers' epoch files.
         epoch: Epoch,
     },
-    /// The joint restore is aborted. No server has lost a file.
+    /// The restore of all servers together is aborted. No server has lost a file.
     GivenUp {
         backup: Arc<str>,
         /// The server that prevented the restore, because it is running or its disk is full.
@@ -139,7 +139,7 @@ pub enum StopReason {
     Fault(SourceFault),
 }
 
-/// What a joint restore keeps and discards.
+/// What a restore of all servers together keeps and discards.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Declared {
     pub backup: Arc<str>,
@@ -154,7 +154,7 @@ pub struct Declared {
 }
 
 impl VaultEvent {
-    /// The name of the backup or rule that this event concerns.
+    /// The name of the backup, or of the backup rule (a policy or log shipping), that this event concerns.
     pub fn backup(&self) -> &Arc<str> {
         match self {
             Self::Declared(declared) | Self::Restored { declared, .. } => &declared.backup,

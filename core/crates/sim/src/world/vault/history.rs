@@ -19,15 +19,15 @@ use zablab_store::base::Gather;
 use zablab_store::model::{Epoch, Zxid};
 use zablab_store::storage::{Content, FileName, LastLog, scan};
 
-/// For each joint restore, in order, the new epoch and the zxid from which it continues.
+/// The points at which restores of all servers branched the history, oldest first. Each is the new epoch and the restored zxid.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct HistoryForks(Arc<Vec<(Epoch, Zxid)>>);
 
-/// A history that ends at `zxid`.
+/// The set of transactions that led to the state at `zxid`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct History {
     zxid: Zxid,
-    /// All transactions that led up to this zxid are part of the history.
+    /// The zxid of the backup's snapshot. All transactions that led up to it are part of the history.
     base: Zxid,
     /// The transactions that the log adds after `base`.
     records: BTreeSet<Zxid>,
@@ -35,7 +35,7 @@ pub struct History {
 }
 
 impl HistoryForks {
-    /// Records that `epoch` continues the history from `at`.
+    /// Records a restore to zxid `at`, after which the history continues in `epoch`.
     pub fn add_fork(&mut self, epoch: Epoch, at: Zxid) {
         Arc::make_mut(&mut self.0).push((epoch, at));
     }

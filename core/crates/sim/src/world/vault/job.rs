@@ -27,7 +27,7 @@ use zablab_store::storage::backup::{
 };
 use zablab_store::storage::{Content, Disk, FileName};
 
-/// The minimum size of a piece in bytes, and the approximate maximum number of pieces per backup.
+/// A backup is copied in pieces of at least `PIECE` bytes, and in at most about `PIECES` of them.
 const PIECE: u64 = 1 << 10;
 const PIECES: u64 = 256;
 
@@ -47,8 +47,8 @@ pub struct Job {
     pub(super) rule: Option<Arc<str>>,
 }
 
-/// A transfer between a disk and the vault, which keeps its job busy from `since` to `until`. The data moves at one instant: a
-/// backup stores its piece at `since`, and a restore delivers its files at `until`.
+/// A transfer between a server's disk and the backup storage (the vault), which lasts from `since` to `until`. The simulation moves
+/// the data all at once: at `since` for a piece of a backup, and at `until` for the files of a restore.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Transfer {
     /// The step that started it.
@@ -71,7 +71,7 @@ pub struct Shipping {
     pub(super) run: u64,
 }
 
-/// The state of the work on a backup, which its manifest does not record.
+/// Whether a backup is being copied, has stopped halfway, or is idle. The backup's manifest does not record this.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Work {
     Idle,
@@ -118,7 +118,7 @@ impl Job {
     }
 }
 
-/// The vault as a store with limited capacity.
+/// Lets a backup write its files to the backup storage (the vault), within the free space `room`.
 struct VaultStore<'a> {
     files: &'a mut BTreeMap<FileName, Content>,
     room: Option<u64>,
@@ -230,8 +230,8 @@ impl World {
         })
     }
 
-    /// Tells `taking` which full backup the chain of `parent` starts with. If a backup of that chain is missing, `taking` is
-    /// returned unchanged, and verification reports the problem later.
+    /// Tells `taking`, an incremental backup in progress, which full backup it ultimately builds on. If `parent` or one of its
+    /// ancestors is missing, `taking` is returned unchanged, and verification reports the problem later.
     fn on_its_base(&self, taking: Taking, parent: Option<&str>) -> Taking {
         let chain = parent.and_then(|parent| self.vault.chain(parent).ok());
         match chain.as_deref() {

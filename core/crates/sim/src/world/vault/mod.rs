@@ -87,7 +87,7 @@ pub struct Backup {
     /// The files of the backup, by their names in the server's `version-2` directory.
     pub files: BTreeMap<FileName, Content>,
     pub manifest: Manifest,
-    /// For a backup taken in one step, the parts of `files` that the manifest lists.
+    /// For a cold or hot backup, the byte ranges of `files` that the manifest lists, such as a log without its preallocated zeros.
     parts: Option<BTreeMap<FileName, Content>>,
     /// Whether the backup is being copied or has stopped.
     pub work: Work,
@@ -111,7 +111,7 @@ pub struct Vault {
     pub capacity: Option<u64>,
     /// Whether the link between the servers and the vault is cut.
     pub cut: bool,
-    /// The points at which joint restores forked the history.
+    /// The points at which restores of all servers discarded transactions and started a new branch of the history.
     forks: HistoryForks,
     runs: u64,
 }
@@ -180,7 +180,8 @@ impl Backup {
         Self::at_once(world, BackupKind::Hot, peer.id(), name, zxid, files)
     }
 
-    /// A backup of files that were all taken at one moment. Its manifest comes from running the backup engine on them.
+    /// Builds a backup from files that were all captured at one moment. To get a manifest, it runs the normal copying code
+    /// (`Taking`) over them.
     fn at_once(
         world: &World,
         kind: BackupKind,
@@ -361,7 +362,7 @@ impl World {
         }
     }
 
-    /// Whether a scheduled task is still current.
+    /// Whether a scheduled backup or restore task still applies, because its job has not been stopped or replaced.
     pub(super) fn waits_for(&self, task: &VaultTask) -> bool {
         match task {
             VaultTask::Restore => self.restoring.is_some(),

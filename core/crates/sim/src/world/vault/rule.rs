@@ -162,7 +162,8 @@ impl World {
         Some(self.vault_step(Cause::Operator, outcomes))
     }
 
-    /// Frees the number of a rule's last backup, which was empty, so that the next backup reuses it.
+    /// Decrements the backup counter of the policy or log shipping `owner`, whose last backup was empty and has been discarded. The
+    /// next backup then gets the same number in its name.
     pub(super) fn number_is_free(&mut self, owner: &Option<Arc<str>>) {
         let Some(owner) = owner else {
             return;
@@ -276,8 +277,8 @@ impl World {
                 }),
             }
         }
-        // Report a kept backup only if its child is not due for deletion itself. Its ancestors are kept for the same reason, so
-        // listing them would add nothing.
+        // Report a backup as kept only if its child is not due for deletion itself. In a chain of overdue backups, this lists only
+        // the newest, because the older ones are kept for the same reason.
         held.retain(|held: &Held| !due.contains(&held.child));
         let known = self.vault.held.iter().eq(held.iter());
         if !gone.is_empty() || !known {
@@ -292,7 +293,7 @@ impl World {
 }
 
 impl Vault {
-    /// The highest number among the backups of this rule.
+    /// The highest number in the names of the backups that the policy or log shipping `owner` made, or 0 if there are none.
     fn numbered(&self, owner: &str) -> u32 {
         let numbers = self.iter().filter_map(|(name, _)| number(name, owner));
         numbers.max().unwrap_or(0)

@@ -29,7 +29,8 @@ pub(super) struct SnapshotCopy {
     pub(super) name: FileName,
     pub(super) at: u64,
     pub(super) len: u64,
-    /// For a compressed snapshot, its hash and digest zxid from when it was chosen. The copy must have the same hash.
+    /// For a compressed snapshot, what was read from it when it was chosen: its SHA-256, which the copy must match, and the last
+    /// zxid whose effects it may contain.
     packed: Option<Packed>,
     /// The first log that recovery would replay on top of this snapshot.
     log: Option<FileName>,
@@ -62,7 +63,8 @@ pub(super) struct LogCopy {
     sum: Sum,
     created: bool,
     records: Option<Records>,
-    /// The highest zxid reached so far, if it is known. The next newer record must follow it without a gap.
+    /// The highest zxid that the backup holds so far. The next higher zxid must follow it without a gap. `None` turns this check
+    /// off.
     reaches: Option<Zxid>,
 }
 
@@ -225,7 +227,7 @@ impl SnapshotCopy {
 }
 
 impl LogCopy {
-    /// Starts copying a log. Its records must follow `reaches` without a gap; older records are not checked.
+    /// Starts copying a log. If `reaches`, the highest zxid backed up so far, is given, newer records must follow it without a gap.
     pub(super) fn new(log: Waiting, reaches: Option<Zxid>) -> Self {
         Self {
             at: log.from,
@@ -397,7 +399,8 @@ impl LogCopy {
         }
     }
 
-    /// Checks that `found` can follow `reaches` without a gap.
+    /// Checks that there is no gap between `reaches`, the highest zxid so far, and the record `found`. Returns the new highest
+    /// zxid.
     fn follow(&self, reaches: Option<Zxid>, found: Zxid) -> Result<Option<Zxid>, Broken> {
         match reaches {
             Some(after) if found > after && !found.follows(after) => Err(Broken::Gap {

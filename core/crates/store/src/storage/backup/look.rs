@@ -39,7 +39,7 @@ pub(super) struct Packed {
     pub(super) fuzzy_to: Option<Zxid>,
 }
 
-/// The newest snapshot that looks complete and whose name `counts` accepts.
+/// The newest snapshot that looks complete, among those for whose name the filter `counts` returns true.
 pub(super) fn newest_snapshot(
     source: &impl Source,
     counts: impl Fn(&FileName) -> bool,

@@ -117,7 +117,7 @@ pub enum Broken {
     },
 }
 
-/// What is found in place of a record that is gone.
+/// What the source holds in place of the parent backup's last record, when an incremental backup cannot find that record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Standing {

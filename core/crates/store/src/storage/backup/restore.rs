@@ -56,7 +56,7 @@ pub enum NotThere {
     },
     /// The backup has no transactions, so a time cannot be resolved.
     NoTime,
-    /// The requested epoch is lower than the epoch of the point.
+    /// The requested epoch is lower than the epoch of the zxid to restore to.
     Epoch {
         /// The lowest allowed epoch.
         least: Epoch,

@@ -287,7 +287,8 @@ impl Taking {
         Ok(None)
     }
 
-    /// Checks that logs copied before the snapshot was chosen start early enough to be replayed over it.
+    /// For a backup that copies the logs before the snapshot, checks that the copied logs start no later than `log`, the first one
+    /// that must be replayed on top of the snapshot.
     fn covered(&self, zxid: Zxid, log: Option<&FileName>) -> Result<(), Broken> {
         let mut copied = self.manifest.files.iter();
         let first = copied.find(|part| part.records.is_some());
@@ -299,8 +300,8 @@ impl Taking {
         }
     }
 
-    /// Lists the logs to copy: from the chain's last record on, or else from the newest log that starts at or before
-    /// the base zxid.
+    /// Lists the logs to copy. They start after the last record that this backup or its parents hold or, if there is none, with the
+    /// newest log that starts at or before the snapshot's zxid.
     fn list(&mut self, source: &impl Source) -> Result<Option<Step>, Stopped> {
         let mut logs = look::logs(source)?;
         let mut rest = None;
@@ -342,8 +343,8 @@ impl Taking {
         Ok(None)
     }
 
-    /// Returns the zxid that the logs must continue from, when the chain has no record yet. If the snapshot will be
-    /// copied after the logs, its size is stored in `ahead`.
+    /// Returns the snapshot's zxid, from which the logs must continue if neither this backup nor its parents hold a log record. If
+    /// the snapshot will be copied after the logs, its size is stored in `ahead` for the progress estimate.
     fn base(&mut self, source: &impl Source) -> Result<Zxid, Stopped> {
         if let Some(base) = &self.manifest.snapshot {
             return Ok(base.zxid);

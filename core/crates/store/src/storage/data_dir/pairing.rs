@@ -81,7 +81,8 @@ impl Folder {
         self.has_logs && !self.has_data
     }
 
-    /// True unless the files or the numbers in the paths show that `log` is not this server's.
+    /// Whether the folder `log` could hold this server's logs. False if the folders' files, or the numbers in their paths (`zk1`,
+    /// `zk2`), rule that out.
     pub fn may_own(&self, log: &Self) -> bool {
         let numbers = |folder: &Self| {
             let mut words = folder.words.clone();

@@ -79,8 +79,8 @@ pub struct RecoverOptions {
     pub tmp_counts: bool,
     /// Treat unfinished snapshots as absent, so that a server with no other snapshot may start empty.
     pub unfinished_is_none: bool,
-    /// Keep the sessions and ephemerals that were read from a snapshot before it proved corrupt. Also stop the server
-    /// at a null or an invalid number, instead of trying an older snapshot.
+    /// Handle a corrupt snapshot as ZooKeeper does: keep the sessions and ephemerals that were read from it before the error. If
+    /// the error is a null value or an invalid number, stop the server instead of trying an older snapshot.
     pub corrupt_snapshot_leaves_traces: bool,
     /// Read the last-processed-zxid section at the end of a snapshot, which was added in 3.9.
     pub last_processed: bool,
@@ -90,7 +90,8 @@ pub struct RecoverOptions {
     pub window: usize,
     /// Support extended node types, such as TTL nodes: `zookeeper.extendedTypesEnabled`.
     pub extended_types: bool,
-    /// The longest record or value that is accepted: [`accepted`](super::jute::accepted) of the server's `jute.maxbuffer`.
+    /// The longest record or value that is accepted, in bytes. [`accepted`](super::jute::accepted) computes it from the server's
+    /// `jute.maxbuffer`.
     pub longest: i32,
     /// Stop after this transaction, for a restore to a point in time.
     pub until: Option<Zxid>,

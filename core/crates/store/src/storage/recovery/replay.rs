@@ -22,13 +22,13 @@ pub(super) struct Replay {
     pub(super) last_logged: Option<Zxid>,
     /// The snapshot's digest and its zxid, until replay reaches that zxid.
     noted: Option<(Zxid, i64)>,
-    /// If the log skips the zxid of the snapshot's digest, the last zxid before the skip. It is set when the skip is reported.
+    /// Set if the log lacks the transaction at which the snapshot's digest was taken: the last zxid replayed before that gap.
     pub(super) missed: Option<Zxid>,
     /// The highest zxid applied so far.
     last: Zxid,
     run: Option<Run>,
     replayed: bool,
-    /// How many file ends have been reported.
+    /// The number of log files whose end has already been added to the report.
     stops: usize,
     /// The longest record, and the file that it is in.
     longest: Option<(i32, FileName)>,
@@ -117,7 +117,8 @@ impl Replay {
         }
     }
 
-    /// Reports the ends of files that were met since the last call.
+    /// Adds a finding to the report for each log file that has ended since the last call. Fails if one ended at damage that
+    /// `options` do not tolerate.
     fn note_stops(
         &mut self,
         options: &RecoverOptions,

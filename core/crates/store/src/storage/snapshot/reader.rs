@@ -73,7 +73,7 @@ impl SnapshotReader {
         self.longest
     }
 
-    /// The sessions and nodes read so far. A server that abandons the file may already have loaded them.
+    /// The sessions and nodes read so far. Recovery needs them because ZooKeeper keeps some of them when the file proves corrupt.
     pub const fn database(&self) -> &Database {
         &self.loaded.database
     }

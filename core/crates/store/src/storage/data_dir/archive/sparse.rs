@@ -30,7 +30,7 @@ pub(super) struct SparseMap {
     len: Option<u64>,
     /// Alternating offsets and lengths.
     numbers: Vec<u64>,
-    /// How many pairs the first line announces.
+    /// The number of offset and length pairs, as given by the first line of a map in pax 1.0 format.
     pairs: Option<u64>,
     /// The number parsed so far on the current line, which may continue in the next block.
     digits: u64,
