@@ -251,7 +251,8 @@ fn happened(step: Option<&Step>, what: impl Fn(&Outcome) -> bool) -> bool {
     step.is_some_and(|step| step.outcomes.iter().any(what))
 }
 
-/// While there are two ensembles, the leader of the one to which the client is connected.
+/// During a split brain (two leaders, each with a quorum of its own member list), the leader of the server that the client is
+/// connected to. Otherwise `None`.
 fn own_leader<'a>(world: &'a World, client: &world::Client) -> Option<&'a Leading> {
     let peer = |id: ServerId| world.host(id).process.as_ref();
     let leaders = quorum::two_ensembles(world)?;

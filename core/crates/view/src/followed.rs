@@ -67,13 +67,13 @@ pub struct FollowedView {
     pub is_gone: bool,
     /// The servers on which a later write has deleted the znode.
     pub undone: Vec<ServerId>,
-    /// The state of the write on each machine, in id order. That includes the spare ones.
+    /// The state of the write on each machine, in id order, including spare machines that have not been added yet.
     pub places: Vec<Place>,
     /// The voters on whose disks the write would survive a power loss.
     pub durable_on: Vec<ServerId>,
-    /// The voters of the member list by which the write is counted.
+    /// The voters of the member list in which the write needs a quorum.
     pub voters: Vec<ServerId>,
-    /// The voters of a pending list, if the write needs a majority of them too.
+    /// During a reconfiguration, the voters of the proposed member list, if the write needs a majority of them too.
     pub next_voters: Option<Vec<ServerId>>,
     /// The server that answered OK.
     pub told_by: Option<ServerId>,

@@ -14,12 +14,13 @@ use zablab_sim::world::{End, Host, World};
 use zablab_store::base::{Gather, ServerId};
 use zablab_store::model::Ensemble;
 
-/// The member lists by which a server counts, whether it runs or not.
+/// The member lists (active and pending) that a server uses for its quorums. They are read from its files, so the server may be
+/// down.
 pub(super) fn lists_of(world: &World, server: ServerId) -> &Membership {
     &world.host(server).member_files.membership
 }
 
-/// The lists of which a quorum is needed: the active one, and then the pending one if its members differ.
+/// The member lists that each need a quorum: the active one, followed by the pending one if its members differ.
 pub(super) fn distinct(lists: &Membership) -> impl Iterator<Item = &Ensemble> {
     let change = lists.change().map(|it| &it.ensemble);
     [&lists.active.ensemble].into_iter().chain(change)
@@ -59,14 +60,15 @@ pub(super) fn count_in<'a>(
     servers.into_iter().filter(|id| list.is_voter(**id)).count()
 }
 
-/// Whether a quorum of each of its lists follows this leader. Otherwise it only claims to lead.
+/// Whether a quorum of each of the leader's member lists still follows it.
 pub(super) fn is_followed(world: &World, leader: ServerId) -> bool {
     let followers = followers(world, leader);
     let mut lists = distinct(lists_of(world, leader));
     lists.all(|list| count_in(list, &followers) >= votes_needed_in(world, list))
 }
 
-/// The servers that follow `leader`, can be reached and vote in one of its lists. That may include the leader itself.
+/// The voters of the leader's member lists that follow it and that it can reach. This includes the leader itself if it is a
+/// voter.
 pub(super) fn followers(world: &World, leader: ServerId) -> BTreeSet<ServerId> {
     let follows = |host: &&Host| {
         let status = host.process.as_ref().map(Peer::status);
@@ -81,8 +83,8 @@ pub(super) fn followers(world: &World, leader: ServerId) -> BTreeSet<ServerId> {
     voters.filter(follows).map(|host| host.id).gather()
 }
 
-/// The list in which these servers lack the most for a quorum. Among equals it is the active one. A bar that shows this list
-/// reaches its mark exactly when the servers are a quorum of both.
+/// The member list in which the servers in `have` are furthest from a majority, or the active list in a tie. They are a majority
+/// of this list exactly when they are a majority of both, so one quorum bar is enough to show the progress.
 pub(super) fn weakest<'a>(lists: &'a Membership, have: &[ServerId]) -> &'a Ensemble {
     let lead =
         |list: &&Ensemble| count_in(list, have).cast_signed() - list.majority_size().cast_signed();
@@ -90,14 +92,14 @@ pub(super) fn weakest<'a>(lists: &'a Membership, have: &[ServerId]) -> &'a Ensem
     weakest.unwrap_or(&lists.active.ensemble)
 }
 
-/// Whether a server's vote and ACKs count: for its leader if it has one, or else by its own lists.
+/// Whether a server's vote and ACKs count, according to its leader's member lists, or to its own if it has no leader.
 pub(super) fn is_counted(world: &World, server: ServerId) -> bool {
     let peer = world.host(server).process.as_ref();
     let leader = peer.and_then(|peer| peer.status().leader);
     lists_of(world, leader.unwrap_or(server)).counts(server)
 }
 
-/// Two established leaders with different lists, if each is followed by a quorum of its own.
+/// Detects a split brain: two established leaders with different member lists, each followed by a quorum of its own list.
 pub(super) fn two_ensembles(world: &World) -> Option<[ServerId; 2]> {
     let leads = |host: &&Host| {
         let status = host.process.as_ref().map(Peer::status);

@@ -15,9 +15,10 @@ pub struct ServerRow {
     pub id: ServerId,
     /// Whether the server is an observer, which follows the leader but never votes.
     pub observer: bool,
-    /// Whether the server's vote and ACKs count. That is false for an observer, a joiner and a removed server.
+    /// Whether the server's vote and ACKs count. False for an observer, a server that is not a member yet, and a removed server.
     pub counts: bool,
-    /// The voters of the server's own list, if that is not the list in force or there are two ensembles.
+    /// The voters in the server's own member list. Only set if they differ from the ensemble's current voters, or during a split
+    /// brain.
     pub own_voters: Option<Vec<ServerId>>,
     /// Whether the server has no leader and serves reads.
     pub read_only: bool,

@@ -58,8 +58,7 @@ impl Database {
     ) -> (ErrorCode, ReplyBody) {
         match request {
             Request::MultiRead(reads) => self.several(reads, reader, watches),
-            // The error reply carries the result list that the server had started, which is still
-            // empty.
+            // A malformed multi: the error reply carries the result list that the server had started, which is still empty.
             Request::Malformed { zxid: Taken::Lost } => {
                 (ErrorCode::MarshallingError, ReplyBody::Multi(Vec::new()))
             }

@@ -39,7 +39,7 @@ pub struct TreeRules {
     /// A connection is notified of a change only if it may read the node (ZOOKEEPER-4799). Debian's
     /// 3.8.0 has this fix.
     pub events_need_read: bool,
-    /// A write is decoded before it takes a zxid (3.9).
+    /// The leader decodes a write request before it assigns a zxid, so a malformed request uses up no zxid (3.9).
     pub decodes_before_zxid: bool,
     /// Requests that no server can apply are rejected before they are logged: a node with a negative
     /// TTL, or a quota on the root. Every real release logs them, and then exits on every start.

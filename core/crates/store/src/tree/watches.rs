@@ -244,8 +244,8 @@ impl Watches {
         self.children.add(path, conn, Modes::ONCE, rules);
     }
 
-    /// Adds a persistent watch. Returns false where a real server fails. Before 3.9, the server compares the new path with watched
-    /// paths that have the same hash, and that comparison fails if the new path is null and the other is empty or null.
+    /// Adds a persistent watch. Returns false in the one case in which a real server fails: before 3.9, it compares the new path
+    /// with watched paths that have the same hash, and that fails if the new path is null and the other is empty or null.
     pub fn add(&mut self, path: &str, conn: ConnId, mode: WatchMode, rules: TreeRules) -> bool {
         let stays = |path| {
             let modes = self.data.modes(path, conn);

@@ -444,8 +444,8 @@ impl<'a> Teller<'a> {
         self.world.hosts().len() == 1 || has_no_peer()
     }
 
-    /// Whether the actor is an observer and did not begin as a voter. The world may be later than the step, so the list that
-    /// the actor has there is not enough.
+    /// Whether the acting server is an observer and was not a voter at the start of the run. Its member list alone cannot tell,
+    /// because `world` may be from a later step, after a voter has become an observer.
     fn is_observer(&self) -> bool {
         let (s, first) = (self.actor(), &self.world.config().ensemble);
         !first.is_voter(s) && self.world.host(s).ensemble().observers.contains(&s)

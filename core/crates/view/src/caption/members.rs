@@ -64,7 +64,7 @@ fn short(member: Member) -> String {
     format!("{}{role}", member.id.0)
 }
 
-/// Whether a decision only belongs to the first leader's giving a version to its unchanged list, which needs no sentence.
+/// Whether the decision is only about the first leader assigning a version to the unchanged member list. That needs no caption.
 pub(super) fn is_first_version(decision: &Decision) -> bool {
     match decision {
         Decision::NotedMembers { members }
@@ -182,7 +182,7 @@ pub(super) fn refused_read_only(s: ServerId, why: ReadOnlyRefusal) -> Text {
     }
 }
 
-/// The cause of a broken guarantee: two leaders whose lists allow separate majorities.
+/// Explains a broken guarantee that was caused by two leaders with different member lists, whose majorities need not overlap.
 pub(crate) fn lists_differ(lists: &ListsDiffer) -> Text {
     let ((a, earlier), (b, later)) = (&lists.earlier, &lists.later);
     text!(

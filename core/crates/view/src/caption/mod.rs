@@ -46,7 +46,7 @@ pub enum Caption {
     Died {
         server: ServerId,
         kind: CrashKind,
-        /// The crash point, if a trap caused the crash.
+        /// The point at which the server crashed, if the crash was scheduled for one, such as "after the fsync".
         point: Option<CrashPoint>,
         /// Bytes its disk lost.
         lost: u64,
@@ -122,8 +122,8 @@ pub enum Caption {
         /// The protocol, which decides how many acknowledgements are enough.
         protocol: Protocol,
     },
-    /// Like [`Self::Quorum`], in a run whose members can change. A step does not say how many voters there were at its time,
-    /// so this names the servers.
+    /// Like [`Self::Quorum`], for a run whose membership can change. A step does not record the number of voters at that time, so
+    /// the caption names the servers that acknowledged instead.
     QuorumOf {
         zxid: Zxid,
         acks: Vec<ServerId>,
@@ -259,9 +259,9 @@ pub enum Caption {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum QuorumRule {
     Majority,
-    /// They are a majority of the old and of the new member list.
+    /// The ACKs are from a majority of both the old and the new member list.
     BothLists,
-    /// The run has another protocol, or has switched off a rule of counting.
+    /// The run uses a protocol other than ZAB, or has switched off a quorum rule, such as that observers do not count.
     Other,
 }
 

@@ -19,7 +19,7 @@ const CLIENT: f32 = 150.0;
 /// The length of an arrowhead.
 const HEAD: f32 = 12.0;
 
-/// The part of the figure above the servers, in the coordinates of the stage.
+/// The sequence chart, which is drawn above the picture of the servers and uses that picture's coordinates.
 struct Chart<'a> {
     stage: &'a Animation,
     /// The endpoint, x position and name of each lifeline, from left to right.
@@ -333,7 +333,7 @@ impl<'a> Chart<'a> {
         }
     }
 
-    /// Renders the rows and lifelines above the stage without its network. Returns the SVG and its
+    /// Renders the chart above a picture of the servers, from which the messages and links are removed. Returns the SVG and its
     /// height.
     fn on_servers(&self) -> (String, f32) {
         let (plan, whole) = (&self.stage.plan, self.stage.area());

@@ -11,9 +11,9 @@ use crate::stage::{Animation, Group};
 pub(super) const MARGIN: f32 = 24.0;
 const TITLE: Type = Type(32.0);
 const TEXT: Type = Type(23.0);
-/// The height of the name above each of two stages.
+/// The height of the run's name above each picture when two runs are compared.
 const NAME: f32 = 32.0;
-/// The size of a single stage. `HALF` is the size of each of two stages side by side.
+/// The size of the picture of a single run. `HALF` is the size of each picture when two runs are shown side by side.
 pub(super) const STAGE: (f32, f32) = (1_220.0, 600.0);
 const HALF: (f32, f32) = (700.0, 360.0);
 
@@ -21,7 +21,7 @@ const HALF: (f32, f32) = (700.0, 360.0);
 #[derive(Clone, Copy)]
 pub(super) struct Type(pub(super) f32);
 
-/// The positions that stay the same in all moves of a figure.
+/// The positions that stay the same throughout a figure, even if it is animated.
 #[derive(Debug)]
 pub(super) struct Layout {
     pub(super) size: (f32, f32),
@@ -29,7 +29,7 @@ pub(super) struct Layout {
     text_top: f32,
 }
 
-/// One move in a layout.
+/// The pictures, title and text of one move (a group of similar steps), positioned by a `Layout`.
 #[derive(Debug)]
 pub(super) struct Placed {
     stages: Vec<(Rc<str>, Animation)>,
@@ -37,7 +37,7 @@ pub(super) struct Placed {
     text: Rc<str>,
 }
 
-/// A group, with the transform that puts its stage in place.
+/// An SVG group, with the transform that moves it to where its run is drawn in the figure.
 pub(super) type Part = (Rc<str>, Group);
 
 impl Type {

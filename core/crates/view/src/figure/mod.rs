@@ -24,7 +24,7 @@ pub use film::Film;
 use layout::Layout;
 pub use style::Style;
 
-/// One position in a lesson or run, with the move that leads to it.
+/// One position in a lesson or run, with the move (a group of similar steps) that leads to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Moment {
     /// What the stage shows.
@@ -33,7 +33,7 @@ pub struct Moment {
     pub beside: Option<([Text; 2], Arc<Shot>)>,
     /// The sentence that describes the move.
     pub line: Text,
-    /// The author's text if a chapter is at this position, or else the same as `line`.
+    /// The text of the lesson's chapter at this position, or the same as `line` if there is no chapter.
     pub text: Text,
     /// How long the move is shown during playback.
     pub hold_ms: u32,

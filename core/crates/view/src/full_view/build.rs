@@ -38,7 +38,7 @@ pub struct FrameInput<'a> {
     pub reads: Vec<ReadView>,
     /// The newest transaction to show as a column, or `None` unless the reader has scrolled back.
     pub until: Option<Zxid>,
-    /// The invariants I1 to I6.
+    /// The six invariants that the page shows (`I1` to `I6`), each with whether it holds.
     pub lamps: Vec<InvariantView>,
 }
 
@@ -258,7 +258,7 @@ fn columns(
     leaders.order();
     leaders.dedup();
     if quorum::two_ensembles(world).is_some() {
-        // Two ensembles can be in the same epoch, and its columns then belong to neither leader alone.
+        // In a split brain, two leaders can have the same epoch. No leader is shown for such an epoch.
         let all = leaders.clone();
         leaders.retain(|(epoch, _)| all.iter().filter(|it| it.0 == *epoch).count() == 1);
     }

@@ -40,13 +40,13 @@ pub struct Frame {
     pub now_us: u64,
     /// A hash of all steps of the run so far, in hex.
     pub digest: String,
-    /// The size of the member list in force, and the settings of the run.
+    /// The size of the current member list, and the settings of the run.
     pub ensemble: EnsembleView,
-    /// One row per server, in id order. A spare machine has none.
+    /// One row per server, in id order. A spare machine has no row until it is added.
     pub servers: Vec<ServerRow>,
     /// The columns of the log table, one per zxid, which are the same for all servers.
     pub columns: Columns,
-    /// For each of [`Columns::shown`], the voters whose disks decide about its write.
+    /// For each column in [`Columns::shown`], the voters that count towards the quorum for that column's write.
     pub deciders: Vec<Deciders>,
     /// The byte range that all disk bars show.
     pub scale: ByteScale,
@@ -68,7 +68,7 @@ pub struct Frame {
     pub clients: Vec<ClientView>,
     /// The store outside of the ensemble, when the run uses it.
     pub store: Option<StoreView>,
-    /// The invariants I1 to I6.
+    /// The six invariants that the page shows (`I1` to `I6`), each with whether it holds.
     pub lamps: Vec<InvariantView>,
     /// Which servers hold the highlighted transaction.
     pub verdict: Option<WriteVerdict>,
@@ -84,7 +84,7 @@ pub struct Frame {
 }
 
 impl Frame {
-    /// The voters that decide about the write in the column of `zx`.
+    /// The voters that count towards the quorum for the write in the column of `zx`.
     pub fn deciders_of(&self, zx: Zx) -> Option<&Deciders> {
         self.deciders
             .get(self.columns.shown.binary_search(&zx).ok()?)
@@ -97,7 +97,7 @@ impl Frame {
     }
 }
 
-/// The size of the member list in force, and the settings of the run.
+/// The size of the current member list, and the settings of the run.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct EnsembleView {
     pub voters: u8,
@@ -143,11 +143,12 @@ pub struct Columns {
     pub next_epoch: Option<i64>,
 }
 
-/// The voters of the list by which a write is counted. If it needs two lists, this is the one in which it lacks more.
+/// The voters that count towards the quorum for a write. If the write needs quorums of two member lists, as during a
+/// reconfiguration, these are the voters of the list that is further from its quorum.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Deciders {
     pub voters: Vec<ServerId>,
-    /// The number of them that must have the write on disk.
+    /// The number of `voters` that must have the write on disk to commit it.
     pub majority: u8,
 }
 

@@ -33,7 +33,8 @@ use zablab_store::model::{Ensemble, Zx, Zxid};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct PhaseView {
     pub phase: Phase,
-    /// One box per voter, in id order. While a change is pending, these are the voters of the list that lacks more.
+    /// One box per voter, in id order. During a reconfiguration, these are the voters of whichever member list, old or new, is
+    /// further from its quorum.
     pub slots: Vec<Say>,
     /// The number of voters needed for a quorum.
     pub majority: u8,
@@ -124,11 +125,11 @@ struct Scene<'a> {
     recall: Recall<'a>,
 }
 
-/// The boxes of the quorum bar, and the place of its mark.
+/// The quorum bar: one box per voter, and the number of voters that make a quorum.
 struct Bar {
     slots: Vec<Say>,
     majority: usize,
-    /// The words that say which list is shown. They are empty unless a change is pending.
+    /// A suffix such as " (old list)" that says which member list the bar shows. Empty unless a reconfiguration is pending.
     note: Text,
 }
 
@@ -149,7 +150,7 @@ impl Bar {
 }
 
 impl Scene<'_> {
-    /// The boxes of one list. A member whose machine has not been added has no row, and counts as down.
+    /// The quorum bar for one member list. A member whose machine has not been added to the run yet is shown as down.
     fn bar_of(&self, list: &Ensemble, say: impl Fn(&ServerRow) -> (String, bool)) -> Bar {
         let slot = |server: &ServerId| {
             let row = self.rows.iter().find(|row| row.id == *server);
@@ -168,7 +169,8 @@ impl Scene<'_> {
         }
     }
 
-    /// The boxes for a step that needs a quorum of each of these lists.
+    /// The quorum bar for a phase that needs a quorum of each member list in `lists`. It shows the list that is further from its
+    /// quorum.
     fn bar(&self, lists: &Membership, say: impl Fn(&ServerRow) -> (String, bool)) -> Bar {
         let counted = self.rows.iter().filter(|row| say(row).1);
         let counted: Vec<ServerId> = counted.map(|row| row.id).collect();
@@ -207,7 +209,7 @@ impl Scene<'_> {
         let decided = voting
             .clone()
             .find(|row| row.ballot.as_ref().is_some_and(|b| b.decided));
-        // A server with another list may have a quorum for a candidate that most servers do not vote for.
+        // A server with a different member list may have a quorum for a candidate that most servers do not vote for.
         let lists = |id: ServerId| quorum::lists_of(self.world, id);
         if let Some(row) = decided.filter(|row| lists(row.id) != lists(favourite)) {
             favourite = vote_of(row).unwrap_or(favourite);

@@ -1,4 +1,4 @@
-//! What the inspector shows and offers about a server's member lists and its site.
+//! What the inspector shows of a server's member lists and its site (data centre), and the operations that it offers on them.
 
 use super::operation::{Offer, Offers};
 use super::{Inspection, words};
@@ -8,7 +8,8 @@ use zablab_sim::world::{Command, Host, SiteChange, World};
 use zablab_store::base::{ServerId, Text};
 use zablab_store::model::{Members, Zxid};
 
-/// Adds the server's site. In a run whose members can change, it also adds the server's lists and their files.
+/// Adds a row for the server's site (data centre). If the run's membership can change, also adds rows for the server's member
+/// lists and configuration files.
 pub(super) fn rows(it: &mut Inspection, host: &Host, world: &World) {
     if let Some(site) = world.config().site_of(host.id) {
         it.plain(text!("site", "机房"), &site.name);
@@ -38,7 +39,7 @@ fn with_version(members: &Members) -> Text {
     }
 }
 
-/// Offers the faults and repairs that would change the site of this server.
+/// Offers the faults and repairs for this server's whole site (data centre), such as a power cut.
 pub(super) fn site(server: ServerId, world: &World) -> Option<Offers> {
     let site = world.config().site_of(server)?;
     let name = &site.name;

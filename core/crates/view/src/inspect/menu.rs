@@ -210,7 +210,7 @@ impl Stock<'_> {
         self.listed(&["heal", "cut", if is_slow { "slow-0" } else { "slow-500" }])
     }
 
-    /// The full view words these offers as questions ("What if it got lost?"). The stage words them as actions.
+    /// The menu lines for a message. They reword what-if offers ("What if it got lost?") as actions ("Lose it").
     fn message(&mut self) -> Vec<MenuRow> {
         let verbs = [
             ("what-if-lost", text!("Lose it", "丢掉它")),

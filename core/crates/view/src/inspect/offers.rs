@@ -157,7 +157,7 @@ fn file(server: ServerId, name: &str, look: &Look<'_>) -> Offers {
     Offers::new(text!("File", "文件"), all)
 }
 
-/// The entries that [`FAULTS`] declares for one section. Those that need a file are left out if there is none.
+/// The offers for the [`FAULTS`] that belong in one menu section. Faults that need a file are left out if `file` is `None`.
 fn faults(
     section: MenuSection,
     server: ServerId,

@@ -18,7 +18,7 @@ use zablab_store::model::{Ensemble, Epoch, Record, Request, Zxid};
 #[derive(Clone, Debug, Default)]
 pub(super) struct Facts {
     pub(super) steps: usize,
-    /// The first step, for lines that describe a single event.
+    /// The move's first step, for sentences that describe a single event.
     pub(super) first: Option<Step>,
     /// The time of the last step.
     pub(super) until: Instant,
@@ -51,17 +51,18 @@ pub(super) struct Facts {
     pub(super) timed_out: bool,
     /// The member lists of the last server that acts in this move.
     pub(super) lists: Option<ListsInStep>,
-    /// What happens to a member list, and that list. `changed` lists the servers on which it happens.
+    /// How the move changes a member list (proposed, activated or dropped), and that list. `changed` has the servers that make
+    /// this change.
     pub(super) list_change: Option<(ListChange, Ensemble)>,
     pub(super) changed: Vec<End>,
-    /// Whether a commit counts servers that have left the list, because it was proposed during the change.
+    /// Whether a commit's quorum includes ACKs of removed servers, because the write was proposed during the reconfiguration.
     pub(super) counts_old_members: bool,
-    /// Whether this merges moves of servers that have different member lists.
+    /// Whether this move was merged from moves of servers with different member lists.
     pub(super) spans_lists: bool,
-    /// The leaders that assign zxids, and those that commit.
+    /// The leaders that assign zxids in this move. `committers` has the leaders that commit.
     pub(super) proposers: Vec<End>,
     pub(super) committers: Vec<End>,
-    /// The server that a leader without a vote names as the next leader.
+    /// The next leader, as named by a leader that a reconfiguration has removed from the voters.
     pub(super) successor: Option<ServerId>,
     /// The first and last record that is proposed, fsynced or applied.
     records: Option<(Zxid, Zxid)>,
@@ -262,7 +263,8 @@ impl Facts {
         self.lists = self.lists.take().or_else(|| later.lists.clone());
         if self.established.is_none() {
             self.established = later.established;
-            // Servers with another list may have another leader, with which these learners have nothing to do.
+            // Keep the leader of the learners that are catching up: the later move may be by servers with a different member list
+            // and a different leader.
             let is_aside = self.spans_lists && !self.learners.is_empty() && !later.catches_up;
             self.leader = later.leader.filter(|_| !is_aside).or(self.leader);
         }

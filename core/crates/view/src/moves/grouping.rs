@@ -15,7 +15,8 @@ use zablab_sim::world::{Actor, Cause, Command, Outcome, Step, World};
 use zablab_store::base::{ClientId, Duration, Instant, Order, StepId};
 use zablab_store::model::Zxid;
 
-/// A recovery is only split into several moves if the moves between two stops then exceed `WAY_MAX` by at most this many.
+/// A recovery is split into several moves only if that leaves at most `WAY_MAX` plus this many moves between two playback stops,
+/// such as chapters.
 const RECOVERY_ROOM: usize = 6;
 
 /// Builds the moves of a run, one step at a time.
@@ -23,7 +24,7 @@ const RECOVERY_ROOM: usize = 6;
 pub(super) struct Grouping<'a> {
     focus: &'a Focus,
     subjects: Subjects,
-    /// The step count at the last stop, and the time of the step before that stop.
+    /// The step count at the last playback stop (such as a chapter), and the time of the step before that stop.
     stop: (u64, Option<Instant>),
     /// The time of the last step.
     now: Instant,
@@ -81,7 +82,8 @@ impl Draft {
         matches!(self.kind, Kind::Fault | Kind::BeforeFault)
     }
 
-    /// The topic under which the move can be merged with others. Faults have none, and neither has a change of the members.
+    /// The topic under which the move can be merged with others, or `None` for a fault or a membership change, which are never
+    /// merged.
     pub(super) fn topic(&self) -> Option<Topic> {
         self.subject
             .topic(&self.facts)

@@ -1,17 +1,18 @@
-//! Follows the member lists of all servers through a run, because a step is described by the lists that its server had then.
+//! Tracks each server's member lists through a run, because a step must be described with the lists that its server had at that
+//! time.
 
 use zablab_sim::protocol::Membership;
 use zablab_sim::world::{Actor, Host, Step, World};
 use zablab_store::base::ServerId;
 
-/// The lists of the server that acts in a step.
+/// The member lists (active and pending) of the acting server, before and after a step.
 #[derive(Clone, Debug)]
 pub(super) struct ListsInStep {
     pub(super) before: Membership,
     pub(super) after: Membership,
 }
 
-/// What a step does to the members of its server. A list that only gets a new version is no change.
+/// How a step changes the member lists of its server. A new version with the same members does not count as a change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum ListChange {
     Noted,
@@ -19,7 +20,7 @@ pub(super) enum ListChange {
     Dropped,
 }
 
-/// The lists of every machine, in the order of their ids.
+/// The member lists (active and pending) of every machine, in id order.
 #[derive(Clone, Debug)]
 pub(super) struct ListTracker(Vec<Membership>);
 
@@ -29,7 +30,8 @@ impl ListTracker {
         Self(world.hosts().iter().map(lists).collect())
     }
 
-    /// Moves past a step. `world` must be the state right after it. Returns `None` if no server acts in the step.
+    /// Updates the tracked lists for a step, and returns those of the acting server, or `None` if no server acts. `world` must be
+    /// the state right after the step.
     pub(super) fn pass(&mut self, step: &Step, world: &World) -> Option<ListsInStep> {
         let Actor::Server(id) = step.actor else {
             if step.actor == Actor::World {

@@ -1,4 +1,4 @@
-//! The short forms of a member list, which the lines of the moves and the stage share.
+//! Short notations for a member list, used both in sentences and in the animated picture.
 
 use zablab_store::base::ServerId;
 use zablab_store::model::Ensemble;
@@ -18,7 +18,7 @@ fn joined(ids: &[ServerId]) -> String {
     numbers.join(",")
 }
 
-/// A list as one word, such as `{1–3}`, or `{1–3}+4` with an observer.
+/// A member list without spaces, such as `{1–3}`, or `{1–3}+4` if server 4 is an observer.
 pub(crate) fn short_member_list(list: &Ensemble) -> String {
     format!("{{{}}}{}", numbers(&list.voters), observers(list))
 }
@@ -30,7 +30,7 @@ fn observers(list: &Ensemble) -> String {
     }
 }
 
-/// A list with every number, such as `{1,2,3}`.
+/// A member list without ranges, such as `{1,2,3}`.
 pub(crate) fn numbered_member_list(list: &Ensemble) -> String {
     format!("{{{}}}{}", joined(&list.voters), observers(list))
 }

@@ -38,15 +38,16 @@ pub(super) enum Subject {
     LastAck(ServerId),
     Commit(ServerId),
     Inform(ServerId),
-    /// COMMITANDACTIVATE or INFORMANDACTIVATE, as `word` says, reaches learners and names the leader of the new list.
+    /// A COMMITANDACTIVATE or INFORMANDACTIVATE (`word` says which) from `leader` reaches learners. It names `next` as the leader
+    /// for the new member list.
     Activate {
         word: &'static str,
         leader: ServerId,
         next: ServerId,
     },
-    /// Servers take their roles under the leader that a reconfiguration has named.
+    /// After a reconfiguration, servers skip the election and switch to this leader, which the old leader has named.
     HandOver(ServerId),
-    /// Looking servers learn other members from a vote.
+    /// LOOKING servers adopt a newer member list that arrives with a vote.
     NewerList,
     /// Replies reach one client.
     Answer(End),
@@ -248,7 +249,7 @@ impl Subject {
 }
 
 impl Subjects {
-    /// `lists` are those of the server that acts, if one does.
+    /// Classifies the next step. `lists` are the member lists of the acting server, or `None` if no server acts.
     pub(super) fn read(
         &mut self,
         step: &Step,
@@ -522,7 +523,7 @@ fn vote(step: &Step, said: &[Caption], is_voter: bool) -> Option<Subject> {
         subject = match decision {
             Decision::QuorumOfVotes { vote } => Some(Subject::QuorumOfVotes(vote.leader)),
             Decision::KeptVote { .. } if is_voter => Some(Subject::KeptVote),
-            // A list with other members has a subject of its own, so this one has only a newer version.
+            // `of_members` handles a member list with different members, so here only the list's version has changed.
             Decision::ActivatedMembers { .. }
             | Decision::IgnoredOldRound { .. }
             | Decision::KeptVote { .. }
@@ -571,7 +572,8 @@ fn of_members(step: &Step, lists: &ListsInStep) -> Option<Subject> {
     })
 }
 
-/// Whether the ACK of `from` plays no part. That of a removed server still completes a proposal from the time of the change.
+/// Whether the ACK of `from` does not count towards a quorum, because `from` is not a voter. The ACK of a removed server still
+/// counts if it commits a write that was proposed during the reconfiguration.
 fn is_uncounted(step: &Step, from: ServerId, lists: &ListsInStep) -> bool {
     !lists.counts(from) && (!commits(step) || lists.before.active.version == Zxid::ZERO)
 }

@@ -88,7 +88,8 @@ impl DiskView {
 }
 
 impl VerdictView {
-    /// Summarises a recovery. With `resume`, a log may be ahead of the epoch files.
+    /// Summarises a recovery. If `resume` is set, the log may be in a later epoch than `currentEpoch`, as after a crash during
+    /// synchronisation, provided that `acceptedEpoch` covers it.
     pub fn of(image: &Image, recovery: &Recovery, resume: bool) -> Self {
         let found = &recovery.report;
         let zxid = crate::disk::ends_of(recovery);

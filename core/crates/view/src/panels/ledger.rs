@@ -25,7 +25,7 @@ pub use crate::writes::{Fate, Gone};
 /// The maximum number of rows in a view.
 pub const ROWS: usize = 200;
 
-/// The ledger at one moment.
+/// The data of the "Writes" panel at one moment: what clients were told of their writes, and where each write is now.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct LedgerView {
     /// The writes that were confirmed or whose outcome is unknown, newest first.
@@ -73,7 +73,7 @@ pub struct LedgerRow {
 }
 
 impl LedgerView {
-    /// Builds the ledger. `logs` is only a cache.
+    /// Builds the data of the "Writes" panel. `logs` is only a cache.
     pub fn of(writes: &Writes<'_>, logs: &mut LogIndex) -> Self {
         let mut listed = listed(writes.world());
         listed.order_by_key(|it| Reverse((it.at, it.client.id, it.entry)));

@@ -14,7 +14,7 @@ use zablab_store::base::ServerId;
 const CLIENT_LINES: usize = 3;
 /// Height of a client's line.
 const CLIENT: u32 = 20;
-/// Height of a server's two tracks.
+/// The height of a server's lane, which has one track for the server and one for its disk.
 const SERVER: u32 = 36;
 /// The offsets of a server's line and of its disk from the top of its lane.
 const LINE: u32 = 12;

@@ -173,7 +173,7 @@ impl Weaver {
     }
 
     fn server(&mut self, id: ServerId, now: Server, at: u64, step: &Step) {
-        // The line of a machine begins when it is added.
+        // A spare machine has no entry until it is added, so its line in the diagram begins at that step.
         let since = self.since.entry(id).or_insert(Since {
             life: at,
             written: at,

@@ -24,8 +24,8 @@ fn heading(id: &str, way: Way) -> Heading {
     }
 }
 
-/// The size of the sections after the nodes' seal: the digest and the last processed zxid, each with
-/// its own seal.
+/// The size in bytes of a snapshot's last two sections, which follow the checksum of the nodes: the digest and the last processed
+/// zxid, each with its own checksum.
 const SECTIONS: u64 = (8 + 4 + 8 + 13) + (8 + 13);
 
 const SNAPSHOT_FIRST: Way = Way::Copy(CopyOrder::SnapshotFirst);
@@ -332,8 +332,8 @@ fn a_snapshot_without_its_digest_is_good_from_where_the_leader_says_so() {
         len: end - SECTIONS,
     };
     apply(&mut server.disk, &ops);
-    // The tree at 1.7 is one that the leader never had. It matches the leader's again after the second
-    // change.
+    // The fuzzy snapshot already has the changes 1.7 and 1.8, so at 1.7 the recovered tree is one that the leader never had. It
+    // matches the leader's again once 1.8 is replayed.
     let link = full("b1", &server.disk);
     let verdict = verify(std::slice::from_ref(&link));
     let range = verdict.restorable.expect("its last digest agrees");

@@ -409,7 +409,7 @@ fn same(db: &Database, then: &Database) -> bool {
         && db.last_zxid == then.last_zxid
 }
 
-/// Restores to every point in the range, by zxid and by time.
+/// Checks a restore to every point from `first` to `last`, selected by zxid and by time.
 fn check_restores(life: &Life, links: &Links<Files>, first: Zxid, last: Zxid) {
     let in_backup: BTreeSet<Zxid> = recorded(links);
     for (zxid, then) in life.past.range(first..=last) {
@@ -447,7 +447,7 @@ fn check_restores(life: &Life, links: &Links<Files>, first: Zxid, last: Zxid) {
     }
 }
 
-/// The zxids in the logs of a chain.
+/// The zxids in the logs of a backup chain (a full backup and its incremental ones).
 fn recorded(links: &Links<Files>) -> BTreeSet<Zxid> {
     scan::records(&lenient(links), Zxid::ZERO, scan::LastLog::MayBeTorn)
         .map_while(Result::ok)
@@ -455,7 +455,7 @@ fn recorded(links: &Links<Files>) -> BTreeSet<Zxid> {
         .collect()
 }
 
-/// Assembles the files of a chain without any checks.
+/// Assembles the files of a backup chain into one data directory, without verifying them.
 fn lenient(links: &Links<Files>) -> Files {
     let mut all = Files::new();
     for link in links {
@@ -473,7 +473,7 @@ fn lenient(links: &Links<Files>) -> Files {
     all
 }
 
-/// True if a lenient server would recover the state at `promised` from the files.
+/// True if ZooKeeper 3.8.0, started on the unverified files of this backup chain, would recover the state at zxid `promised`.
 fn would_be_good(life: &Life, links: &Links<Files>, promised: Zxid) -> bool {
     let recovery = recover(&lenient(links), &RecoverOptions::V3_8_0);
     let then = life.past.get(&promised);

@@ -199,8 +199,8 @@ fn a_child_that_outlived_its_parent_is_attached_again() {
     assert_eq!(children(&RecoverOptions::V3_9_4), 0);
 }
 
-/// The ACL table is written before the nodes, so a list that gets a new id in between is missing
-/// from it. A real release exits at the first change to a node with that id.
+/// A snapshot writes the ACL table before the nodes, so an ACL that gets a new id in between is missing from the table. Real
+/// ZooKeeper exits at the first change to a node with that id.
 #[test]
 fn a_list_that_the_table_lacks_ends_a_release_and_not_us() {
     let mut server = Server::new();

@@ -70,8 +70,8 @@ pub struct Applied {
     pub body: ReplyBody,
     /// What changed, in order: the node first, its parent after it.
     pub changes: Vec<NodeChange>,
-    /// True if the ACL of a changed node is missing from the table. A real release exits when it looks
-    /// up that ACL to decide who may be notified.
+    /// True if the ACL of a changed node is missing from the ACL table. Real ZooKeeper exits when it looks up that ACL to decide
+    /// who may be notified.
     pub list_missing: bool,
 }
 
@@ -101,7 +101,7 @@ pub fn is_poison(txn: &Txn, rules: TreeRules) -> bool {
     }
 }
 
-/// The parts of a multi up to the first that this release cannot read.
+/// The operations of a multi before the first one that the simulated ZooKeeper release cannot decode.
 fn readable(operations: &[TxnBody], rules: TreeRules) -> &[TxnBody] {
     let unread = operations.iter().position(|body| match body {
         TxnBody::Unread { .. } => true,

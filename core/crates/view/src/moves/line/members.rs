@@ -1,4 +1,4 @@
-//! The lines about member lists, the hand-over of a leader, and sites.
+//! The sentences for moves (groups of similar steps) about member lists, the hand-over to a new leader, and sites (data centres).
 
 use super::{Line, Names, span, them};
 use crate::Text;
@@ -11,7 +11,7 @@ use zablab_sim::protocol::decision::LeaveReason;
 use zablab_sim::world::{Command, End, Outcome, SiteChange};
 use zablab_store::model::{Ensemble, Zxid};
 
-/// A list with more members is written in numbers, as in `{1–7}`, to keep the line short.
+/// A member list longer than this is abbreviated, as in `{1–7}`, to keep the sentence short.
 const NAMED_MAX: usize = 5;
 
 impl Line<'_> {
@@ -23,7 +23,8 @@ impl Line<'_> {
         text.or_else(|| self.of_operator(subject))
     }
 
-    /// The line of a folded move that holds the writes of several leaders.
+    /// The sentence for a summary of writes during a split brain, in which several leaders with different member lists are
+    /// active.
     fn of_two_leaders(&self, subject: &Subject) -> Option<Text> {
         let facts = self.facts;
         if *subject != Subject::Folded(Topic::Write) || !facts.spans_lists {
@@ -72,7 +73,7 @@ impl Line<'_> {
         })
     }
 
-    /// The line of a move in which servers note, activate or forget a list.
+    /// The sentence for a move in which servers store a proposed member list as pending, activate it or drop it.
     fn of_list_change(&self, subject: &Subject) -> Option<Text> {
         let facts = self.facts;
         let (change, members) = facts.list_change.as_ref()?;
@@ -154,7 +155,8 @@ impl Line<'_> {
         })
     }
 
-    /// The line of a move in which a server counts while a change is pending.
+    /// The sentence for a move in which a server needs quorums of both the old and the new member list, because of a
+    /// reconfiguration.
     fn of_two_quorums(&self, subject: &Subject) -> Option<Text> {
         let (facts, actors) = (self.facts, &self.actors.text);
         if let (Subject::Ack(leader) | Subject::OwnAck(leader), Some((first, last, _)), true) =

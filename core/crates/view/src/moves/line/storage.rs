@@ -190,7 +190,7 @@ impl Line<'_> {
     }
 }
 
-/// A short line for a verification. The full verdict with its warnings is in the event list.
+/// A short sentence for the result of verifying a backup. The full result with its warnings is in the page's event list.
 fn verified(backup: &str, verdict: &TrialResult) -> Text {
     let why = match &verdict.restorable {
         Ok(range) => {

@@ -16,7 +16,7 @@ pub(crate) struct Token {
     pub(crate) id: ServerId,
     pub(crate) role: Role,
     pub(crate) is_observer: bool,
-    /// Whether the server is no member, so that nobody counts it.
+    /// Whether the server is neither a voter nor an observer, for example because it was removed or has not joined yet.
     pub(crate) is_outsider: bool,
     pub(crate) is_read_only: bool,
     pub(crate) is_frozen: bool,

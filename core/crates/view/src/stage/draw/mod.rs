@@ -64,15 +64,15 @@ pub(crate) enum Shape {
     Node(Node),
     /// A placeholder for a voter or a log record. A filled slot has a text and a colour class.
     Slot(Option<(String, &'static str)>),
-    /// An empty slot with the name of a voter that has not been heard.
+    /// An empty slot in a quorum count, labelled with the name of a voter that is still missing.
     Vacancy(String),
-    /// A member list below the servers that count by it.
+    /// A label with a member list, drawn below the servers that use this list.
     Plate {
         text: String,
         class: &'static str,
         is_pending: bool,
     },
-    /// The frame around the servers of a site.
+    /// The frame around the servers of a site (data centre).
     Site(SiteFaults),
     /// The badge of a client that has a read-only session.
     ReadOnly,

@@ -11,7 +11,7 @@ use zablab_sim::world::{Cause, End};
 use zablab_store::base::ClientId;
 use zablab_store::model::Zxid;
 
-/// What must be remembered from scene to scene to show how a restore affects the clients.
+/// The state that is carried from one picture (scene) to the next to show how a restore affects the clients.
 #[derive(Default)]
 pub(crate) struct Aftermath {
     /// The number of requests that each client had made at the last manual restore.

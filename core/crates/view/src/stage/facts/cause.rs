@@ -43,8 +43,8 @@ impl Cause {
             let is_promised = INVARIANTS.iter().any(|(_, it)| *it == broken.property);
             match causes.is_empty() {
                 true if is_promised => causes.push(Self::of(timeline, broken, violations[0])),
-                // S20 requires a restore to reproduce the original history. A violation counts as a separate cause, although S20
-                // is not one of the six `INVARIANTS`.
+                // The property S20 requires a restore to reproduce the original history. Its violation counts as a separate
+                // cause, although it is not one of the six `INVARIANTS` that the page shows.
                 false if is_promised || broken.property == Property::S20 => {
                     causes.push(Self::of(timeline, broken, broken));
                 }

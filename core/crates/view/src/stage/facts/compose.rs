@@ -257,8 +257,8 @@ fn opening(state: &State) -> Scene {
     }
 }
 
-/// The znodes to show: those of the story's writes, then those that the next chapter mentions, then
-/// the most recently used. A parent is left out if one of its children is shown.
+/// The znodes to show: those of the writes that the lesson names, then those that the next chapter mentions, then the most
+/// recently used. A parent is left out if one of its children is shown.
 fn recent_paths(
     (before, used): (&Scene, &[Arc<str>]),
     story: &Story,

@@ -87,8 +87,8 @@ const fn damaged_if(is_damaged: bool) -> FileState {
     }
 }
 
-/// The current files and those deleted since the last stop, oldest first. Epoch files are omitted
-/// if the story never mentions epochs.
+/// The current files and those deleted since playback last stopped, oldest first. Epoch files are omitted if the lesson never
+/// mentions epochs.
 #[inline(never)]
 pub(crate) fn in_scene(state: &State, before: &Scene, story: &Story) -> Vec<Listed> {
     let files = state.servers.iter().flat_map(|it| &it.listing);

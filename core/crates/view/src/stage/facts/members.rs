@@ -1,4 +1,4 @@
-//! The member lists by which each server counts, and the sites in which the machines stand.
+//! What the animated picture shows of each server's member lists, the quorums in them, and the sites (data centres).
 
 use std::sync::Arc;
 
@@ -10,11 +10,11 @@ use zablab_sim::world::{End, World};
 use zablab_store::base::ServerId;
 use zablab_store::model::{Ensemble, Members, Zxid};
 
-/// The lists of one server.
+/// The active and pending member lists of one server.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Lists {
     pub(crate) active: List,
-    /// A proposed list with other members. One that only gives the active list a version is left out.
+    /// The member list of a pending reconfiguration. `None` also if that list has the same members as the active one.
     pub(crate) pending: Option<List>,
     discovers_with_pending: bool,
 }
@@ -28,17 +28,17 @@ pub(crate) struct List {
     to_commit: usize,
 }
 
-/// How a count stands in one list.
+/// The progress towards a quorum in one member list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Gauge {
     pub(crate) have: Vec<ServerId>,
-    /// The voters that have not been heard.
+    /// The voters that are not in `have` yet.
     pub(crate) missing: Vec<ServerId>,
     pub(crate) voters: usize,
     pub(crate) need: usize,
 }
 
-/// What has happened to a whole site.
+/// The faults that affect a whole site (data centre): a power cut, or being cut off from all other servers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct SiteFaults {
     pub(crate) is_off: bool,
@@ -79,14 +79,14 @@ impl Lists {
         self.all().any(|it| it.ensemble().is_voter(id))
     }
 
-    /// Whether both name the same members, whatever their versions are.
+    /// Whether `self` and `other` have the same members in their lists, ignoring the lists' versions.
     pub(crate) fn is_like(&self, other: &Self) -> bool {
         let (own, other) = (self.all(), other.all());
         own.map(List::ensemble).eq(other.map(List::ensemble))
     }
 
-    /// The lists in which this count needs a quorum. A proposal from before the change asks only the active list, and
-    /// so does discovery under a release.
+    /// The member lists in which `of` needs a quorum. The pending list is left out for a write that was proposed before the
+    /// reconfiguration, and for discovery if a real ZooKeeper release is simulated.
     pub(crate) fn asked_for(&self, of: Counted) -> Self {
         let is_asked = |pending: &List| match of {
             Counted::Reports | Counted::Promises(_) => self.discovers_with_pending,
@@ -101,14 +101,14 @@ impl Lists {
 }
 
 impl Count {
-    /// Whether the count needs a quorum of an old and a new list.
+    /// Whether quorums of both the old and the new member list are needed, because a reconfiguration is pending.
     pub(crate) const fn is_joint(&self) -> bool {
         self.lists.pending.is_some()
     }
 
     pub(crate) fn gauge_of(&self, list: &List) -> Gauge {
         let ensemble = list.ensemble();
-        // Under a rule that wrongly counts observers, the picture shows them as the leader has counted them.
+        // `have` includes observers if the run simulates the bug that counts them. Keep them, to show what the leader counted.
         let is_counted = |id: &ServerId| match self.is_joint() {
             true => ensemble.is_voter(*id),
             false => ensemble.contains(*id),
@@ -125,7 +125,7 @@ impl Count {
         }
     }
 
-    /// The gauge of the active list.
+    /// The progress towards a quorum in the active member list.
     pub(crate) fn gauge(&self) -> Gauge {
         self.gauge_of(&self.lists.active)
     }
@@ -168,7 +168,7 @@ impl State {
         }
     }
 
-    /// Whether both servers lead, by different lists whose majorities need not meet.
+    /// Whether both servers are leaders, with different member lists whose majorities need not overlap.
     pub(crate) fn lead_apart(one: &Server, other: &Server) -> bool {
         let (own, others) = (one.lists.active.ensemble(), other.lists.active.ensemble());
         (one.role, other.role) == (Role::Leader, Role::Leader)
@@ -192,8 +192,8 @@ impl State {
 }
 
 impl Scene {
-    /// Gives each of two leaders with separate majorities a count of its followers, unless it is counting ACKs. The two
-    /// gauges explain how both can be right.
+    /// In a split brain, shows a count of its followers on each leader that shows no other count, such as of ACKs. The reader can
+    /// then see that each has a majority of its own member list.
     pub(crate) fn count_rivals(&mut self) {
         let state = &self.state;
         for (server, activity) in state.servers.iter().zip(&mut self.activities) {

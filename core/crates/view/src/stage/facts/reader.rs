@@ -41,7 +41,7 @@ pub(crate) struct Reader<'a> {
     pub(crate) snapshots: Option<&'a mut FileCache>,
     /// The writes that the lesson names. They stay in a server's list of records even when only a snapshot contains them.
     pub(crate) named: &'a [Arc<Record>],
-    /// The writes to znodes that the story mentions.
+    /// The writes to znodes that the lesson mentions.
     pub(crate) mentioned: &'a [Arc<Record>],
     /// The server whose files are listed.
     pub(crate) listed: Option<ServerId>,

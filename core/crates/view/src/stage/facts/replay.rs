@@ -40,7 +40,7 @@ pub(crate) struct Findings {
     pub(crate) store: Option<Store>,
     /// The restore that the move completes.
     pub(crate) restore: Option<Restore>,
-    /// How long no write succeeded around the run's last restore, once that outage is over.
+    /// The length of the outage (the time without a successful write) around the run's last restore. `None` until it is over.
     pub(crate) outage: Option<Duration>,
 }
 

@@ -49,7 +49,7 @@ pub struct Scene {
     pub(crate) is_stop: bool,
     /// The znodes to show, most relevant first.
     pub(crate) paths: Vec<Arc<str>>,
-    /// The files that the story lists, including those deleted since the last stop.
+    /// The files of the server whose disk the lesson lists, including those deleted since playback last stopped.
     pub(crate) listing: Vec<Listed>,
     pub(crate) transfers: Vec<Transfer>,
     /// A restore that is in progress. A finished restore stays here until playback has stopped at a scene that has a leader.
@@ -92,7 +92,7 @@ pub(crate) enum DiskWork {
 pub(crate) struct Count {
     pub(crate) of: Counted,
     pub(crate) have: Vec<ServerId>,
-    /// The lists in which a quorum is needed.
+    /// The member lists that each need a quorum.
     pub(crate) lists: Lists,
 }
 
@@ -326,7 +326,8 @@ fn counts(
         let mut have = have.to_vec();
         let place = |id: &ServerId| heard.iter().position(|it| it == id);
         have.order_by_key(|id| (place(id).unwrap_or(heard.len()), *id != server.id));
-        // The count that activates a list was made while that list was still pending.
+        // A quorum that activates a new member list was counted while that list was still pending, so use the lists from before
+        // the activation.
         let activated = server.lists.active.version();
         let has_activated = before
             .lists

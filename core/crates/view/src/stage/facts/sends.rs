@@ -15,8 +15,8 @@ use zablab_sim::world::{Cause, End, Message, Outcome, Payload, Step};
 use zablab_store::base::StepId;
 use zablab_store::model::{ErrorCode, Zxid};
 
-/// A folded move summarizes many steps and draws only one kind of message. These are the candidates, ordered by how well they
-/// show the result of such a move.
+/// When many steps are summarized in one (folded) move, only one message type is drawn. These are the candidate types, ordered by
+/// how well they show the result of those steps.
 const OUTCOMES: [&str; 13] = [
     "trunc",
     "snap",

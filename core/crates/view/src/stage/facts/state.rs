@@ -268,7 +268,7 @@ impl State {
 
     /// Whether the server still acts as leader although another server leads a newer epoch, so that it can commit nothing.
     pub(crate) fn is_overtaken(&self, server: &Server) -> bool {
-        // A leader that keeps a majority of a list of its own can still commit.
+        // A leader can still commit if it has a different member list and a majority of that list follows it.
         let decides_apart = |other: &Server| {
             Self::lead_apart(server, other) && self.followers(server).gauge().is_enough()
         };

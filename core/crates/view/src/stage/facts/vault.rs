@@ -34,7 +34,7 @@ pub(crate) struct Backup {
     pub(crate) first: Option<Zxid>,
     pub(crate) last: Zxid,
     pub(crate) status: Status,
-    /// The story's writes that restoring this backup would bring back.
+    /// Those of the writes named by the lesson that restoring this backup would bring back.
     pub(crate) writes: Vec<WriteId>,
     /// The backup's writes to znodes that the chapters mention, in ascending order. An incremental backup lists only the writes
     /// that it adds to its parent.

@@ -120,7 +120,8 @@ pub(crate) fn keep_deleted(scene: &mut Scene, before: &Scene, mentioned: &[Arc<s
 /// The znodes that a record writes. For a large multi only the first path is returned, so that one transaction does not displace
 /// all other znodes from the picture.
 pub(crate) fn written_by(record: &Record) -> impl Iterator<Item = Arc<str>> {
-    // The plates show a new member list better than the text in `/zookeeper/config` would.
+    // A reconfig shows no znode, because the member lists drawn below the servers are clearer than the text in
+    // `/zookeeper/config`.
     let paths = match &record.txn.body {
         TxnBody::Reconfig { .. } => Vec::new(),
         body => body.paths(),

@@ -146,7 +146,8 @@ impl Columns {
         let opening = m.gap.min(20.0) + m.either(26.0, 10.0);
         let is_border =
             |at: usize| at > 0 && outline.site_of(order[at - 1]) != outline.site_of(order[at]);
-        // Two sites always leave room for a partition between their frames, so that a cut moves nothing.
+        // Always leave room for a partition gap between two sites (data centres), so that no column moves when they are cut
+        // apart.
         let border = (2.0 * plan.site_margin() + m.either(22.0, 9.0) - m.gap).max(0.0);
         let borders = (0..count).filter(|at| is_border(*at)).count();
         let openings = partings.iter().filter(|at| !is_border(**at)).count();
@@ -169,7 +170,8 @@ impl Columns {
         for &(id, want) in &wide {
             let others = (count - granted.len() - 1) as f32;
             let wanted = match want {
-                // Among many servers, two gauges take what is left instead of getting no extra width at all.
+                // A reconfiguration needs room for two quorum counts. With many servers that may not fit, so take the width that
+                // is left instead of getting no extra width at all.
                 Want::Count if outline.has_joint_counts => {
                     for_count.min(left_over - (SQUEEZED + 1.0) * others)
                 }
@@ -181,7 +183,8 @@ impl Columns {
             };
             let least = match want {
                 _ if granted.is_empty() => SQUEEZED,
-                // Where lists differ, the gauge of a second leader matters as much as that of the first.
+                // With different member lists there may be a second leader. Squeeze the other columns more, so that its quorum
+                // count fits too.
                 Want::Count if outline.has_lists => 2.3 * SQUEEZED,
                 _ => 3.3 * SQUEEZED,
             };
@@ -230,7 +233,8 @@ impl Columns {
         columns
     }
 
-    /// These columns with the positions and widths of `other`. Clients, crowns and partitions stay as they are.
+    /// A copy with the column positions and widths of `other`. It keeps its own client positions and `is_tall` flags, and has
+    /// partition gaps only if both have the same number.
     pub(crate) fn widened_like(&self, other: &Self) -> Self {
         let widened = |own: &Column| Column {
             is_tall: own.is_tall,

@@ -36,13 +36,13 @@ pub(crate) struct Outline {
     pub(crate) lists: Vec<Ensemble>,
     /// Whether the member lists are drawn, because they differ, change, or leave a server out.
     pub(crate) has_lists: bool,
-    /// Whether some count needs a quorum of two lists.
+    /// Whether any scene needs quorums of both an old and a new member list.
     pub(crate) has_joint_counts: bool,
     pub(crate) sites: Vec<Site>,
     pub(crate) criteria: [Criterion; 3],
-    /// How long a server waits for its leader.
+    /// How long a server waits for its leader: `syncLimit` ticks.
     pub(crate) patience: Duration,
-    /// The records up to this zxid were already committed when the story began.
+    /// The records up to this zxid were already committed in the first scene.
     pub(crate) settled: Zxid,
     pub(crate) rows: usize,
     /// The minimum number of log rows, however low the picture is. A gap in a log needs three rows to be visible.
@@ -63,7 +63,7 @@ pub(crate) struct Outline {
     /// Whether a leader expires a session.
     pub(crate) has_expiry: bool,
     pub(crate) causes: Vec<Cause>,
-    /// Whether room is needed below the disks, for file transfers or the label of a cause.
+    /// Whether room is needed below the disks, for file transfers or for the label that says why a guarantee broke.
     pub(crate) has_footer: bool,
     /// Whether some client connects to a server that is not drawn next to that client.
     pub(crate) has_far_clients: bool,
@@ -91,7 +91,7 @@ impl Outline {
             || world.hosts().iter().map(|it| it.id).collect(),
             |it| it.sides.concat(),
         );
-        // A machine that is added after the first partition is on none of its sides.
+        // A machine that is added after the first partition is in none of that partition's groups, so append it.
         let others = world.hosts().iter().map(|it| it.id);
         order.extend(others.filter(|id| !order.contains(id)).collect::<Vec<_>>());
         order.retain(|id| servers().any(|it| it.id == *id));
@@ -342,8 +342,8 @@ fn settled(scene: &Scene) -> Zxid {
     newest.min().unwrap_or(Zxid::ZERO)
 }
 
-/// The clients to draw, which are those that the story names or that act, and whether each goes on
-/// the right. `first_side` is the number of servers left of the first partition.
+/// The clients to draw, which are those that the lesson names or that act, and whether each goes on the right. `first_side` is
+/// the number of servers left of the first partition.
 fn clients(
     scenes: &[Arc<Scene>],
     story: &Story,

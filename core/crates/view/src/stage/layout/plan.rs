@@ -22,7 +22,7 @@ use super::geometry::{Area, area, within};
 use super::outline::Outline;
 use zablab_store::base::Lang;
 
-/// The sizes for one of the three designs.
+/// The sizes for one of the three designs: roomy for large pictures, tight for small ones, and upright for narrow ones.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Metrics {
     pub(crate) is_roomy: bool,
@@ -84,10 +84,10 @@ const UPRIGHT: Metrics = Metrics {
 };
 /// How far a leader's name square and its crown extend above the memory box, as a fraction of the square's size.
 const CROWN: f32 = 0.64;
-/// The maximum zoom of the tight design if backups or files are shown, since they need room more
-/// than large text. At this zoom the text is as large as in the roomy design.
+/// The maximum zoom of the tight design (for small pictures) if backups or files are shown, since they need room more than large
+/// text. At this zoom the text is as large as in the roomy design (for large pictures).
 const ZOOM_WITH_FILES: f32 = ROOMY.small / TIGHT.small;
-/// The height that the smallest memory box still gives up for member lists or sites.
+/// How far the memory box may shrink below its minimum height, to make room for member lists or sites (data centres).
 const MEMORY_FOR_LISTS: f32 = 12.0;
 /// A picture narrower than this is scaled down as a whole.
 const WIDTH_MIN: f32 = 320.0;
@@ -124,12 +124,12 @@ pub(crate) struct Plan {
 }
 
 impl Metrics {
-    /// Returns `roomy` in the roomy design, and `other` in the tight and upright designs.
+    /// Returns `roomy` in the design for large pictures, and `other` in the designs for small or narrow ones.
     pub(crate) const fn either(&self, roomy: f32, other: f32) -> f32 {
         if self.is_roomy { roomy } else { other }
     }
 
-    /// The gap above the plate that shows a member list, and the plate's height.
+    /// The gap above the label (plate) that shows a member list, and the label's height.
     const fn plate(&self) -> (f32, f32) {
         (self.either(7.0, 3.0), self.either(28.0, 17.0))
     }
@@ -284,7 +284,7 @@ impl Plan {
                 () if lanes > 1 => lanes = 1,
                 () if memory > least_memory => memory = least_memory,
                 () if rows > outline.least_rows => rows -= 1,
-                // Member lists and sites take their height from the memory box before the text becomes smaller.
+                // To fit member lists and sites, shrink the memory box below its minimum before scaling down the whole picture.
                 () if below > 0.0 && memory == least_memory => memory -= MEMORY_FOR_LISTS,
                 () => break,
             }
@@ -356,7 +356,7 @@ impl Plan {
         self.foot + m.tag / 2.0 + m.either(12.0, 6.0)
     }
 
-    /// The upper edge and height of the plates that show the member lists.
+    /// The upper edge and height of the labels (plates) that show the member lists below the disks.
     pub(crate) fn plate(&self) -> (f32, f32) {
         let (gap, height) = self.metrics.plate();
         (self.disk_bottom + self.metrics.rim + gap, height)

@@ -20,7 +20,7 @@ use zablab_store::model::Zxid;
 /// The maximum number of log rows. More would be hard to read at a glance.
 pub(crate) const ROWS_MAX: usize = 6;
 
-/// Weights for how important it is that a height keeps its own row. Lower weights are merged first.
+/// Weights for how important it is that a log position (height) keeps its own row. Lower weights are merged first.
 const HIGHLIGHTED: u32 = 200;
 const DAMAGED: u32 = 150;
 const NAMED: u32 = 70;
@@ -34,10 +34,10 @@ const BOUNDARY: u32 = 80;
 /// The rows of one scene, from the bottom.
 #[derive(Clone, Debug)]
 pub(crate) struct Rows {
-    /// Every zxid that some server has, ascending, with its height.
+    /// Every zxid that some server has, ascending, with its position in the log (height).
     heights: Vec<(Zxid, usize)>,
     rows: Vec<Row>,
-    /// The row of each write that the story names, where it has one.
+    /// The row of each write that the lesson names, or `None` if the write has no row.
     pub(crate) named: Vec<Option<usize>>,
     /// Whether some log lacks one of the named writes but has records before and after it.
     pub(crate) has_gap: bool,
@@ -110,7 +110,7 @@ impl Rows {
         })
     }
 
-    /// Whether a row represents only one height.
+    /// Whether a row shows a single log position, rather than a merged range.
     pub(crate) fn is_single(&self, row: usize) -> bool {
         self.rows[row].top
             == row
@@ -138,8 +138,8 @@ impl Rows {
         self.rows.partition_point(|row| row.top < height)
     }
 
-    /// Whether some server holds the heights below and above this one, but not this one. Only valid
-    /// before rows are merged.
+    /// Whether some server has records below and above this log position (`height`), but none at it. Only valid before rows are
+    /// merged.
     fn is_skipped(&self, height: usize) -> bool {
         let holders = |at: usize| self.rows.get(at).map_or(0, |it| it.holders.0);
         height > 0 && holders(height - 1) & holders(height + 1) & !holders(height) != 0
@@ -188,7 +188,8 @@ impl Rows {
         }
     }
 
-    /// Returns the height of each write that the lesson names. A highlighted write that has no zxid yet gets an empty row on top.
+    /// Returns the log position (height) of each write that the lesson names. A highlighted write that has no zxid yet gets an
+    /// empty row on top.
     fn place_named(&mut self, scene: &Scene, outline: &Outline) -> Vec<Option<usize>> {
         let mut heights = Vec::new();
         for (write, zxid) in outline.story.writes.iter().zip(&scene.named_zxids) {
@@ -256,8 +257,8 @@ impl Row {
     }
 }
 
-/// Computes the height of each zxid. A record is placed above its predecessor in every log that has it, and above the earlier
-/// records of its epoch.
+/// Computes the log position (height) of each zxid. A record is placed above its predecessor in every log that has it, and above
+/// the earlier records of its epoch.
 fn heights(scene: &Scene, logs: &[Vec<&Held>], outline: &Outline) -> Vec<(Zxid, usize)> {
     let mut links: Vec<(Zxid, Option<Zxid>)> = Vec::new();
     for ((server, _), log) in scene.servers().zip(logs) {

@@ -10,7 +10,7 @@ use crate::stage::story::Overlay;
 use crate::stage::svg::Anchor;
 use zablab_sim::world::End;
 
-/// The status line of a client. It does not reveal that a write is lost while a question is open.
+/// The status line of a client. While a lesson's question is unanswered, it does not reveal that a write is lost.
 pub(crate) fn client_status(person: &Person, overlay: &Overlay) -> (Vec<Text>, Tone) {
     match person.has_lost && !overlay.asks {
         true if person.is_undone => (
@@ -98,8 +98,8 @@ impl Sheet<'_> {
                     .collect()
             };
             let does = fitting(bold(m.font), seat.room, &in_lang(&person.does), "");
-            // This label must appear before the request is sent. It gets no owner, because a mark with an owner only changes when
-            // a message reaches that owner.
+            // This label must appear before the request is sent, so it is not tied to the client as its owner. An element with an
+            // owner only changes when a message reaches that owner.
             self.label(
                 (None, &format!("client{}/does", person.id.0)),
                 at,

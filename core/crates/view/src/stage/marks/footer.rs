@@ -109,7 +109,8 @@ impl Sheet<'_> {
                 (Layer::Outline, ring),
                 Shape::Frame("cause"),
             );
-            // The stem must not strike through a member list or the name of a site.
+            // Start the line from the server down to the label below the member lists and site names, so that it does not cross
+            // them.
             let from = bottom.max(plan.foot);
             let stem = area(column.middle(), from, 0.0, plan.footer_y() - from);
             self.add(

@@ -1,5 +1,5 @@
-//! The gauges in a server's memory, which show how far a count is from a quorum. While a change of the members is pending,
-//! a count has two: one for the old list and one for the new.
+//! Draws gauges in a server's memory box. A gauge is a row of slots, one per voter, that shows the progress towards a quorum.
+//! During a reconfiguration there are two: one for the old member list and one for the new.
 
 use super::{Layer, Sheet, fitting};
 use crate::stage::draw::{Shape, Words};
@@ -13,14 +13,14 @@ use zablab_sim::world::End;
 use zablab_store::base::ServerId;
 
 impl Sheet<'_> {
-    /// The distance from one slot to the next, and the gap between them, if this many share a width.
+    /// The distance from one voter's slot to the next, and the gap between them, if `slots` slots share `width`.
     fn pitch(&self, width: f32, slots: usize) -> (f32, f32) {
         let gap = within(width / slots as f32 / 4.0, 1.5, 9.0);
         let most = self.plan.metrics.either(66.0, 38.0);
         (((width + gap) / slots as f32).min(most), gap)
     }
 
-    /// Adds the gauge of the active list in the middle of a line.
+    /// Adds the row of voter slots for the active member list, centred in `line`.
     pub(super) fn slots(&mut self, server: ServerId, line: Area, count: &Count) {
         let gauge = count.gauge();
         let (pitch, gap) = self.pitch(line.width, gauge.voters);
@@ -59,7 +59,7 @@ impl Sheet<'_> {
             let voter = gauge.have.get(at);
             let shape = match voter {
                 Some(id) => Shape::Slot(Some((named(id), hue))),
-                // Where lists differ, the reader cannot tell from the servers alone who is missing.
+                // If member lists can differ, the servers on screen do not show who the voters are, so name the missing ones.
                 None if self.outline.has_lists => {
                     let missing = gauge.missing.get(at - gauge.have.len());
                     Shape::Vacancy(missing.map(named).unwrap_or_default())
@@ -129,7 +129,8 @@ impl Sheet<'_> {
         }
     }
 
-    /// Adds the gauge of the old list above that of the new one. Their slots have the same size, so that they can be compared.
+    /// During a reconfiguration, adds the row of voter slots for the old member list above the row for the new one. All slots
+    /// have the same size, so that the rows can be compared.
     fn joint_count(&mut self, server: ServerId, card: Area, count: &Count) {
         let (m, lang) = (self.plan.metrics, self.plan.lang);
         let gauges: Vec<Gauge> = count.lists.all().map(|it| count.gauge_of(it)).collect();
