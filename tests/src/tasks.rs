@@ -7,7 +7,7 @@ pub enum Press<'a> {
     /// Opens the menu of the stage object with this `data-id`, and then presses the given items, one for each submenu
     /// level.
     Menu(&'a str, &'a str),
-    /// Lets time pass by one move.
+    /// Plays one move (a group of similar steps).
     Next,
     /// Lets time pass until the ensemble is idle.
     Skip,

@@ -24,7 +24,7 @@ pub enum ServerOutput {
     Connected(ServerPacket),
     /// A reply, with the cxid of its request.
     Reply(i32, Arc<Reply>),
-    /// An event, and the transaction that was applied last before it.
+    /// A watch event, with the zxid of the last transaction applied before it.
     Event(Arc<WatchEvent>, Zxid),
     /// The connection is closed.
     Closed,

@@ -486,13 +486,13 @@ fn recorded_session(reply: &Map<String, Value>) -> Option<i64> {
     u64::from_str_radix(text, 16).ok().map(u64::cast_signed)
 }
 
-/// Requests that a server cannot even answer with an error.
+/// Whether the server closes the connection on this request instead of sending an error reply.
 fn unanswerable(op: i32, request: &Request) -> bool {
     const SASL: i32 = 102;
     op == SASL || (op == op::AUTH && matches!(request, Request::Malformed { .. }))
 }
 
-/// A ping, with its length.
+/// The bytes of a ping request, including the length prefix.
 const PING_FRAME: [u8; 12] = [0, 0, 0, 8, 0xFF, 0xFF, 0xFF, 0xFE, 0, 0, 0, 11];
 
 /// The cxid, op code and body of a request in a frame.

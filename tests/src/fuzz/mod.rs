@@ -163,7 +163,8 @@ fn lesson(bytes: &[u8]) {
     }
 }
 
-/// NUL bytes separate the unit, its translation and a reader's record. The only lesson that it can list is `a.md`.
+/// Parses a unit (a sequence of lessons). NUL bytes separate the unit's text, its translation and a reader's saved progress. The
+/// only lesson file that exists for it is `a.md`.
 fn unit(bytes: &[u8]) {
     let text = String::from_utf8_lossy(bytes);
     let mut texts = text.splitn(3, '\0').map(str::to_owned);

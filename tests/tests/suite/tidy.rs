@@ -27,9 +27,10 @@ const WITHOUT_CYCLES: [&str; 9] = [
     LAB,
 ];
 const LAB: &str = "core/crates/lab/src";
-/// The code above the engine, where state is split by feature. A protocol machine may spread over a file per phase.
+/// The folders in which a type may have its methods in at most `IMPL_FILES_MAX` files. The engine is exempt, because a protocol
+/// state machine may have a file per phase.
 const FEATURES: [&str; 3] = [LAB, "web/src", "core/src"];
-/// Lessons, scripts and recordings are data, so their folders may be large.
+/// The files that count towards the limit per folder. Lessons, scripts and recordings are data, so their folders may be large.
 const SOURCE_ENDINGS: [&str; 3] = [".rs", ".css", ".js"];
 const FILES_IN_FOLDER_MAX: usize = 20;
 const IMPL_FILES_MAX: usize = 3;

@@ -33,8 +33,8 @@ struct Written {
 pub fn run(options: &FigureOptions) -> Result<bool, Failure> {
     let (mut lab, title, held) = open(&options.source)?;
     let wrong = |option: &str, why: &str| Failure::Input(format!("zablab figure: {option}: {why}"));
-    // Look up `--at` and `--from` in a lab that has only the script. In a lesson, an unanswered question hides the moments after
-    // it.
+    // Look up `--at` and `--from` in a run of the script without its lesson, because in a lesson an unanswered question hides the
+    // moments after it.
     let mut whole = lab.clone();
     if let Some(lesson) = lab.lesson() {
         whole = Lab::new(lesson.script()).map_err(|e| output::bad_script(&options.source, &e))?;

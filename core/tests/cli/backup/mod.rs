@@ -29,7 +29,7 @@ use crate::program::{program, zablab};
 const KILLS: u32 = 20;
 const NODES: i64 = 6_000;
 
-/// A data directory: `logs` files with nodes of a kilobyte, preallocated as a server does it.
+/// Creates a data directory with an empty snapshot and `logs` preallocated log files, which create znodes of a kilobyte each.
 fn data_dir(home: &Path, logs: i64) {
     let dir = home.join("version-2");
     fs::create_dir_all(&dir).expect("a folder of the test");

@@ -190,7 +190,7 @@ fn a_log_directory_of_its_own_is_copied_and_a_forgotten_one_is_told() {
     );
     restores_to(&vault, &room.join("two"), &wanted);
 
-    // Without the log directory the parent's last record is not there.
+    // Without `--log-dir`, an incremental backup fails because it cannot find the last record of its parent backup.
     let words = ["incremental", "--from", text(&data), "--to", text(&vault)];
     let done = told(&words);
     assert_eq!(done.code, 1, "{}", done.out);

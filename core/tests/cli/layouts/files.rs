@@ -288,7 +288,8 @@ fn nodes_that_a_server_deletes_at_its_start_are_told() {
     }
 }
 
-/// To a server without extended types, the session ids of server 255 look like an extended znode type.
+/// The session ids of server 255 start with 0xff, like the marker of an extended znode type. A server without extended types must
+/// still keep the ephemeral znodes of those sessions.
 #[test]
 fn the_sessions_of_the_last_server_id_are_sessions() {
     let mut db = Database::new();

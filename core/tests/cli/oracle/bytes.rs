@@ -74,7 +74,8 @@ fn a_log_that_is_read_and_written_again_is_the_same_file() {
     assert!(records > 2000, "only {records} records");
 }
 
-/// The znodes are written in the file's own order, which is that of a hash table, and with every checksum.
+/// The znodes are written back in the order in which they were read, which is the real server's hash table order. All checksums
+/// are written too.
 #[test]
 fn a_snapshot_that_is_read_and_written_again_is_the_same_file() {
     let mut nodes = 0;

@@ -85,8 +85,8 @@ fn recorded_disks_run_on() {
             let mut runner = runner.with_images(images.clone());
             assert_eq!(runner.finish_with(&mut ()), Progress::Finished, "{load:?}");
             let failed: Vec<_> = runner.checks().iter().filter(|c| !c.ok).collect();
-            // Real releases also acknowledge a received snapshot before it is durable, so they may break the properties S10 and
-            // S11.
+            // Real releases also acknowledge a received snapshot before it is durable, so they may break the properties S10
+            // (`AckAfterDurable`) and S11 (`NewLeaderAck`).
             let early = ["S10", "S11"];
             let mut broken = runner.unforeseen();
             broken.retain(|property| profile == "zablab" || !early.contains(&property.name()));

@@ -62,7 +62,8 @@ struct Candidate {
     traits: BTreeSet<String>,
 }
 
-/// The script of a seed, if all its servers start again. Refusals are compared one disk at a time, in `cli/oracle`.
+/// Simulates the random script of a seed and restarts its servers. Returns `None` unless all of them synchronize again. Disks
+/// from which a server refuses to start are tested one at a time in `cli/oracle`.
 fn candidate(seed: u64) -> Option<Candidate> {
     let mut script = outages::generate(seed, Profile::V3_8_0);
     let steps = outages::play(&mut script.lines).timeline().len();

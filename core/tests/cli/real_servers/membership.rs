@@ -1,4 +1,5 @@
-//! Plays the same scripts about member lists in the engine and on real servers, and compares what each `beat` shows.
+//! Plays the same scripts about member lists in the engine and on real servers, and compares their states at each `beat` (a named
+//! moment of the script).
 //!
 //! The scripts and their player for real servers are in `tests/oracle/membership`. The scripts only act and wait. They name no
 //! expected result, because the real servers supply it.
@@ -60,7 +61,7 @@ fn without_local_sessions_nobody_can_read_from_a_minority() {
     plays_alike("no-local-sessions");
 }
 
-/// What was seen at each beat: its name, and an entry for each server and client.
+/// For each `beat` (named moment) of a script: its name, and the observed state of each server and client.
 type Beats = Vec<(String, Map<String, Value>)>;
 
 fn plays_alike(name: &str) {
@@ -86,8 +87,8 @@ struct Difference {
 }
 
 impl Difference {
-    /// On a busy machine real servers may need an extra election, and a leader that hands over may shut down before it has sent
-    /// its reply. Either counts only if it happens in every attempt.
+    /// Whether this difference may be due to timing alone, and so counts only if it occurs in every attempt. On a busy machine
+    /// real servers may need an extra election, and a leader that hands over may shut down before it has sent its reply.
     fn may_be_bad_luck(&self) -> bool {
         let is_lost = |replies: &Value| {
             let mut replies = replies.as_array().into_iter().flatten();
@@ -107,7 +108,7 @@ impl Difference {
     }
 }
 
-/// The differences at the first beat that has any, since later ones mostly follow from them.
+/// The differences at the first checkpoint (`beat` line) that has any, since later ones mostly follow from them.
 fn differences(theirs: &Beats, ours: &Beats) -> Vec<Difference> {
     assert_eq!(theirs.len(), ours.len(), "both see every beat");
     let mut found = Vec::new();
@@ -153,11 +154,11 @@ fn simulated(script: &Path) -> Beats {
 #[derive(Default)]
 struct Notes {
     world: Option<World>,
-    /// The servers that have begun an election since the last beat.
+    /// The servers that have begun an election since the script's last `beat` line.
     looked: BTreeSet<ServerId>,
-    /// How each learner was last synchronized since the last beat.
+    /// How each learner was last synchronized since the script's last `beat` line.
     synced: BTreeMap<ServerId, &'static str>,
-    /// The errors that clients got in place of a greeting since the last beat.
+    /// The error codes that clients got instead of a connect response since the script's last `beat` line.
     refused: BTreeMap<ClientId, i32>,
     beats: Beats,
 }

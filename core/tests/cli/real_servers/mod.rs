@@ -84,7 +84,7 @@ const RESTORED: [(&str, &str, &[&str]); 5] = [
         "restart 2",
         &["1,3,2"],
     ),
-    // The restored server and one that never had the writes form a quorum, so the last copy is truncated.
+    // The restored server and one that never had the writes form a quorum, so the only remaining copy of the writes is truncated.
     (
         "backup/a-restored-replica-and-a-crash-lose-confirmed-writes",
         "restart 2",
@@ -172,7 +172,8 @@ fn a_real_ensemble_does_as_the_simulated_one() {
         let disks = disks(script, Some(line));
         rooms.extend(orders.iter().map(|order| (script, disks.clone(), *order)));
     }
-    // Disks of real servers: one that was killed early, one that went on, one with an old tail.
+    // Recorded disks of real servers: a leader that was killed under load, a server that kept running, and a later leader with
+    // three writes that no other server has.
     let real = ["killed", "s2", "tail"].map(|name| unpacked().join(name));
     for order in ["2,1,3", "3,1,2"] {
         rooms.push(("real disks", real.to_vec(), order));

@@ -9,7 +9,7 @@ use super::figure::{Figure, median, most};
 
 /// The number of seeks and of edits that are measured.
 const TIMES: u64 = 24;
-/// A view with this many DOM elements is no longer rendering only its visible part.
+/// The budget for DOM elements in the space-time view. More would mean that it renders more than its visible part.
 const ELEMENTS: f64 = 2_000.0;
 /// The CSS selector of the space-time view.
 const SPACE_TIME: &str = ".time";

@@ -82,7 +82,7 @@ pub(crate) async fn frames(bench: &Bench) -> Vec<Figure> {
     ]
 }
 
-/// Starts the next move as soon as one ends, and returns the number of frames in the given seconds.
+/// JavaScript that presses "next" whenever an animation has ended, and returns the number of frames in the given seconds.
 const KEEP_MOVING: &str = "(seconds => new Promise(done => {
     const end = performance.now() + 1000 * seconds;
     let frames = 0;

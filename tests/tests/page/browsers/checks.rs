@@ -37,7 +37,7 @@ fn first_lesson(page: &Visit) {
     page.read_to_the_end((1000, 400));
     page.assert_native_digest("leader-dies");
 
-    // The checks use reduced motion, which skips the pauses for reading. Play this one move with motion to test the
+    // The checks use reduced motion, which skips the pauses for reading. Turn motion on for one press of "next" to test the
     // animation.
     page.open("?s=leader-dies&lang=zh-CN");
     page.value("probe.reducesMotion = false");

@@ -47,7 +47,7 @@ fn an_old_browser_is_told_which_versions_the_page_needs() {
             assert_notice(&page, old, &site.page()).await;
         }
 
-        // A SCORM package shows the same file.
+        // Check the page saved as one file too. That is also the file that a SCORM package (for learning platforms) shows.
         let page = browser.open(&site.page(), "", "", &View::default()).await;
         let folder = tempfile::tempdir().expect("a folder for the file");
         let file = folder.path().join("lesson.html");

@@ -107,8 +107,8 @@ impl Visit {
         self.wait_until(&format!("{place} !== {before}"));
     }
 
-    /// Answers each question and presses the main button up to the end of a lesson. The stage has at least this size at
-    /// each move before the last card, whose commands may take its room.
+    /// Answers each question and presses the main button until the lesson ends. Asserts that the picture is at least `stage`
+    /// pixels in size on every screen but the last, whose commands may take its room.
     pub(super) fn read_to_the_end(&self, stage: (u32, u32)) {
         while !self.has("[data-kind=end]") {
             self.assert_shown("[data-kind=stage]", stage);

@@ -129,7 +129,8 @@ fn every_kind_of_archive_gives_the_disks_of_its_directories() {
             write("zk.zip", &zip(&three, CompressionMethod::DEFLATE)),
         ];
         let shown = dropped(&page, &drop, 3).await;
-        // Chromium renames the second one itself, other browsers leave that to the page.
+        // The two archives with the same file name must give different disk names. Chromium renames the second file itself, while
+        // other browsers leave that to the page.
         assert_eq!(
             [&shown.names[0], &shown.names[2]],
             ["zk.tar.gz/data", "zk.zip/data"]

@@ -31,8 +31,8 @@ const EYES: &str = "(() => {
     return true;
 })()";
 
-/// JavaScript that watches every mark for many frames. It returns the marks that did not move at a steady speed, and the
-/// number of marks that moved at all.
+/// JavaScript that watches every message symbol for many frames. It returns the symbols that did not move at a steady speed, and
+/// the number that moved at all.
 const FOLLOW: &str = "(async () => {
     const { look, frame } = window.zablabEyes;
     const wrong = [], moved = new Set();
@@ -54,8 +54,8 @@ const FOLLOW: &str = "(async () => {
     return { wrong, moved: moved.size };
 })()";
 
-/// JavaScript that waits until a mark is in the middle of its path, and then runs `act`. It returns by how many pixels the
-/// marks moved farther in the next frames than the elapsed time allows.
+/// JavaScript that waits until a message symbol is in the middle of its path, and then runs `act`. It returns by how many pixels
+/// the symbols moved farther in the next frames than the elapsed time allows.
 fn jump(act: &str, faster: f64) -> String {
     format!(
         "(async () => {{
@@ -98,7 +98,7 @@ fn number(value: &Value, key: &str) -> f64 {
         .unwrap_or_else(|| panic!("{key} in {value}"))
 }
 
-/// Asserts that no mark jumps when the JavaScript `act` runs during playback.
+/// Asserts that no message symbol jumps when the JavaScript `act` runs during playback.
 async fn assert_steady(page: &Page, what: &str, act: &str, faster: f64) {
     page.wait_until(PLAYING).await;
     let seen = page.value(&jump(act, faster)).await;
@@ -185,7 +185,7 @@ fn speed_language_and_edits_leave_marks_where_they_are() {
         page.take_clock().await;
         page.value(EYES).await;
         page.press("transport", "play").await;
-        // A slow frame must not be mistaken for the computer sleeping. The marks keep moving during it, so the run must
+        // A slow frame must not be mistaken for the computer sleeping. The message symbols keep moving during it, so the run must
         // advance too.
         let slow = "testClock.stall(500)";
         assert_steady(&page, "a slow frame", slow, 1.0).await;
@@ -267,7 +267,7 @@ fn the_page_wakes_for_steps_and_rests_when_paused_or_out_of_sight() {
     });
 }
 
-/// Moves the page out of the window, as scrolling the page around it does.
+/// JavaScript that defines the CSS class `zablab-away`, which moves the page out of the window as if its host page had scrolled.
 const AWAY: &str = "(() => {
     const sheet = new CSSStyleSheet();
     sheet.replaceSync('.zablab-away { position: fixed; top: 5000px }');

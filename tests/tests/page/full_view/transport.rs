@@ -112,7 +112,7 @@ fn playing_stops_at_a_breakpoint_and_a_bookmark_is_found_again() {
         page.wait_until("document.querySelector('.box') === null")
             .await;
         page.keys("k").await;
-        // The page is also paused before it has handled the key, so the step must have moved too.
+        // The state is also `paused` before the page has handled the play key, so wait for the step to advance as well.
         page.wait_until(&format!(
             "(({{ playback, step }}) => playback === 'paused' && step > {elected})(document.documentElement.dataset)"
         ))

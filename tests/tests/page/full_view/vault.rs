@@ -122,7 +122,7 @@ fn each_server_may_get_another_backup_and_every_order_of_starting_is_tried() {
         try_it(&page, 4).await;
         let states =
             "[...document.querySelectorAll('[data-kind=trial]')].map(t => t.dataset.state)";
-        // The write counts as at risk while S1 and S2 lack it, although S3 can bring it back.
+        // Only S3's backup contains `/q`. That write counts as at risk while S1 and S2 lack it, although S3 can bring it back.
         assert_eq!(
             page.value(states).await,
             serde_json::json!(["risk", "risk", "risk", "lost"])

@@ -13,7 +13,7 @@ const MOMENTS: [(&str, &str); 4] = [
     ("minority-partition", "at=beat:two-sides"),
 ];
 
-/// The parts of the cockpit that are not wholly inside the window.
+/// JavaScript that lists the main parts of the page that are missing, too small, or not wholly inside the window.
 const OUTSIDE: &str = "(() => {
     const parts = {
         table: '.server-table', caption: '.caption', 'space-time': '.time, [data-kind=space-time]', events: '.events',
@@ -39,8 +39,8 @@ const SCROLLING: &str = "[...document.querySelectorAll('body *')].filter(e => {
         && (scrolls(style.overflowY, e.scrollHeight - e.clientHeight) || scrolls(style.overflowX, e.scrollWidth - e.clientWidth));
 }).map(e => `${e.tagName}.${e.className} ${e.scrollWidth - e.clientWidth} ${e.scrollHeight - e.clientHeight}`).join('; ')";
 
-/// JavaScript that lists the controls that are too small for a finger, which means below 44 pixels in height or width.
-/// Marks in a drawing may be as small as 24 pixels, because the panels offer the same actions.
+/// JavaScript that lists the controls that are too small for a finger, which means below 44 pixels in height or width. Symbols in
+/// a drawing may be as small as 24 pixels, because the panels offer the same actions.
 const SMALL: &str = "[...document.querySelectorAll('button, input, select, textarea, a[href], summary, [role=button]')].filter(e => {
     if (e.getClientRects().length === 0 || getComputedStyle(e).visibility === 'hidden') return false;
     const box = e.getBoundingClientRect();

@@ -150,7 +150,7 @@ fn the_rest_of_the_code_comes_with_the_end_of_the_first_lesson() {
         for (lang, width, height) in [("en", 1440, 900), ("zh-CN", 390, 844)] {
             let view = View::sized(width, height).lang(lang);
             let page = browser.open(&site.page(), "", "", &view).await;
-            // The first playthrough uses animation, because its code must be in the first wasm file too.
+            // Play with animation first, because the animation code must also be in the wasm file that loads first.
             page.take_clock().await;
             page.keys(RIGHT).await;
             page.value(PLAY_TO_REST).await;

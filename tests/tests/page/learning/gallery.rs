@@ -198,7 +198,7 @@ fn a_late_close_event_does_not_close_the_list_that_back_has_opened() {
     in_browser(async |site, browser| {
         let page = open_at(&browser, &site, "s=leader-dies", "").await;
         page.press("tool", "gallery").await;
-        // A busy browser delivers this event after Back. Hold it to get that order every time.
+        // A busy browser delivers the dialog's `close` event only after Back was pressed. Delay the event to force that order.
         page.value(
             "addEventListener('close', event => {
                 event.stopPropagation();

@@ -15,7 +15,7 @@ const SHOWS_LOSS: &str =
     "/lost|dropped|丢|作废/.test(document.querySelector('[data-kind=stage-table]').textContent)";
 
 const HAS_NEW_MARKUP: &str = include_str!("new_markup.js");
-/// JavaScript for the current chapter and move. Its value changes with every press that advances the story.
+/// JavaScript for the position in the lesson. Its value changes with every press that advances the lesson.
 const PLACE: &str =
     "(({ chapter, move }) => `${chapter} ${move}`)(document.documentElement.dataset)";
 
@@ -50,7 +50,7 @@ pub(crate) async fn play(page: &Page) -> (usize, Vec<String>) {
             answer(page).await;
             asked += 1;
         } else {
-            // A chapter with `pace: move` takes a press for each move.
+            // A chapter with `pace: move` stops after each animation, so it takes several presses.
             while chapter(page).await == at {
                 let place = page.value(PLACE).await;
                 page.keys(RIGHT).await;
@@ -185,7 +185,7 @@ fn in_a_lecture_hall_a_key_shows_the_answer() {
             page.wait_until(&format!("{} === null", of("answer", "b")))
                 .await;
             assert_eq!(chapter(&page).await, "4/6");
-            // The key that ends a black screen does nothing else.
+            // `.` and `b` black out the screen. The next key only ends the blackout, and does nothing else.
             for key in [".", "b"] {
                 page.keys(key).await;
                 let cover = "document.elementFromPoint(900, 500).dataset.id";

@@ -145,7 +145,7 @@ fn with_less_motion_nothing_travels() {
         };
         let page = browser.open(&site.page(), "ui=full", "", &view).await;
         page.press("transport", "play").await;
-        // Watch the marks for many frames. With reduced motion, the marks on one path must always be at the same position.
+        // Watch the message symbols for many frames. With reduced motion, those on one path must always be at the same position.
         let places = "new Promise(done => {
             const seen = {};
             let frames = 0;

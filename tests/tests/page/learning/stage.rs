@@ -55,7 +55,7 @@ async fn playback(page: &Page) -> String {
     page.root("data-playback").await.unwrap_or_default()
 }
 
-/// What one move shows.
+/// JavaScript that reports what the animated picture shows now: its messages, server states, size and accessible texts.
 const SEEN: &str = "(() => {
     const all = css => [...document.querySelectorAll(css)];
     const stage = document.querySelector('[data-kind=stage]');
@@ -222,7 +222,7 @@ fn pause_holds_a_message_in_flight_in_the_story_in_a_frame_and_in_a_lecture_hall
     });
 }
 
-/// Frames and timers that the page asks for in two seconds, and changes of the document.
+/// JavaScript that counts the page's animation frame requests, timers and DOM changes during two seconds.
 const BUSY: &str = "(async () => {
     await testClock.frame();
     let busy = 0;
@@ -278,7 +278,8 @@ fn the_labels_of_the_buttons_below_the_servers_are_whole() {
         const out = (inner, outer) => inner.left < outer.left - 1 || inner.right > outer.right + 1 || inner.top < outer.top - 2 || inner.bottom > outer.bottom + 2;
         return out(box, area) || words.width > 2 && out(words, box) || !button.contains(document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2));
     }).map(button => button.textContent).join()";
-    // Only a task without a goal gets a button for each verb that it allows, so three lessons are given such a task.
+    // Only a task (exercise) without a goal gets a button for each action that it allows, such as `crash`, so three lessons are
+    // given such a task.
     let with_verbs = |markdown: &str, keys: &str| {
         let (chapters, _) = markdown.split_once("## Task").expect("it has a task");
         carried(&format!(

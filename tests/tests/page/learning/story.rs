@@ -68,7 +68,7 @@ const PALE: &str = "[...document.querySelectorAll('main *')].filter(e =>
 ).map(e => e.className).join('; ')";
 const STOPS: &str = "[...document.querySelectorAll('button, input, select, textarea, a[href], summary, [tabindex]')].filter(e =>
     e.getClientRects().length && e.tabIndex >= 0 && !e.disabled && getComputedStyle(e).visibility !== 'hidden').length";
-/// Terms that a beginner does not know, unless they are explained where they stand.
+/// JavaScript that lists the ZooKeeper jargon on the page, except for terms that come with an explanation (class `term`).
 const TERMS: &str = "(() => { const main = document.querySelector('main').cloneNode(true);
     main.querySelectorAll('.term').forEach(e => e.remove());
     return (main.textContent.match(/zxid|e\\d·|epoch|quorum|fsync|znode|commit|proposal|法定人数|提案/gi) || []).join(', '); })()";

@@ -11,8 +11,8 @@ use zablab_tests::browser::{Browser, Page, Site, View, in_browser};
 
 const IN_SIGHT: &str = include_str!("in_sight.js");
 
-/// Goes through the story from its first chapter, and looks at each chapter, question and explanation, and at one
-/// move between two chapters.
+/// JavaScript that plays a lesson from its first chapter. It calls `look` at each chapter, question and explanation, and once
+/// between two chapters.
 const READ: &str = "(async (look, letters) => {
     const found = [];
     const one = css => document.querySelector(css);

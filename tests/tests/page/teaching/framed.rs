@@ -108,7 +108,7 @@ fn a_frame_takes_nothing_from_its_host_and_does_what_it_is_told() {
         page.wait_until("frames.z1.document.documentElement.lang === 'zh-CN'")
             .await;
         assert_eq!(page.value(&inside(1, "step")).await, before);
-        // No key changes what the host has chosen for its frame.
+        // The keyboard shortcut `v` must not switch the view that the host page has chosen for its frame.
         page.value("frames.z1.document.dispatchEvent(new KeyboardEvent('keydown', { key: 'v', bubbles: true }))")
             .await;
         assert_eq!(page.value(&inside(1, "view")).await, "story");

@@ -185,7 +185,7 @@ fn a_learning_platform_keeps_place_score_and_end() {
         assert_eq!(learner.kept("score.raw").await, "0");
         assert_eq!(learner.kept("lesson_location").await, "beat:returned");
 
-        // A skipped question shows its answer, so a later one is not the first attempt.
+        // Skipping a question reveals its answer, so answering it correctly afterwards earns no points.
         learner
             .open_with(json!({ "cmi.core.lesson_location": "beat:power-loss" }))
             .await;

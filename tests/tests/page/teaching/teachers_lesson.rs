@@ -213,7 +213,8 @@ fn html_in_a_lesson_stays_text_in_the_page_and_in_every_export() {
         is_text(&page).await;
         page.value("dispatchEvent(new Event('afterprint'))").await;
 
-        // From this moment, the file holds the picture and its text as plain HTML.
+        // A page that is shared at the current moment holds the picture and its text as plain HTML, so the title must be escaped
+        // there too.
         page.press("tool", "share").await;
         page.press("share-choice", "here").await;
         let mut exports = Vec::new();

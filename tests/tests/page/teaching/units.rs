@@ -20,7 +20,7 @@ async fn wait_for_title(page: &Page, title: &str) {
         .await;
 }
 
-/// The score and the list, once the sheet is open.
+/// Waits until the unit's dialog is open, and returns its text: the score and the list of lessons.
 async fn list(page: &Page) -> String {
     page.wait_until("document.querySelector('.unit[open]') !== null")
         .await;
@@ -70,7 +70,7 @@ fn a_unit_is_completed_with_one_score_that_survives_a_reload() {
         reload(&page).await;
         assert_eq!(page.text(".mine").await, "You said: 六");
 
-        // The first answer of this lesson is wrong.
+        // `complete` picks the first option of each question, which is wrong in this lesson.
         page.press("next", "lesson").await;
         wait_for_title(&page, "The leader dies").await;
         complete(&page).await;

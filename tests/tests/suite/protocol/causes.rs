@@ -42,8 +42,8 @@ fn corrections(cause: &BrokenAssumption) -> Vec<&'static str> {
     }
 }
 
-/// Under the rules of a real release, turning on the corrections that a violation names must make it disappear. A violation
-/// that remains points to a bug in the engine. This misses engine bugs that a correction happens to avoid, so
+/// When the engine imitates a real release, turning on the corrections (bug fixes) that a violation blames must remove that
+/// violation. One that remains points to a bug in the engine. This misses engine bugs that a correction happens to avoid, so
 /// `core/tests/cli/real_servers/differential.rs` also starts real servers from the same random disks.
 #[test]
 fn under_a_release_every_breach_is_cured_by_the_corrections_that_it_names() {
@@ -75,7 +75,8 @@ fn under_a_release_every_breach_is_cured_by_the_corrections_that_it_names() {
     assert!(cured > 50, "only {cured} breaches");
 }
 
-/// No TRUNC happens here, so the correction that usually guards these properties is not the cause.
+/// A script whose violations are caused by the missing bug fix `settle-before-vote`. It has no TRUNC, so the fix that usually
+/// guards the same properties must not be blamed.
 const LOG_QUEUE_WRITES_ON: &str = "\
     ensemble servers=3 seed=424 profile=3.8.0 max-session-timeout=10m
     client c1 server=1 servers=1 timeout=10m

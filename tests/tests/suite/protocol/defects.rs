@@ -10,7 +10,7 @@ use zablab_core::protocol::{Switch, Switches};
 use zablab_core::scenario::{Action, Program, Runner};
 use zablab_tests::scripts;
 
-/// A script of `defects/`, what it turns off, and the property that breaks.
+/// A script in `defects/`, the bug fixes that it turns off, and the property that then breaks.
 struct Pair(&'static str, &'static [Switch], Property);
 
 const PAIRS: &[Pair] = &[
@@ -186,7 +186,7 @@ fn without_the_correction_the_property_breaks() {
     }
 }
 
-/// Every violation must name its witness steps and its broken assumption.
+/// Asserts that every violation names the steps that show it, and the broken assumption that caused it.
 fn every_violation_is_explained(script: &str, runner: &Runner) {
     for violation in runner.timeline().monitor().verdicts().violations() {
         let property = violation.property;
@@ -207,7 +207,7 @@ fn with_the_correction_the_same_script_breaks_nothing() {
     }
 }
 
-/// Where a script turns off two corrections, each of them alone is enough to prevent the harm.
+/// Where a script turns off two bug fixes, turning off only one of them must break nothing.
 #[test]
 fn two_locks_on_one_door_are_each_enough() {
     for Pair(script, off, _) in PAIRS.iter().filter(|p| p.1.len() > 1) {
@@ -219,7 +219,7 @@ fn two_locks_on_one_door_are_each_enough() {
     }
 }
 
-/// A script that lost a confirmed write blames the correction that was turned off.
+/// When a script loses a confirmed write, the violation names the disabled bug fix as its cause.
 #[test]
 fn a_lost_write_blames_what_was_turned_off() {
     let program = scripts::named("defects/an-ack-before-the-fsync-loses-a-confirmed-write");

@@ -16,9 +16,9 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use zablab_core::scenario::generate::Class;
 use zablab_core::scenario::swarm::{Failure, Tally, judge};
 
-/// The number of class A runs, with seeds from 1.
+/// The number of class A runs (only faults that ZooKeeper must survive), with seeds from 1.
 const SEEDS_A: u64 = 2_000;
-/// The number of class B runs, with seeds from 1.
+/// The number of class B runs (any fault), with seeds from 1.
 const SEEDS_B: u64 = 500;
 /// Threads of each of the two tests.
 const THREADS: usize = 2;
@@ -48,8 +48,8 @@ fn an_abandoned_snap_leaves_no_gap_in_the_log() {
     assert!(judged.is_ok(), "{judged:?}");
 }
 
-/// With this seed S2 restarts, reads an epoch whose rename is not durable yet, and loses power before it votes. Nobody has
-/// heard of that epoch from it, so the file may go back.
+/// With this seed S2 restarts, reads an epoch file whose rename is not durable yet, and loses power before it votes. S2 has told
+/// no other server about that epoch, so it is no violation that the file reverts to the older epoch.
 #[test]
 fn an_epoch_that_a_starting_server_only_read_may_be_lost() {
     let judged = judge(951_005_932, Class::A, false);

@@ -143,7 +143,7 @@ fn run(program: &Arc<Program>, show: &Show) -> Result<(String, Runner), String> 
     }
 }
 
-/// The failed claims, and the broken properties that the script does not expect.
+/// Lists the script's failed expectations, and the broken properties that it does not expect.
 fn complaints(runner: &Runner) -> String {
     let mut found = String::new();
     for check in runner.checks().iter().filter(|c| !c.ok) {

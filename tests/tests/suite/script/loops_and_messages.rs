@@ -1,4 +1,4 @@
-//! What the courses need of the script language: late starts, loops, and facts about messages, votes and files.
+//! Tests of script features that the lessons need: late starts, loops, and conditions on messages, votes and files.
 
 use std::sync::Arc;
 

@@ -131,7 +131,7 @@ fn missing(words: &[&'static str], there: &BTreeSet<&str>) -> Vec<&'static str> 
     words.filter(|word| !there.contains(word)).collect()
 }
 
-/// The verbs, the requests of clients and the facts in these scripts.
+/// The words that these scripts use: the commands, the client requests, and the conditions after `until` and `expect`.
 fn used<'a>(scripts: &[&'a str]) -> [BTreeSet<&'a str>; 3] {
     let mut verbs = BTreeSet::new();
     let mut requests = BTreeSet::new();

@@ -128,7 +128,7 @@ fn a_log_file_is_preallocated() {
     assert!(bytes[77..].iter().all(|b| *b == 0));
 }
 
-/// In every script with all corrections on, a record is durable before it is acknowledged.
+/// In every script with no bug fix turned off, a record is durable before it is acknowledged.
 #[test]
 fn an_ack_follows_its_fsync_in_every_script() {
     use zablab_core::check::Property;

@@ -231,11 +231,11 @@ fn an_empty_server_that_was_left_out_comes_back_to_the_new_history() {
         "{script}until leader within=30s\nrestart 3\nuntil synced 3 within=30s\nuntil quiet within=30s\n\
          expect data /p \"old\" on=1,2,3\nexpect absent /q on=1,2,3\nexpect equal 1,2,3\nexpect lost none"
     ));
-    // The server lost its epoch files together with its disk, which violates this one property.
+    // The server lost its epoch files together with its disk, which violates only `EpochMonotone` (property S2).
     assert_eq!(broken(runner.timeline().monitor()), [Property::S2]);
 }
 
-/// A random class B fault, or a fault of the vault.
+/// Script lines for a random fault that ZooKeeper need not survive, such as a wiped disk, or for a fault of the backup storage.
 fn damage(dice: &mut Dice, backups: u64) -> String {
     let server = 1 + dice.below(3);
     let backup = 1 + dice.below(backups.max(1));
@@ -413,7 +413,7 @@ fn random_restores_never_lose_what_they_did_not_declare() {
     );
 }
 
-/// With lying disks, bit flips and manual copies, nothing panics and every breach names its broken assumption.
+/// With disks that only pretend to fsync, bit flips and manual copies, nothing panics and every violation names its cause.
 #[test]
 fn random_damage_is_never_silent() {
     let mut restores = 0;

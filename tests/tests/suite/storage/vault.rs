@@ -235,7 +235,7 @@ fn random_operators_use_the_vault_and_a_durable_restore_stays() {
     assert!(used.iter().all(|times| *times > 10), "{used:?}");
 }
 
-/// Events that a replaced policy or an earlier job of the same backup had scheduled are ignored.
+/// After a backup policy is replaced or a backup is stopped and resumed, the events scheduled before that are ignored.
 #[test]
 fn a_rule_that_was_replaced_wakes_nobody() {
     let runner = finished(&format!(

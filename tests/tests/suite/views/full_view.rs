@@ -98,7 +98,7 @@ fn what_is_said_of_elections_and_epochs_is_what_the_rows_show() {
     assert!(!seen.contains(&0), "{seen:?}");
 }
 
-/// The script of a bundled scenario at its end, without its questions.
+/// Runs the script of a bundled lesson to its end, without the lesson's questions.
 fn at_end(id: &str) -> Lab {
     let script = Scenario::find(id).expect("it is bundled").script();
     let mut lab = Lab::new(script).expect("the script is good");

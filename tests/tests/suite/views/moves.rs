@@ -98,7 +98,8 @@ fn check(timeline: &Timeline) -> Result<(), String> {
     keep_the_rules(&moves::of(timeline), timeline, &timeline.recording().beats)
 }
 
-/// Checks the order of the moves from the steps alone, independently of the code that built them.
+/// Checks that the moves (groups of steps under one caption) are validly ordered. It uses only the steps, and none of the code
+/// that built the moves.
 pub(super) fn keep_the_rules(
     moves: &[Move],
     timeline: &Timeline,

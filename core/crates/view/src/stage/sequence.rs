@@ -26,8 +26,8 @@ pub struct Stage {
 }
 
 impl Stage {
-    /// Builds the stage for the steps in `span`. `stops` are ascending step counts at which a move
-    /// must end, such as chapters.
+    /// Builds the stage for the steps in `span`. `stops` are ascending step counts, such as the positions of a lesson's chapters,
+    /// at which a move (a group of steps that are animated together) must end.
     pub fn of(
         timeline: &Timeline,
         notes: &Notes,
@@ -73,7 +73,7 @@ impl Stage {
         &self.moves
     }
 
-    /// The scene after this number of moves.
+    /// The state to draw after the first `moves` moves (groups of steps) have been played.
     pub fn scene(&self, moves: usize) -> &Scene {
         &self.scenes[moves]
     }
@@ -84,8 +84,7 @@ impl Stage {
         last.unwrap_or(Position::after(self.span.start))
     }
 
-    /// The shot that animates the move leading to the scene after `moves` moves. For zero, it shows the first scene without
-    /// motion.
+    /// The animation of the last of the first `moves` moves (groups of steps). For zero, it is the initial state without motion.
     pub fn shot(&self, moves: usize, overlay: Overlay) -> Shot {
         let line = moves.checked_sub(1).map(|at| self.moves[at].line.clone());
         Shot {

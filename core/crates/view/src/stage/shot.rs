@@ -11,7 +11,7 @@ use super::table::{self, Table};
 use super::timing::Timing;
 use crate::{Lang, Text};
 
-/// One move, ready to be laid out.
+/// One move (a group of steps that are animated together) with the states before and after it, ready to be laid out.
 #[derive(Clone, Debug)]
 pub struct Shot {
     /// The sentence that says what happens in the move, and why. It is empty for the first scene.
@@ -51,7 +51,7 @@ impl Shot {
         table::of(self, lang)
     }
 
-    /// The facts after the move.
+    /// The state to draw once the animation has ended.
     pub fn scene(&self) -> &Scene {
         &self.after
     }

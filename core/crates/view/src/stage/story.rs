@@ -33,7 +33,7 @@ pub struct Story {
     pub backups: Vec<(String, Text)>,
     /// The label for what clients read from the znodes of `writes`.
     pub read: Option<Text>,
-    /// Hides the tree and the counts in memory, for a reader who has not learned about them yet.
+    /// Hides the tree and the quorum counts in each server's memory box, for a reader who has not learned about them yet.
     pub is_bare: bool,
     /// The lesson never mentions an epoch, so zxids may be shown as bare counters if all records
     /// have the same epoch.
@@ -176,10 +176,9 @@ pub struct Overlay {
     pub asks: bool,
     /// Whether a later question is still unanswered. If so, the picture does not reveal that a guarantee is broken.
     pub asks_later: bool,
-    /// The writes that a broken guarantee had put at risk are all safe again.
+    /// Whether a guarantee was broken earlier, but all the writes that this put at risk are safe again.
     pub is_safe_again: bool,
-    /// The open question is about what the servers hold, so the picture hides the trees and the
-    /// state labels.
+    /// Whether the lesson is asking what the servers hold. If so, the picture hides the trees and the state labels.
     pub is_quiet: bool,
     /// The servers that an explanation points at, and its text.
     pub bracket: Option<(Vec<ServerId>, Text)>,

@@ -206,8 +206,8 @@ impl Animation {
         })
     }
 
-    /// The clickable target for the link between a follower and its leader. These links overlap in one lane, so each target is
-    /// placed where the link leaves its follower.
+    /// The clickable target for the link between a follower and its leader. The lines of these links overlap, so each target is
+    /// placed at the follower's end of its line.
     fn link(&self, mark: &Mark) -> Option<Pressable> {
         let Some(End::Server(from)) = mark.owner else {
             return None;

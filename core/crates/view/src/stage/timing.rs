@@ -7,32 +7,32 @@ use super::layout::columns::{partings, wide};
 use super::layout::outline::Outline;
 use zablab_sim::world::End;
 
-/// The time in which columns change their widths, before anything else moves.
+/// The time in which the servers' columns change their widths, before anything else moves.
 pub(crate) const PAN: f32 = 520.0;
 /// The delay before messages leave. The sender's own changes are animated during this time.
 pub(crate) const LEAD: f32 = 300.0;
-/// The time that a mark takes to change.
+/// The time that a drawn element takes to change.
 pub(crate) const CHANGE: f32 = 460.0;
 /// The delay between records that arrive together.
 pub(crate) const STAGGER: f32 = 130.0;
 /// The duration of the animation for a lost record, and for a line that is drawn from end to end.
 pub(crate) const LOSS: f32 = 900.0;
-/// The time to compare one field of two ballots.
+/// How long the animation spends on each field when it compares two votes.
 pub(crate) const FIELD: f32 = 300.0;
 /// The time that a timeout takes to run down.
 pub(crate) const TIMEOUT: f32 = 1_900.0;
 /// The time that files take to travel between a disk and the vault.
 pub(crate) const FILE: f32 = 1_500.0;
-/// The pause between two phases, in milliseconds.
+/// The pause between the first messages of an animation and the responses to them.
 pub(crate) const REST: f32 = 260.0;
 const FSYNC: f32 = CHANGE + 120.0;
 /// The shortest and longest flight time of a message, and the extra time per column crossed.
 const FLIGHT: (f32, f32, f32) = (750.0, 1_300.0, 150.0);
 
-/// The times of the phases of one move, counted from when the columns have finished changing their widths.
+/// The schedule of one animation, counted from when the servers' columns have finished changing their widths.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Timing {
-    /// When each phase begins, and how long its longest flight takes.
+    /// The start time and the longest flight time of the first messages, and then of the responses to them.
     pub(crate) phases: [(f32, f32); 2],
     /// The time at which the fsynced records have moved down into the disk.
     pub(crate) forced: f32,

@@ -19,7 +19,7 @@ use super::timing::{REST, Timing};
 /// How far along its arrow a message is drawn while it is still in flight, as a fraction.
 const HALFWAY: f32 = 0.5;
 
-/// A wire with one message, or several similar ones.
+/// The arrow for one message, or for several similar ones.
 #[derive(Clone, Debug)]
 pub(crate) struct Wire {
     pub(crate) send: Send,
@@ -27,7 +27,8 @@ pub(crate) struct Wire {
     /// The distances along the route at which the motion starts and ends. `times` says when.
     distances: (f32, f32),
     pub(crate) times: (f32, f32),
-    /// The time at which the last message of this wire's bundle arrives. The final label fades in from then on.
+    /// The time at which the last message in this arrow's group of similar messages arrives. The final label fades in from then
+    /// on.
     rests_from: f32,
     line: Rc<str>,
     /// The SVG for the end of the arrow: an arrowhead, a cross for a lost message, or the dotted rest of the way for one in
@@ -38,7 +39,7 @@ pub(crate) struct Wire {
     resting: Option<(Rc<str>, Label)>,
 }
 
-/// The wires of a move. `taken` are the labels that the tags must not cover.
+/// Lays out the arrows for `sends`. `taken` are the texts that the arrows' labels must not cover.
 pub(crate) fn of(
     sends: &[Send],
     (plan, columns): (&Plan, &Columns),
@@ -47,7 +48,7 @@ pub(crate) fn of(
 ) -> Vec<Wire> {
     let mut wires: Vec<Wire> = Vec::new();
     let mut taken: Vec<Area> = taken.iter().map(|it| it.area).collect();
-    // Messages kept from an earlier move are dropped if there are not enough lanes.
+    // Omit the messages left over from an earlier animation if there are too few lanes (horizontal tracks for arrows).
     let has_room = lanes_needed(sends, &outline.order) <= plan.lanes;
     let sends = sends.iter().filter(|it| has_room || !it.is_earlier);
     let sends: Vec<Send> = sends.cloned().collect();
@@ -59,7 +60,7 @@ pub(crate) fn of(
             .sends
             .iter()
             .filter_map(|it| Some((*it, columns.route(plan, (it.from, it.to), bundle.lane)?)));
-        // Omit a message that is still in flight if it would share a lane with a message that the move's sentence describes.
+        // Omit a message that is still in flight if its arrow would overlap that of a message that the caption describes.
         let is_taken = |route: &Route| {
             let told = wires.iter().filter(|it| it.send.course != Course::UnderWay);
             told.into_iter()
@@ -113,7 +114,7 @@ pub(crate) fn of(
     wires
 }
 
-/// Places the final tags of a bundle so that they overlap nothing.
+/// Places the final labels for a group of similar messages so that they overlap nothing.
 fn name(
     wires: &mut [Wire],
     is_mixed: bool,
@@ -133,8 +134,7 @@ fn name(
         _ => [it.route.from.x, it.route.to.x],
     };
     let mut legs: Vec<f32> = Vec::new();
-    // A tag goes on the part of the wire that was traveled, so that a lost message does not seem to
-    // have arrived.
+    // Put the label on the part of the arrow that the message has traveled, so that a lost message does not seem to have arrived.
     let some_arrive = wires.iter().any(|it| it.send.course == Course::Arrives);
     let is_lost = !some_arrive && first.send.course == Course::Lost;
     for x in wires
@@ -225,7 +225,7 @@ fn name(
     }
 }
 
-/// The free place in the lane that is nearest to `wanted`, at most `reach` away.
+/// The free area for a label that is nearest to `wanted`, at most `reach` to its left or right.
 fn free_place(
     wanted: Point,
     (width, reach): (f32, f32),

@@ -236,7 +236,7 @@ pub(crate) fn operation(record: &Record, lang: Lang) -> Vec<String> {
     }
 }
 
-/// The title of a count, in a long and a short form.
+/// The title of a quorum count, such as "votes for S3", in a long and a short form.
 pub(crate) fn counted(of: Counted, lang: Lang) -> [String; 2] {
     match of {
         Counted::Votes(vote) => [
@@ -407,7 +407,7 @@ pub(crate) fn change_of_list(old: &Ensemble, new: &Ensemble, lang: Lang) -> Vec<
     explained.chain(plain).chain(only_new).collect()
 }
 
-/// The names of the active and the pending list during a change.
+/// The labels for the active and the pending member list during a reconfiguration.
 pub(crate) const fn old_and_new(lang: Lang) -> [&'static str; 2] {
     [lang.pick("old", "旧"), lang.pick("new", "新")]
 }

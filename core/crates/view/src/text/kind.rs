@@ -8,7 +8,7 @@ use zablab_sim::world::message::Payload;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Kind {
-    /// A line of the script: a command, an expectation, a beat.
+    /// A line of the script: a command, an expectation or a `beat` (a named moment).
     Script,
     /// A server changed its role or phase.
     State,
@@ -173,8 +173,8 @@ const fn of_decision(decision: &Decision) -> Kind {
     }
 }
 
-/// The kind of line for a caption, or `None` if the trace or the script already has that line, or
-/// if it adds nothing.
+/// The kind of the line that prints a caption. `None` if the caption is not printed, because it repeats another line of the
+/// output or adds nothing.
 pub fn of_caption(caption: &Caption) -> Option<Kind> {
     Some(match caption {
         Caption::Decided(_, decision) | Caption::DecidedByHalf(_, decision) => {

@@ -16,8 +16,8 @@ pub struct Commits {
     commits: Vec<(u64, Zxid)>,
     /// The subset of `commits` that opens or closes a session.
     sessions: Vec<(u64, Zxid)>,
-    /// One entry per restore of the whole ensemble: the step count after the restore, and all forks in the history that restores
-    /// have made by then.
+    /// One entry per restore of the whole ensemble: the step count after the restore, and the new epoch and restored zxid of
+    /// every restore up to then.
     restores: Vec<(u64, vault::HistoryForks)>,
     /// If the run began with imported disks, the step count at which their history counted as committed, and its last zxid.
     inherited: Option<(u64, Zxid)>,
@@ -55,7 +55,7 @@ impl Commits {
         }
     }
 
-    /// Whether a restore had discarded this transaction after `steps` steps.
+    /// Whether a restore within the first `steps` steps has left this transaction discarded.
     fn has_ended(&self, zxid: Zxid, steps: u64) -> bool {
         let by_then = self.restores.up_to(steps).last();
         by_then.is_some_and(|(_, turns)| !turns.stand(zxid))

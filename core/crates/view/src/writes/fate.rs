@@ -40,9 +40,9 @@ pub struct WriteState {
     pub fate: Fate,
     /// What the write's client knows about the outcome.
     pub told: Told,
-    /// The write's state on each machine, in id order. That includes the spare ones.
+    /// The write's state on each machine, in id order, including spare machines that are not members.
     pub places: Vec<Place>,
-    /// The member lists by which the write is counted. There are two only while it waits for a quorum of each.
+    /// The member lists whose quorums the write needs. There are two only while it awaits its commit during a reconfiguration.
     pub lists: Membership,
     /// The voters of `lists` on whose disks the write would survive a power loss.
     pub durable_on: Vec<ServerId>,
@@ -67,7 +67,8 @@ pub enum Fate {
     NeverProposed,
     /// The write is not committed yet, and a leader may still commit it.
     Open,
-    /// The write is committed but durable on too few disks of the list in force, so a power loss or another leader may lose it.
+    /// The write is committed but not durable on a quorum of the current member list, so a power loss or another leader may lose
+    /// it.
     AtRisk,
     /// The write is committed and durable on a majority of disks.
     Kept,
@@ -212,7 +213,8 @@ impl<'a> Writes<'a> {
         let committed_in = commits.min();
         let committed = committed_in.is_some() || txn.as_ref().is_some_and(|it| it.was_committed);
         let lists = self.lists_for(id, committed);
-        // A write of a second ensemble is not safe on its own majority, because the list in force can elect a leader without it.
+        // Also require a quorum of the ensemble's current member list. If the write's leader uses a different list, the current
+        // members could otherwise elect a leader that lacks the write.
         let is_kept = [&lists.active.ensemble, self.world.ensemble()]
             .iter()
             .all(|list| list.is_quorum(durable.clone()));
@@ -243,8 +245,9 @@ impl<'a> Writes<'a> {
         }
     }
 
-    /// The lists by which a write is counted. Until its commit, these are the lists under which it was proposed. Afterwards it
-    /// has to survive on the list in force, unless its leader still leads a second ensemble, whose list was written by hand.
+    /// The member lists whose quorums a write needs. Until its commit, these are the lists under which it was proposed.
+    /// Afterwards it is the ensemble's current list, unless the proposing leader still leads that epoch with a list that an
+    /// operator wrote into `zoo.cfg`. Then it is that leader's list.
     fn lists_for(&self, id: WriteId, is_committed: bool) -> Membership {
         let proposed = self.notes.records(id, self.steps()).first();
         let proposed = proposed.map(|(_, it)| it);
@@ -348,8 +351,8 @@ impl<'a> Writes<'a> {
         self.leads_to_under(txn, end, None)
     }
 
-    /// Like [`Self::leads_to`], in the history that `leader` made. That matters only if two servers have led the same epoch.
-    /// If `leader` is not one of them, the later one counts.
+    /// Whether the history that ends at `end` contains `txn`. If two servers have led the epoch of `end`, `leader` selects whose
+    /// history is meant. If it names neither, the later one counts.
     pub(super) fn leads_to_under(
         &self,
         txn: &Txn<'_>,

@@ -106,8 +106,8 @@ impl<'a> Holder<'a> {
         newest.find(|it| it.zxid() == zxid)
     }
 
-    /// Like [`has_in_data`], but also for a `createSession`. A session does not store its zxid, so
-    /// it is only used as evidence if the log has no record.
+    /// Like [`has_in_data`], but also handles a `createSession`, by looking for the session. A session does not store its zxid,
+    /// so its presence counts as evidence only if the log has no record with that zxid.
     pub(super) fn shows(&self, record: &Record) -> Option<bool> {
         let peer = self.peer()?;
         match record.txn.body {

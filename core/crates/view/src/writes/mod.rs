@@ -72,7 +72,7 @@ impl<'a> Writes<'a> {
         self.world
     }
 
-    /// What servers had decided by this moment.
+    /// The servers' recorded decisions up to this moment, such as log truncations and vote changes.
     pub fn recall(&self) -> Recall<'a> {
         self.notes.recall(self.steps())
     }

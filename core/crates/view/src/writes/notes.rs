@@ -296,7 +296,7 @@ impl Notes {
         &self.commits
     }
 
-    /// What servers had decided after `steps` steps.
+    /// The servers' recorded decisions in the first `steps` steps, such as log truncations and vote changes.
     pub const fn recall(&self, steps: u64) -> Recall<'_> {
         self.decisions.at(steps)
     }

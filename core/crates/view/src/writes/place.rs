@@ -263,7 +263,7 @@ impl<'a> Writes<'a> {
             in_snapshot,
             in_durable_snapshot: covers(holder.durable_snapshot),
             queued: holder.queued.get(&zxid).is_some_and(is_record),
-            // A tree that was received as a whole has no list of transactions, only its last zxid.
+            // A server that received a whole tree knows only its last zxid, not its transactions, so check that zxid too.
             applied: logged.is_none()
                 && !in_snapshot
                 && (holder.applied(zxid).is_some_and(is_record) || is_own && is_last_applied),

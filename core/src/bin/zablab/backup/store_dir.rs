@@ -109,7 +109,7 @@ impl StoreDir {
     pub fn settle(&self) -> Result<(), SourceFault> {
         let (tell, told) = sync_channel(1);
         self.order(Order::Tell(tell))?;
-        // If a thread has ended early, it has stored its error, which `good` returns.
+        // If a thread has ended early, it has stored its error, which the call to `self.good()` below returns.
         let _ = told.recv();
         self.good()?;
         sync_dir(&self.dir)

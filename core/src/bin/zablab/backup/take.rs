@@ -162,8 +162,8 @@ fn begin(
     Ok((Work { taking, store }, false))
 }
 
-/// Tells `taking` which full backup the chain of `parent` starts with. If a backup of that chain is missing, `taking` is returned
-/// unchanged, and `backup verify` reports the problem later.
+/// Records in the new backup `taking` which full backup the chain of `parent` starts with. If a backup of that chain is missing,
+/// `taking` is returned unchanged, and `backup verify` reports the problem later.
 fn on_its_base(taking: Taking, vault: &Vault, parent: Option<&BackupId>) -> Taking {
     let chain = parent.and_then(|parent| chain_of(parent, |id| vault.get(id).cloned()).ok());
     match chain.as_deref() {

@@ -143,7 +143,7 @@ pub fn steps_back(run: &mut Timeline, steps: u64) -> Vec<f64> {
     (1..=steps).map(&mut look).collect()
 }
 
-/// A lab whose run has about `events` events, made from a script that is close to the largest allowed.
+/// A `Lab` (the state that a front end holds) whose run has about `events` events. Its script is close to the largest allowed.
 pub fn lab(events: u64) -> Lab {
     let writes = 900;
     let mut script = format!(

@@ -1,4 +1,4 @@
-//! The numbers of real servers, and the simulated servers that stand for them.
+//! Maps between the `myid` numbers of real servers and the ids of the simulated servers that stand for them.
 //!
 //! Simulated servers are numbered from 1. An election only compares numbers, so any real numbers can be simulated by
 //! keeping their order.

@@ -91,7 +91,7 @@ impl Report {
         }
     }
 
-    /// Adds the moves of that run, with their lines in both languages.
+    /// Adds the run's moves (groups of similar steps), each with its caption in both languages.
     pub fn add_moves(&mut self, moves: &[Move]) {
         let line = |it: &Move| MoveLine {
             at_us: it.at.0,

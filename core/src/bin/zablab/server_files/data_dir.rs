@@ -39,7 +39,7 @@ const SMALL: u64 = 1 << 20;
 /// The length of the marker at the end of every finished snapshot.
 const END: u64 = 5;
 
-/// How much of the files is read at once.
+/// How much of a directory's files is loaded up front.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Reading {
     All,
@@ -120,8 +120,8 @@ pub fn read(dir: &Path, log_dir: Option<&Path>, reading: Reading) -> Result<Data
 }
 
 impl ReadFiles for DataDir {
-    /// Lists the names in reverse order, to match how a server handles several logs with the same zxid. It reads them in the
-    /// reverse of their listing order, and if they begin before the snapshot, it reads only the one that is listed first. In
+    /// Lists the names in reverse order, to match how a server handles several logs with the same zxid. The server reads such
+    /// logs in the reverse of their listing order, and if they begin before the snapshot, only the one that is listed first. In
     /// ZooKeeper: `FileTxnIterator.init`.
     fn names(&self) -> Vec<FileName> {
         self.listed.iter().rev().cloned().collect()

@@ -226,7 +226,8 @@ fn an_event_of_another_time_is_found() {
     finds(Kind::EventOutOfPlace, spoiled::postpone_an_event);
 }
 
-/// The script of the defect, with a client that reads back.
+/// The client histories of a run in which all servers lose power right after a confirmed write, and a new client then reads that
+/// znode. `switch` is appended to the `ensemble` line, to turn off a bug fix.
 fn after_a_power_loss(switch: &str) -> Histories {
     let text = format!(
         "zablab 1\n\

@@ -44,7 +44,7 @@ impl Sheet<'_> {
         }
     }
 
-    /// The card of a file, and its `data-state`.
+    /// The card that is drawn for a file, and the value of the card's `data-state` attribute.
     fn file(&self, file: &Listed, place: Area) -> (Card, &'static str) {
         let (m, lang, room) = (self.plan.metrics, self.plan.lang, place.width - 3.0);
         let (class, tone, state) = match (file.state, file.holds) {

@@ -1,4 +1,5 @@
-//! The member lists and the sites. Neighbours with the same list stand on one plate, so a difference shows as a break:
+//! Draws the member lists and the sites (data centres). Adjacent servers with the same member list share one plate, a bar below
+//! them that names the list, so a disagreement shows as a gap between plates:
 //!
 //! ```text
 //!    [S1]    [S2]    [S3]    [S4]    [S5]
@@ -17,7 +18,7 @@ use crate::stage::words;
 use zablab_sim::protocol::Site;
 use zablab_sim::world::End;
 
-/// The lists of a run take these colours in turn.
+/// The CSS classes that colour the member lists. The distinct lists of a run cycle through them.
 const PLATES: [&str; 3] = ["list-plate-first", "list-plate-second", "list-plate-third"];
 
 impl Sheet<'_> {
@@ -36,8 +37,8 @@ impl Sheet<'_> {
         }
     }
 
-    /// Adds one plate below a run of servers. During a change it names both lists, or only the pending one if that is all
-    /// that fits.
+    /// Adds the bar that names the member list shared by the adjacent servers in `run`. During a reconfiguration it names the
+    /// active and the pending list, or only the pending one if that is all that fits.
     fn plate(&mut self, run: &[Column], place: Area, lists: &Lists) {
         let (m, lang) = (self.plan.metrics, self.plan.lang);
         let (active, pending) = (
@@ -65,7 +66,7 @@ impl Sheet<'_> {
         } else {
             "active"
         };
-        // A plate belongs to its first server, so that it changes when the message with the new list arrives.
+        // Tie the bar to its leftmost server, so that it changes when the message with the new list reaches that server.
         let owner = Some(End::Server(run[0].id));
         self.add(owner, "plate", (Layer::Card, place), shape).data = Some(("members", id, state));
     }

@@ -20,7 +20,7 @@ impl Sheet<'_> {
         let is_joint = activity.counts.iter().any(Count::is_joint);
         let top = match self.role_y(column, server, activity) {
             Some(y) => y + m.font / 2.0 + m.either(8.0, 3.0),
-            // Only a server that votes or waits has a ring around its name square.
+            // The card can start higher here, because only a server that votes or times out has a ring around its name square.
             None if is_joint && server.role != Role::Looking && !activity.times_out => {
                 plan.memory_top + column.token * 0.5 + 4.0
             }
@@ -35,8 +35,8 @@ impl Sheet<'_> {
             plan.tray().0 - m.either(6.0, 2.0),
             plan.disk_top - m.rim - m.either(6.0, 2.0),
         );
-        // The card normally leaves space below it for records that are not fsynced, so that it does not move when they come and
-        // go. It uses that space only if the space is empty and the card needs it.
+        // The card in the memory box normally leaves space below it for records that are not fsynced, so that it does not move
+        // when they come and go. It extends into that space only if there are no such records and it needs the room.
         let is_low = above_tray - top < m.either(60.0, 36.0)
             || is_joint && above_tray - top < m.either(90.0, 52.0);
         let bottom = if !floats && (server.ballot.is_some() || is_low) {
@@ -110,7 +110,7 @@ impl Sheet<'_> {
         }
     }
 
-    /// Whether there is room for the three fields of a ballot.
+    /// Whether to draw a vote with its three compared fields. That needs a wide column, and the picture for beginners omits them.
     pub(super) fn shows_ballots(&self, column: &Column) -> bool {
         !self.outline.story.is_bare
             && column.width - 2.0 * self.plan.metrics.pad >= self.plan.metrics.either(130.0, 100.0)
@@ -262,7 +262,7 @@ impl Sheet<'_> {
         ));
     }
 
-    /// Where there is no room for a ballot, only its candidate is shown.
+    /// Adds a vote that shows only its candidate, for when the vote's other fields are not drawn.
     fn candidate(&mut self, server: ServerId, card: Area, vote: Vote, count: &Count) {
         let (m, lang) = (self.plan.metrics, self.plan.lang);
         let height = card.height.min(m.either(34.0, 22.0));

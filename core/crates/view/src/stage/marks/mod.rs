@@ -49,11 +49,11 @@ pub(crate) struct Mark {
     pub(crate) key: Rc<str>,
     pub(crate) layer: Layer,
     pub(crate) area: Area,
-    /// How far a ring has run down or a line is drawn, from 0 to 1.
+    /// For an animated shape, the fraction of a timeout that is left or of a line that is drawn, from 0 to 1.
     pub(crate) level: f32,
     pub(crate) shape: Shape,
-    /// The server or client that the mark belongs to. If a message reaches the owner during the move, the mark changes at that
-    /// time.
+    /// The server or client that this element belongs to. If an animated message reaches that owner, the element changes when the
+    /// message arrives.
     pub(crate) owner: Option<End>,
     /// If several messages reach the owner, the mark changes when the message from this server arrives.
     pub(crate) sender: Option<ServerId>,
@@ -96,7 +96,7 @@ pub(crate) enum Entrance {
     Travels,
 }
 
-/// Collects the marks of a scene.
+/// Collects the drawn elements ([`Mark`]s) of one picture.
 struct Sheet<'a> {
     plan: &'a Plan,
     columns: &'a Columns,

@@ -1,4 +1,5 @@
-//! The log of one server as it is drawn: records of the same row become one box.
+//! Groups the log records of one server into the boxes that are drawn for them. Records in the same row of the picture share a
+//! box.
 
 use crate::Lang;
 use crate::stage::facts::scene::{Activity, Scene};
@@ -80,8 +81,8 @@ impl<'a> Pile<'a> {
     /// Fills the rows below the log with the writes that only the snapshot holds, so that they do
     /// not look lost.
     pub(crate) fn rest_on(&mut self, snapshot: Zxid, rows: &Rows, scene: &Scene) {
-        // The ensemble continued without a stray or dropped write, so no later snapshot contains
-        // it.
+        // Leave out a write that some server shows as truncated or as outside the ensemble's history, because no later snapshot
+        // contains it.
         let is_abandoned = |zxid: Zxid| {
             let mut logs = scene
                 .servers()

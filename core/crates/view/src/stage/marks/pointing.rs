@@ -1,4 +1,4 @@
-//! The highlight behind the servers, clients, files and backups that a chapter points at.
+//! Highlights the servers, clients, files and backups that a chapter of a lesson refers to.
 
 use super::{Layer, Mark, Sheet};
 use crate::stage::draw::Shape;

@@ -12,7 +12,7 @@ use crate::stage::layout::width::{bold, regular};
 use crate::stage::words;
 use zablab_sim::world::End;
 
-/// The label below a server's token, longest form first.
+/// The role label below a server's name square, longest form first.
 pub(crate) fn role_words(state: &State, server: &Server, lang: Lang) -> [&'static str; 2] {
     match () {
         () if server.is_frozen => [lang.pick("frozen", "已冻结"), lang.pick("frozen", "冻结")],
@@ -118,7 +118,8 @@ impl Sheet<'_> {
         }
     }
 
-    /// The y of the role label below a token, if there is room for it above the card.
+    /// The y of the role label below a server's name square, or `None` if the label would leave too little room for the content
+    /// of the memory box.
     pub(super) fn role_y(
         &self,
         column: &Column,
@@ -132,7 +133,8 @@ impl Sheet<'_> {
             + column.token * if has_ring { 0.8 } else { 0.5 }
             + m.font * m.either(0.95, 0.8);
         let card = match () {
-            // Two gauges matter more than the role, which the name square shows too.
+            // During a reconfiguration, reserve room for the quorum counts of both member lists. They matter more than the role
+            // label, since the name square shows the role too.
             () if activity.comparison.is_none() && activity.counts.iter().any(Count::is_joint) => {
                 let floats = server.records.iter().any(|it| !it.is_durable);
                 2.0 * m.small + m.either(34.0, 13.0) + if floats { plan.tray().1 } else { 0.0 }

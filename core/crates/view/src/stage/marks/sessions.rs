@@ -12,8 +12,8 @@ use zablab_sim::world::End;
 use zablab_store::base::Order;
 
 impl Sheet<'_> {
-    /// Whether to show the sessions instead of the tree. Missing heartbeats only cause this in runs in which some session
-    /// expires.
+    /// Whether a server's memory box shows its sessions instead of its tree. It does when a session expires, and on a leader that
+    /// misses a client's heartbeats, provided that some session expires in this run.
     pub(super) fn shows_sessions(&self, server: &Server, activity: &Activity) -> bool {
         let is_silent = server.sessions.iter().any(|it| it.is_silent);
         !activity.expires.is_empty()
@@ -70,7 +70,7 @@ impl Sheet<'_> {
                 point(card.x, y + m.small / 2.0),
                 words,
             );
-            // Give an expiring bar a new key, because only new marks are animated from their full length.
+            // Give the bar of an expiring session a new key, because only a newly added element is animated from its full length.
             let runs_out = activity.expires.contains(&timer.client);
             let key = if runs_out { key + "/ending" } else { key };
             let place = area(card.x, y + m.small + between, card.width, bar);

@@ -123,9 +123,9 @@ impl Sheet<'_> {
         }
     }
 
-    /// Whether the list may extend into the area for records that are not fsynced. It may if there
-    /// are none and the next move is unlikely to add one. This is only for top-level znodes, since
-    /// others are drawn below their parent.
+    /// Whether the list of znodes may extend into the area for records that are not fsynced. It may if there are no such records
+    /// and the next animation is unlikely to add one. This is only for top-level znodes, since others are drawn below their
+    /// parent.
     fn may_reach_disk(&self, paths: &[&Arc<str>]) -> bool {
         let scene = self.scene;
         let mut records =
@@ -160,8 +160,8 @@ impl Sheet<'_> {
         place.y -= (height + 3.0) * (znodes.len() + 1) as f32 / 2.0;
         for znode in znodes {
             place.y += height + 3.0;
-            // If space is short, prefer a short, unique value to the name: it is what changes, and
-            // it also identifies the znode.
+            // If there is no room for both name and value, show the value if it is short and unique. The value is what changes,
+            // and a unique one also identifies the znode.
             let alike = znodes.iter().filter(|it| it.value == znode.value);
             let is_short = znode.value.chars().count() <= SHORT_VALUE;
             let is_telling = is_short && alike.count() == 1 && !znode.is_gone;

@@ -67,8 +67,8 @@ impl Sheet<'_> {
         area(plan.width - plan.side - 1.0, top, plan.side, bottom - top)
     }
 
-    /// The area of the vault, sized for `most` backups. It extends above the top of the servers only if each card would otherwise
-    /// have fewer than three lines.
+    /// The area of the vault, sized for `most` backups. It extends above the top of the servers only if a backup's card would
+    /// otherwise have fewer than three lines of text.
     fn vault_box(&self, most: usize) -> Area {
         let (plan, m) = (self.plan, self.plan.metrics);
         let mut side = self.side();

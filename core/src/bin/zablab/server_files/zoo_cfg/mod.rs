@@ -55,7 +55,8 @@ pub struct ZooCfg {
     pub makes_dirs: bool,
     /// Whether extended znode types, such as TTL nodes, are enabled: `extendedTypesEnabled`.
     pub extended_types: bool,
-    /// The server writes a copy of this file beside it when it starts.
+    /// Whether the server writes a copy of `zoo.cfg` into the same folder when it starts. It does so if `reconfigEnabled` is set
+    /// and there is no dynamic configuration file yet.
     pub is_copied: bool,
     /// The faults that stop every server, whatever its `myid` is.
     pub faults: Vec<ConfigFault>,
