@@ -54,7 +54,7 @@ pub(crate) struct PageContext {
     pub(crate) asks: bool,
     /// The entry point to the editor, if the page offers one.
     pub(crate) editor: Option<crate::editor::Entry>,
-    /// Dispatches an action to the lab.
+    /// Sends an action to the simulator.
     pub(crate) act: Callback<Action>,
     /// Navigates to the lesson list or to one of its entries.
     pub(crate) go: Callback<Destination>,
@@ -64,11 +64,11 @@ pub(crate) struct PageContext {
     pub(crate) select: Callback<ServerId>,
     /// The object shown in the inspector.
     pub(crate) inspected: Option<Target>,
-    /// Inspects a target, or closes the inspector.
+    /// Opens the inspector on an item such as a server or a message, or closes it for `None`.
     pub(crate) inspect: Callback<Option<Target>>,
     /// Opens these files as a lesson.
     pub(crate) take_lesson: Callback<Picked>,
-    /// The language, the address and the unit of the lesson that is shown.
+    /// The language and file URL of the lesson that is shown, and the unit (a sequence of lessons) that it belongs to.
     pub(crate) lesson: LessonContext,
 }
 

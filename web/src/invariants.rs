@@ -1,5 +1,5 @@
-//! The status chip for the six invariants. It counts the invariants that were violated in the earliest step, and opens a
-//! list of all six when pressed. Its state is shown by shape as well as by colour.
+//! The status button for the six invariants. It shows how many were violated in the first step that violated any, and opens
+//! a list of all six when pressed. Its state is shown by shape as well as by colour.
 
 use yew::prelude::*;
 use zablab_view::frame::InvariantView;

@@ -40,7 +40,7 @@ pub(crate) fn save(dist: &Path) -> Result<(), String> {
     thread::spawn(move || serve(&listener, &folder, &sender));
 
     let profile = places::root().join("target/chromium-profile");
-    // Settings stored by an earlier run could change the first picture.
+    // Settings stored by an earlier run could change the static preview that the saved file shows while it loads.
     let _ = fs::remove_dir_all(&profile);
     let mut window = shell::command(&chromium)
         .args(browser::HEADLESS)

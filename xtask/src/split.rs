@@ -17,8 +17,8 @@ use std::process::Command;
 use crate::tools::Toolbox;
 use crate::{browser, places, shell};
 
-/// The browser options and the query string for each playthrough. One has no query, because that takes different code
-/// paths.
+/// The browser options and the query string for each playthrough of the first lesson. One query is empty, because the page
+/// runs different code without a query.
 const PLAYED: [(&str, &str); 4] = [
     ("--window-size=1440,1000", ""),
     ("--window-size=390,844", "?reply=b&lang=zh&theme=dark"),

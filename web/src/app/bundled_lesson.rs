@@ -5,7 +5,7 @@ use yew::Callback;
 
 use crate::lesson_source::bundled;
 
-/// The lesson that is to be opened when it has been fetched. Only the latest choice is opened.
+/// The bundled lesson to open once its fetch ends. If the reader chooses several in a row, only the last one is opened.
 #[derive(Default)]
 pub(super) struct AwaitedLesson {
     id: Option<String>,

@@ -117,7 +117,7 @@ impl App {
         }
     }
 
-    /// Starts the lab's pending work, saves the reader's edits, and updates the selected server and the visible panel.
+    /// Starts the simulator's pending work, saves the reader's edits, and updates the selected server and the visible panel.
     pub(super) fn begin_work(&mut self) {
         self.session.begin_work();
         self.keep_edits();
@@ -148,7 +148,7 @@ impl App {
         saved_run::write(self.origin(&self.session.lab.borrow()).saved().as_deref());
     }
 
-    /// Inspects a target, or closes the inspector.
+    /// Opens the inspector on an item such as a server or a message, or closes it for `None`.
     fn inspect(&mut self, target: Option<Target>) {
         let one_panel = self.session.room.layout != Layout::Cockpit;
         self.looks
@@ -157,7 +157,8 @@ impl App {
 
     fn on_key(&mut self, link: &Scope<Self>, event: &KeyboardEvent) -> bool {
         if self.story.is_blank() && !keyboard::has_modifier(event) {
-            // The key that ends a black screen does nothing else, so the audience sees the same picture as before.
+            // In lecture mode, the key that ends the black screen does nothing else, so the audience sees the same picture
+            // as before.
             event.prevent_default();
             return self.on_story(StoryRequest::Blank);
         }
@@ -226,8 +227,8 @@ impl App {
                 place::remember("view", ui.view());
                 self.write_address();
                 if self.session.shows_stage() {
-                    // The URL now names the full view. After a reload, such a URL shows the server table unless local
-                    // storage asks for the stage, so store that choice.
+                    // The URL now names the full view, which can default to the server table. Store the reader's choice
+                    // between table and animated picture, so that a reload keeps it.
                     place::remember("picture", self.session.place.picture.word());
                 }
             }
@@ -242,7 +243,7 @@ impl App {
         true
     }
 
-    /// Returns false if the request does not apply at this moment.
+    /// Carries out a playback request, such as "next chapter". Returns false if the request does not apply at this moment.
     fn play(&mut self, request: StoryRequest) -> bool {
         let actions = self.story.actions(request, &self.session.lab.borrow());
         let applies = !actions.is_empty();
@@ -250,7 +251,8 @@ impl App {
         applies
     }
 
-    /// Returns false if the request does not concern an open unit.
+    /// Passes a request to the open unit (a sequence of lessons). Returns false if there is none or it does not handle the
+    /// request.
     fn on_unit(&mut self, request: StoryRequest) -> bool {
         let effect = self
             .unit
@@ -318,7 +320,7 @@ impl App {
             .follow_host(record, asked.part, &mut self.session.lab.borrow_mut());
         if let Some(at) = part {
             self.open_unit_part(at, "");
-            // The same message may name a moment, which must be looked up in the new lesson.
+            // The host's message may also name a moment to go to, which can only be looked up once the new lesson has run.
             self.finish_first_work();
         }
         if let Some(at) = asked.at {

@@ -29,15 +29,15 @@ pub(super) struct Editing {
 /// What the page has to do after a request to or from the editor.
 pub(super) enum EditorEffect {
     Open(Stored),
-    /// The lab has a new preview to work on. If `at_once` is true, the next render waits for it.
+    /// The simulator has a new version of the draft to run. If `at_once` is true, the next render waits for that run.
     Previewed {
         at_once: bool,
     },
 }
 
 impl Editing {
-    /// The entry point to the editor. An embedded page has none: its host has chosen what it shows, and may be counting
-    /// right answers.
+    /// What the buttons that open the editor need. An embedded page has no such buttons: its host has chosen what it shows,
+    /// and may be counting right answers.
     pub(super) fn entry(lab: &Lab, ui: Ui, ask: &Callback<Request>) -> Option<Entry> {
         let is_own_page = matches!(ui, Ui::Story | Ui::Full) && host::window().is_none();
         is_own_page.then(|| Entry {
@@ -104,7 +104,7 @@ impl Editing {
         }
     }
 
-    /// The size and the language of the story while it is a preview.
+    /// The size class and the language of the lesson preview, or `None` while the editor is closed.
     pub(super) fn preview_looks(&self, room: &Room, lang: Lang) -> Option<(Size, Lang)> {
         let size = match Size::of(room.width, room.height) {
             Size::Phone => Size::Phone,
@@ -113,7 +113,7 @@ impl Editing {
         self.is_open().then(|| (size, self.lang.unwrap_or(lang)))
     }
 
-    /// Wraps the story in the editor if the editor is open.
+    /// Places the rendered lesson inside the editor as its preview. Returns it unchanged while the editor is closed.
     pub(super) fn around(&self, screen: &Screen, story: Html) -> Html {
         let Some(first) = &self.first else {
             return story;

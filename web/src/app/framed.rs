@@ -28,7 +28,7 @@ impl HostFrame {
         unit: &UnitState,
         homework: &HomeworkState,
     ) {
-        // While the lab is still loading the script from a link, it shows a different run, which must not be reported.
+        // While the simulator is still loading the script from a link, it holds a different run, which must not be reported.
         if host::window().is_none() || lab.working().is_some() {
             return;
         }

@@ -76,7 +76,8 @@ impl HomeworkState {
         None
     }
 
-    /// Takes the student's name and saved work from the host page. Returns true if the work begins with them.
+    /// Starts the homework with the student's name and saved work that the host page has sent. Returns false if there is no
+    /// open homework or no name.
     pub(super) fn begin_hosted(&mut self, student: Option<&str>, record: Option<&str>) -> bool {
         let Some((assigned, student)) = self.assigned.as_mut().zip(student) else {
             return false;
@@ -105,7 +106,7 @@ impl HomeworkState {
         true
     }
 
-    /// Opens a part of the student's work in the lab. Returns false while the page asks for the name.
+    /// Opens one part of the homework: the lesson or a practice question. Returns false until the student has entered a name.
     pub(super) fn open_part(
         &self,
         part: usize,

@@ -65,8 +65,7 @@ impl Looks {
         self.panel = panel;
     }
 
-    /// The panel at the side of the wide (cockpit) layout. Until the reader chooses one, it depends on the scenario's
-    /// group.
+    /// The side panel of the widest layout. Until the reader chooses one, it depends on the lesson's topic, such as backups.
     pub(super) fn side_panel(&self, lab: &Lab) -> Panel {
         match self.panel {
             Panel::Caption | Panel::Events | Panel::Time => match lab.group() {

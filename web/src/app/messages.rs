@@ -29,7 +29,7 @@ pub enum Msg {
     Lang,
     /// Switches to the other theme.
     Theme,
-    /// Chooses between the stage and the table in the full view.
+    /// Chooses whether the full view shows the servers as an animated picture or as a table.
     Picture(Picture),
     Resized,
     /// Copies a link to the current moment.

@@ -47,7 +47,7 @@ impl App {
     }
 
     pub(super) fn open_list(&mut self) {
-        // Pause, because the reader cannot follow a story that plays behind the list.
+        // Pause, because the reader cannot follow a lesson that keeps playing behind the lesson list.
         self.act(Action::Pause);
         self.visits.open_list();
     }
@@ -64,7 +64,7 @@ impl App {
         place::write_address(&self.origin(&lab).shown(practice), self.session.place.ui);
     }
 
-    /// Goes to a named moment. The lab shows a notice if there is no such moment.
+    /// Goes to a named moment of the run, such as `commit:1.3`. A notice is shown if there is no such moment.
     pub(super) fn go_to(&mut self, anchor: String) {
         self.session.time.catch_up();
         self.session.lab.borrow_mut().dispatch(Action::Go(anchor));
@@ -97,8 +97,8 @@ impl App {
         }
     }
 
-    /// Prepares to open something else: updates the lab's library, and stops waiting for a pending fetch so that its
-    /// lesson cannot replace the new choice.
+    /// Prepares to open something else: gives the simulator the lessons loaded so far, and stops waiting for a pending
+    /// fetch so that its lesson cannot replace the new choice.
     pub(super) fn leave_lesson(&mut self) {
         self.awaited.cancel();
         self.homework.close();
@@ -222,7 +222,8 @@ impl App {
         let Some(found) = self.lesson.accept(outcome) else {
             return;
         };
-        // Opening the unit's list automatically would take the keyboard focus from a host page, or hide the warnings.
+        // A unit (a sequence of lessons) starts with its list of lessons open, unless the link names one of them. The list
+        // stays closed where it would take the keyboard focus from a host page or hide warnings.
         let shows_list = found
             .unit
             .as_ref()
@@ -239,7 +240,7 @@ impl App {
         }
     }
 
-    /// Opens a lesson of the unit, numbered from 0, at the moment that `fragment` may name.
+    /// Opens lesson `at`, counted from 0, of the unit (a sequence of lessons). The URL `fragment` may name a moment to start at.
     pub(super) fn open_unit_part(&mut self, at: usize, fragment: &str) {
         if let Some(lesson) = self.unit.lesson(at) {
             self.begin_lesson(lesson, fragment);
@@ -301,7 +302,7 @@ impl App {
     pub(super) fn open_editor(&mut self, draft: Stored) {
         self.editing.open(draft);
         self.show_view(Ui::Story);
-        // The draft is shared as a single lesson, even if it was copied from a unit.
+        // The draft is shared as a single lesson, even if it was copied from a unit (a sequence of lessons).
         self.unit.close();
         self.write_address();
     }

@@ -37,7 +37,7 @@ impl Practising {
         })
     }
 
-    /// The practice question that the lab shows, unless the reader has turned it into their own run.
+    /// The practice question on screen. `None` if something else is open, or the reader has changed the question's run.
     pub(super) fn shown(&self, lab: &Lab) -> Option<&Practice> {
         let practice = self.practice.as_ref()?;
         (lab.lesson() == Some(practice.lesson()) && !lab.story_view().own).then_some(practice)

@@ -15,7 +15,7 @@ use crate::practice::Practice;
 use crate::share::link::{self, Wanted};
 use crate::story::{InUnit, LessonContext};
 
-/// Where the run that the lab shows comes from.
+/// What the run on screen belongs to, such as a lesson or a homework. This decides what is saved for a reload.
 pub(super) struct Origin<'a> {
     pub(super) lab: &'a Lab,
     pub(super) lesson: &'a TeachersLesson,
@@ -24,7 +24,7 @@ pub(super) struct Origin<'a> {
 }
 
 impl Origin<'_> {
-    /// Whether the lab shows a teacher's lesson, or any lesson of a teacher's unit.
+    /// Whether the lesson on screen is a teacher's own, or belongs to a teacher's unit (a sequence of lessons).
     pub(super) fn is_teachers(&self) -> bool {
         link::is_teachers(self.lab, self.unit.as_ref())
     }
@@ -34,7 +34,8 @@ impl Origin<'_> {
         if let Some(assigned) = self.homework {
             return assigned.place(self.lab);
         }
-        // The frames of one article share their storage, and each must reload at the moment that its author chose.
+        // Do not save an unchanged lesson in an `<iframe>`. Several frames in one host page share their storage, and each
+        // must reload at the moment that the host's author chose.
         match self.is_teachers() && host::window().is_none() {
             true => Some(self.lab.saved_in_any_case()),
             false => self.lab.saved(),
@@ -156,8 +157,8 @@ impl RecoveryLink {
             .built_from
             .get()
             .is_none_or(|(edition, ..)| edition != now.0);
-        // Keep the old link between two chapters, because a story resumes at a chapter. Building a link to any other moment
-        // would also force the page to load its second wasm file.
+        // Between two chapters, keep the old link, because a lesson resumes at a chapter. Building a link to any other
+        // moment would also force the page to load its second wasm file.
         let is_between_chapters = place.ui.view() == "story" && !story.own && !story.here;
         let has_paused =
             self.built_from.get() != Some(now) && !lab.is_playing() && !is_between_chapters;

@@ -11,8 +11,8 @@ use crate::motion::{grow, is_still};
 use crate::story::{InUnit, asks, is_on_the_way};
 use crate::widgets::progress::now_ms;
 
-/// A press within this many milliseconds after playback stopped by itself is ignored, because the reader aimed it at the
-/// move that was still playing.
+/// A press of the main button within this many milliseconds after playback stopped by itself is ignored. The reader meant
+/// it for the animation that was still playing, and the button has changed its meaning since.
 const LATE_PRESS_MS: f64 = 400.0;
 
 /// A request from the reader in the story view.
@@ -24,13 +24,13 @@ pub enum StoryRequest {
     Finish,
     /// Goes back one chapter.
     Back,
-    /// Goes one move forward or back.
+    /// Goes forward or back by one move (a group of similar steps).
     Move(Direction),
-    /// Plays the first move towards the next chapter, then pauses.
+    /// Plays only the first move (a group of similar steps) towards the next chapter, then pauses.
     StepByStep,
     /// Pauses or resumes playback.
     PlayOrPause,
-    /// Replays the moves that led to the last chapter.
+    /// Replays the animation that led to the chapter reached last.
     Again,
     /// Goes to a chapter, numbered from 1.
     Chapter(usize),
@@ -48,11 +48,11 @@ pub enum StoryRequest {
     Less,
     /// Switches to another view.
     View(Ui),
-    /// Begins a run of the reader's own.
+    /// Leaves the lesson's script, so that the reader can act on the servers, freely or in the lesson's exercise.
     FreePlay,
     /// Sends the write in the reader's own run.
     Send,
-    /// Applies a tool to a server.
+    /// Carries out a button's action on a server, such as switching it off or wiping its disk.
     Do(ServerId, Tool),
     /// Undoes the reader's last action.
     Undo,
@@ -60,19 +60,19 @@ pub enum StoryRequest {
     Lesson,
     /// Opens the lesson that follows.
     NextLesson,
-    /// Shows the lessons of the unit, and the score.
+    /// Shows the lesson list and the score of the open unit (a sequence of lessons).
     UnitList,
-    /// Opens a lesson of the unit, numbered from 0.
+    /// Opens the lesson with this index, from 0, in the open unit (a sequence of lessons).
     Part(usize),
-    /// Begins the unit again without any answers.
+    /// Restarts the open unit (a sequence of lessons) with all answers cleared.
     ClearAnswers,
     /// Opens the list of all lessons.
     AllLessons,
-    /// Goes back one move if the story is between two chapters, and otherwise one chapter.
+    /// Goes back by one move (a group of similar steps) between two chapters, and otherwise by one chapter.
     Previous,
     /// In lecture mode, toggles the black screen.
     Blank,
-    /// Shows or hides the corrected run beside this one.
+    /// For a run that shows a ZooKeeper defect, shows or hides the corrected run beside it.
     Compare,
     /// In an embedded page, returns to the moment that the host's author chose.
     Home,
@@ -128,9 +128,10 @@ pub(super) enum StoryEffect {
     ShowView(Ui),
     /// Returns to the moment that the page was opened with.
     GoHome,
-    /// Switches to the story view, the only view that can show a task, and then carries out the request.
+    /// Switches to the story view, the only view that can show a lesson's exercise, and then carries out the request.
     ShowTask,
-    /// Passes the request on to the unit, or else plays it with [`StoryState::actions`].
+    /// Offers the request to the open unit (a sequence of lessons). If that does not handle it, [`StoryState::actions`]
+    /// turns it into playback actions.
     Play,
 }
 
@@ -219,7 +220,7 @@ impl StoryState {
         unit: Option<&InUnit>,
     ) -> StoryEffect {
         match request {
-            // At a chapter the main button sends one of these. Ignore a press that was meant for the previous move.
+            // At a chapter the main button sends one of these. Ignore a press that was meant for the animation that just ended.
             StoryRequest::Next
             | StoryRequest::NextLesson
             | StoryRequest::AllLessons
@@ -302,7 +303,8 @@ impl StoryState {
     }
 }
 
-/// Whether the reader is at the end of a lesson that has a successor, in its unit or else in the list.
+/// Whether the reader is at the end of a lesson and another one follows, in its unit (a sequence of lessons) or else in the
+/// list of all lessons.
 pub(super) fn has_next_lesson(lab: &Lab, unit: Option<&InUnit>) -> bool {
     let story = lab.story_view();
     match unit {

@@ -9,7 +9,7 @@ use crate::homework::{self, Request};
 use crate::lesson_source::{self, Found, Outcome, ProblemSheet, Problems};
 use crate::upload::Picked;
 
-/// The state of a teacher's lesson that the lab does not hold.
+/// What the page keeps about a teacher's lesson in addition to the simulator's state.
 #[derive(Default)]
 pub(super) struct TeachersLesson {
     /// The lesson in the URL that the page was opened with.
@@ -27,7 +27,7 @@ impl TeachersLesson {
         }
     }
 
-    /// Reads picked files as a lesson, or as hand-ins if there is one among them.
+    /// Reads picked files as a lesson, or as submitted homework if any of them is a student's submission.
     pub(super) async fn read(picked: Picked) -> Msg {
         let files = picked.plain_files().await;
         match homework::has_hand_in(&files).await {

@@ -17,8 +17,8 @@ use crate::story::{InUnit, UnitSheet};
 pub(super) struct UnitState {
     /// The unit that was opened last. It counts as open while the lab shows one of its lessons.
     last: Option<Progress>,
-    /// How often the unit's list was requested. The sheet stays in the page when one unit follows another, and opens
-    /// whenever this count changes.
+    /// How often the unit's lesson list was requested. The dialog opens whenever this changes. It stays mounted when
+    /// another unit is opened, so the count is not kept per unit.
     list_requests: u32,
 }
 
@@ -135,8 +135,8 @@ impl UnitState {
         })
     }
 
-    /// Takes the record that the host page has stored and the lesson that it asks for, numbered from 1. Returns the
-    /// lesson to open, numbered from 0.
+    /// Applies a request of the host page: the reader's progress that the host has stored, and the lesson that it asks for,
+    /// numbered from 1. Returns the lesson to open, numbered from 0.
     pub(super) fn follow_host(
         &mut self,
         record: Option<&str>,

@@ -18,7 +18,7 @@ use crate::gallery::Gallery;
 use crate::lesson_source::{Unit, bundled};
 use crate::story::InUnit;
 
-/// What the page shows in the current visit.
+/// What the page shows now, which is saved when the reader goes to another lesson.
 pub(super) struct Current<'a> {
     pub(super) lab: &'a Lab,
     pub(super) unit: Option<InUnit>,
@@ -43,7 +43,7 @@ pub(super) struct Visits {
     is_reloading: bool,
 }
 
-/// The state of a visit when the reader left it.
+/// The saved state of a lesson that the reader has left, which Back restores.
 #[derive(Clone)]
 pub(super) struct Left {
     visit: String,
@@ -122,7 +122,8 @@ impl Visits {
         self.is_reloading
     }
 
-    /// Whether opening this bundled lesson leaves the full view. A lesson chosen from the list starts in the story view.
+    /// Whether opening this bundled lesson switches from the full view to the story view. It does if the lesson was chosen
+    /// from the lesson list and is not a sandbox.
     pub(super) fn starts_in_story(&self, id: &str, ui: Ui) -> bool {
         let is_sandbox = bundled::card(id).is_some_and(|it| it.group == Group::Sandbox);
         self.shows_list && ui == Ui::Full && !is_sandbox

@@ -41,7 +41,7 @@ pub struct Asked {
     pub(crate) pause: bool,
     /// A lesson of the unit, numbered from 1.
     pub(crate) part: Option<usize>,
-    /// The reader's record in the unit, which the host stores from now on.
+    /// The reader's saved progress. Once the host has sent it, the host stores the progress instead of the browser.
     pub(crate) record: Option<String>,
     /// The name of the student who does the homework. `record` is then their work so far.
     pub(crate) student: Option<String>,
@@ -50,7 +50,7 @@ pub struct Asked {
 /// The state of a homework, as reported to the host.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct HomeworkStatus {
-    /// The points and the hand-in, once the host has named the student.
+    /// The points and the text of the student's submission, once the host has named the student.
     pub(crate) hosted: Option<(usize, String)>,
     pub(crate) points_max: usize,
     pub(crate) is_handed_in: bool,
@@ -63,7 +63,7 @@ pub(crate) struct UnitStatus {
     pub(crate) part: usize,
     pub(crate) score: Score,
     pub(crate) record: String,
-    /// Whether the record is based on one that the host sent.
+    /// Whether the progress continues from a saved state that the host sent.
     pub(crate) is_hosted: bool,
 }
 
@@ -167,7 +167,8 @@ impl Reported {
         let Some(host) = window() else {
             return;
         };
-        // A teacher's lessons have no ids, and their chapters may have the same names.
+        // Detect a switch to another lesson by its number in the unit, because a teacher's lessons have no ids and their
+        // chapters may have the same names.
         let is_other_part = self.unit.as_ref().map(|it| it.part) != unit.as_ref().map(|it| it.part);
         self.again |= is_other_part;
         let (news, stands) = (Object::new(), !lab.is_playing());

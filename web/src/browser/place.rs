@@ -93,8 +93,8 @@ impl Ui {
         }
     }
 
-    /// The view that opens for a link to a moment or a run of this scenario: the story view for a lesson, and otherwise the
-    /// full view, as in earlier releases.
+    /// The default view for a link to a moment or a run of this scenario. A lesson opens in the story view. Anything else
+    /// opens in the full view, as it did in earlier releases.
     fn for_moment_in(scenario: &str) -> Self {
         match bundled::card(scenario).is_some_and(|it| it.is_lesson()) {
             true => Self::Story,
@@ -106,7 +106,7 @@ impl Ui {
 /// How the full view shows the servers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Picture {
-    /// The stage, as in the story view.
+    /// An animated picture, as in the story view.
     Stage,
     /// A row for each server.
     Table,
@@ -141,7 +141,7 @@ pub(crate) enum Complaint {
     Theme(String),
     /// There is no such view.
     Ui(String),
-    /// There is no such picture in the full view.
+    /// `?picture=` is neither `stage` nor `table`.
     Picture(String),
     /// There is no such practice question; the text explains why.
     Practice(Text),
@@ -189,7 +189,7 @@ impl Place {
         let is_lesson = carries_lesson() || lesson_files().is_some() || named_practice().is_some();
         let bare = scenario.is_none() && at.is_none() && hash.len() < 2;
         // A link to the full view or to a moment in it defaults to the server table, because the link may date from a
-        // release in which the full view had no stage.
+        // release in which the full view had no animated picture.
         let is_of_table = !is_lesson && (ui == Some(Ui::Full) || at.is_some() || hash.len() > 1);
         let picture = asked(
             "picture",
@@ -253,8 +253,8 @@ impl Place {
         self.show();
     }
 
-    /// Chooses the picture of the full view. A `picture` key in the URL is updated too, or a reload would restore the
-    /// old one.
+    /// Chooses between the animated picture and the server table in the full view. A `picture` key in the URL is updated
+    /// too, or a reload would restore the old choice.
     pub(crate) fn choose_picture(&mut self, picture: Picture) {
         self.picture = picture;
         remember("picture", picture.word());
@@ -299,7 +299,7 @@ pub(crate) fn hash() -> String {
     let Some(lesson) = saved.as_deref().and_then(lesson_part) else {
         return own.or(saved).unwrap_or_default();
     };
-    // Keep the lesson of a saved file when the URL only names a moment in it.
+    // A page saved as one file carries its lesson in the saved fragment. Keep that lesson if the URL only names a moment.
     let has_scenario = value("s").is_some();
     match own {
         Some(own) if has_scenario || own.contains("run=") || lesson_part(&own).is_some() => own,
@@ -364,7 +364,7 @@ pub(crate) fn wants_projector() -> bool {
     value("density").as_deref() == Some("projector")
 }
 
-/// Whether the URL asks for the corrected run beside one with a defect.
+/// Whether the URL asks to show a run with a ZooKeeper defect side by side with the corrected run.
 pub(crate) fn wants_beside() -> bool {
     value("beside").as_deref() == Some("on")
 }

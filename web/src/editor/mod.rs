@@ -98,7 +98,7 @@ pub(crate) struct Props {
 pub(crate) enum Insert {
     Chapter,
     Question,
-    /// A fact, by its index in the list.
+    /// A condition for `expect`, by its index among the suggested facts that hold in the preview.
     Fact(usize),
 }
 
@@ -126,7 +126,7 @@ pub(crate) enum Msg {
 /// What to do with the text area after the next render.
 enum Pending {
     Reveal,
-    /// Puts the cursor at the end of its line.
+    /// Puts the cursor at the end of the line that it is on.
     Place {
         takes_focus: bool,
     },
@@ -153,7 +153,7 @@ pub(crate) struct Editor {
     shows_preview: bool,
     /// The text areas of the lesson and of the translation.
     areas: [NodeRef; 2],
-    /// How many drafts were opened. Each gets new text areas, so that an undo cannot bring back another's text.
+    /// How many drafts were opened. Each draft gets new text areas, so that undo cannot bring back the text of an earlier draft.
     opened: u32,
     drafts_calls: u32,
     refusal: Option<Text>,
@@ -401,7 +401,7 @@ impl Editor {
         self.follow_cursor(ctx, false);
     }
 
-    /// Whether the lab shows the draft.
+    /// Whether the simulator currently holds the run of this draft.
     fn is_shown(&self, lab: &Lab) -> bool {
         lab.lesson() == self.draft.playable() && lab.working().is_none()
     }
@@ -443,7 +443,7 @@ impl Editor {
             return;
         }
         if !lab.ask(|lab| self.is_shown(lab)) {
-            // An undo in the preview, or the button at its end, has replaced the draft with another run.
+            // The preview no longer shows the draft: an undo in it, or its button at the lesson's end, has opened another run.
             if lab.ask(Lab::edition) != self.asked_at {
                 self.follow_cursor(ctx, true);
             }

@@ -46,7 +46,7 @@ impl Editor {
 
     fn top(&self, ctx: &Context<Self>) -> Html {
         let (props, link, lang) = (ctx.props(), ctx.link(), ctx.props().lang);
-        // Share uses the lesson that the lab shows, and a very long run takes a while to load there.
+        // The Share button exports the lesson that the simulator holds, so hide it while a very long draft is still loading.
         let is_coming = self.draft.is_cut_short() && !props.lab.ask(|lab| self.is_shown(lab));
         let [name, translated] = self.draft.file_names();
         let pane = |word: Word, id: &'static str, is_preview: bool| {

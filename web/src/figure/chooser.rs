@@ -55,11 +55,11 @@ struct Chosen {
     kind: Kind,
     is_grey: bool,
     has_caption: bool,
-    /// The first and the last move, if the reader has changed them from those of the chapter.
+    /// The first and last move (a group of similar steps) to animate, if the reader has changed the chapter's default range.
     range: Option<(usize, usize)>,
 }
 
-/// A snapshot of the story, taken when the chooser opened.
+/// The data that the picture is drawn from, captured when the dialog opened.
 struct Material {
     title: Text,
     style: Style,

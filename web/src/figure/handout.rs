@@ -11,7 +11,7 @@ use crate::share::link::{self, Wanted};
 use crate::share::single::escaped;
 use crate::story::InUnit;
 
-/// The size of a stage. At the width of an A4 page, its smallest font is 9 points.
+/// The size of each chapter's picture, in pixels. At the width of an A4 page, its smallest font is 9 points.
 const STAGE: (u32, u32) = (696, 316);
 
 pub(super) fn show(lab: &Lab, unit: Option<&InUnit>, lang: Lang) {

@@ -22,7 +22,8 @@ pub(crate) struct Props {
     pub(crate) children: Html,
 }
 
-/// Provides the lab to the picture dialogs inside it, and swaps in a handout when a story or lesson is printed.
+/// Gives the "Picture" dialogs inside it access to the simulator. When a lesson or the story view is printed, it replaces
+/// the page with a handout.
 #[component]
 pub(crate) fn Figures(props: &Props) -> Html {
     let context = use_page_context();

@@ -32,7 +32,7 @@ fn key(lesson: &str) -> String {
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
     pub(super) shown: Option<String>,
-    /// The progress is read again whenever the list opens.
+    /// Whether the lesson list is open. The reader's progress is read again whenever it opens.
     pub(super) is_open: bool,
 }
 

@@ -36,7 +36,7 @@ use gallery_words::Word;
 use sandbox::Sandbox;
 use shelves::Shelves;
 
-/// From this width the courses and the shelves stand side by side. `static/styles/features/list.css` has the same number.
+/// From this window width in pixels, the lesson list has three columns. `static/styles/features/list.css` has the same number.
 const THREE_COLUMNS: u32 = 1000;
 
 /// Where the reader wants to go.
@@ -44,11 +44,11 @@ const THREE_COLUMNS: u32 = 1000;
 pub enum Destination {
     /// The lesson list.
     List,
-    /// The page behind the list.
+    /// The page that the lesson list covers. Going there closes the list.
     BehindList,
     /// The bundled lesson with this id.
     Lesson(String),
-    /// A course, opened as a unit.
+    /// All lessons of a bundled course, opened as one sequence.
     Course(Group),
     /// Practice questions of this kind, or of the kind that was practised last.
     Practice(Option<Kind>),

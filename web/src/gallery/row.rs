@@ -25,10 +25,10 @@ pub(super) fn row(
     }
 }
 
-/// The title and the term, each rendered by `written`.
+/// The lesson's title and the textbook term for its topic, each rendered by `written`.
 pub(super) fn names(lang: Lang, card: &Card, written: impl Fn(&str) -> Html) -> Html {
     let rules = match card.badge {
-        // The release does not matter for the lessons of a course, so they get no badge.
+        // The badge says whether a lesson runs a ZooKeeper release's rules or corrected ones, which does not matter in a course.
         _ if card.group.is_course() => None,
         Badge::None => None,
         Badge::Shipped(_) => Some(Word::Release),

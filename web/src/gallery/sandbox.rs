@@ -15,7 +15,7 @@ const VOTERS: [u8; 5] = [1, 3, 5, 7, 9];
 /// The cluster sizes that exist as bundled scenarios, so a link to them needs no script.
 const BUILT_IN: [u8; 3] = [3, 5, 7];
 const OBSERVERS: [u8; 3] = [0, 1, 2];
-/// The ZooKeeper releases whose uncorrected behaviour can be chosen.
+/// The ZooKeeper releases that can be simulated with their known defects.
 const RELEASES: [&str; 2] = ["3.9.4", "3.8.0"];
 
 #[component]

@@ -17,7 +17,7 @@ pub(super) struct Props {
     pub(super) shown: Option<String>,
 }
 
-/// The three columns.
+/// The three columns below the courses: myths about ZooKeeper, themes, and ZooKeeper's defects.
 #[component]
 pub(super) fn Shelves(props: &Props) -> Html {
     let lang = use_page_context().lang;

@@ -8,7 +8,7 @@ use zablab_view::frame::{Glyph, Phase, Power, Role, ServerRow};
 use super::help_words::Word;
 use crate::server_table::{mark, token};
 
-/// All marks, in four groups.
+/// The legend of all symbols, in four groups.
 pub(super) fn legend(lang: Lang) -> Html {
     html! {<>
         <h4>{ Word::Servers.get(lang) }</h4>

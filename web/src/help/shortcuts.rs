@@ -14,9 +14,9 @@ use crate::browser::place::Ui;
 pub(crate) enum Shortcut {
     /// Plays or pauses.
     Play,
-    /// Steps by the selected unit.
+    /// Steps by the selected step size, such as one message or one phase.
     Step(Direction),
-    /// Goes to the next or previous notable step.
+    /// Goes to the next or previous notable step, such as a new leader, a commit or a crash.
     Notable(Direction),
     /// Goes to the next or previous chapter.
     Beat(Direction),
@@ -30,7 +30,7 @@ pub(crate) enum Shortcut {
     Speed(Direction),
     /// Goes to a chapter, numbered from 1.
     Chapter(usize),
-    /// Selects the next coarser step unit, and wraps around to the finest.
+    /// Selects the next larger step size, and wraps around to the smallest.
     Unit,
     /// Opens the "go to" field.
     Go,

@@ -94,7 +94,8 @@ impl Assigned {
         self.work = None;
     }
 
-    /// Resumes from the state that [`Self::place`] wrote. Returns the part and the chapter.
+    /// Resumes from the state that [`Self::place`] wrote. Returns the part (0 for the lesson, otherwise a practice
+    /// question) and the id of the chapter.
     pub(crate) fn resume(&mut self, place: &str) -> Option<(usize, Option<String>)> {
         let mut lines = place.strip_prefix(&self.place_head())?.lines();
         let (part, chapter) = lines.next()?.split_once(' ')?;

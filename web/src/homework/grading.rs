@@ -105,12 +105,12 @@ impl PartialEq for Props {
 }
 
 pub(crate) enum Step {
-    /// The contents of the dropped files, and the homework of the lesson among them, if there was one.
+    /// The contents of the dropped files. If a lesson file was among them, also the homework made from it.
     Read(
         Vec<(String, Result<Vec<u8>, Text>)>,
         Option<Result<Homework, Text>>,
     ),
-    /// The search for the lesson of the files has ended.
+    /// The search for the homework that the submitted files belong to has ended.
     Found(Result<Homework, Text>),
     GradeMore,
     SaveCsv,
@@ -243,7 +243,7 @@ impl Grading {
         }
     }
 
-    /// One hand-in for the lesson that most of the files name.
+    /// Finds the lesson title that most of the submitted files name, and returns one submission with that title.
     fn typical(&self) -> Option<HandIn> {
         let mut by_title = BTreeMap::<String, (usize, HandIn)>::new();
         for hand_in in self

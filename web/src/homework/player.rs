@@ -31,7 +31,7 @@ pub(super) struct Player {
 }
 
 impl Component for Player {
-    /// An action for the lab, or `None` to report that the playback clock has advanced to another move.
+    /// An action for the simulator, or `None` to report that playback has advanced.
     type Message = Option<Action>;
     type Properties = Props;
 
@@ -130,8 +130,8 @@ impl Component for Player {
     }
 }
 
-/// Opens the replay in a new lab. That works for any graded replay; the fallback is an empty lab, which renders
-/// nothing.
+/// Opens the replay in a new simulator. That succeeds for any replay that could be graded. The fallback is an empty
+/// simulator, which renders nothing.
 fn lab_of(props: &Props) -> Lab {
     props
         .replay

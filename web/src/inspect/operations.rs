@@ -55,7 +55,7 @@ pub(crate) struct MenuProps {
     pub(crate) target: Target,
 }
 
-/// The operations of a target, inside a popover that closes when one is chosen.
+/// A popover with the operations on an item such as a server. It closes when one is chosen.
 #[component]
 pub(crate) fn FaultMenu(props: &MenuProps) -> Html {
     let (context, close) = (use_page_context(), use_close());

@@ -149,13 +149,13 @@ fn go(context: &PageContext, icon: Icon, word: Word, id: &'static str, to: Optio
     icon_button("btn quiet i", icon, name, "inspect", id, onclick)
 }
 
-/// The last step in the target's history before the current moment.
+/// The last step before the current moment that involves the inspected item.
 fn earlier(history: &[PastStep], step: u64) -> Option<u64> {
     let steps = history.iter().map(|past| past.step);
     steps.filter(|at| at + 1 < step).max()
 }
 
-/// The first step in the target's history after the current moment.
+/// The first step after the current moment that involves the inspected item.
 fn later(found: &Inspection, step: u64) -> Option<u64> {
     let steps = found.history.iter().map(|past| past.step);
     let ahead = steps.chain(found.next);

@@ -32,12 +32,13 @@ use self::unit::Source;
 pub(crate) use self::unit::Unit;
 use crate::browser::place;
 
-/// The step limit for checking a file, which blocks the page. It is enough for all seeds of a lesson of 2,000 steps.
+/// The most simulation steps to spend on checking a lesson file, because the check blocks the page. It is enough to run a
+/// lesson of 2,000 steps with every seed that the check tries.
 const CHECKED_STEPS: u64 = 42_000;
 
-/// The names under which the files inside a link appear in a list of problems.
+/// The file names that error messages use for a lesson and a translation that are encoded in a link.
 const CARRIED: [&str; 2] = ["#lesson", "#translation"];
-/// The maximum number of files read from one drop. The largest unit has 102.
+/// The maximum number of files read from one drop. The largest possible unit (a sequence of lessons) has 102 files.
 const FILES_MAX: usize = 500;
 
 /// A lesson that was loaded successfully.

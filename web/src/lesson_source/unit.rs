@@ -24,7 +24,7 @@ pub(crate) struct Unit {
 }
 
 impl Unit {
-    /// The reader's record from local storage, if there is one.
+    /// The reader's progress in this unit, if local storage has it.
     pub(crate) fn remembered(&self) -> Option<Record> {
         place::remembered(&self.key()).map(|text| Record::read(&self.course, &text))
     }

@@ -47,7 +47,7 @@ type Pass = Box<dyn Fn(u64, f64)>;
 struct Inner {
     pass: Pass,
     next: Box<dyn Fn() -> Next>,
-    /// The page's time up to which the lab has been advanced, or `None` while the clock is stopped.
+    /// The page's time up to which the simulation has been advanced, or `None` while the clock is stopped.
     stands_ms: Cell<Option<f64>>,
     frame: Cell<Option<i32>>,
     /// Dropping the timer cancels it.
@@ -104,7 +104,7 @@ impl Clock {
         }
     }
 
-    /// The page's time up to which the lab has been advanced, or `None` while the clock is stopped.
+    /// The page's time up to which the simulation has been advanced, or `None` while the clock is stopped.
     pub(crate) fn stands_ms(&self) -> Option<f64> {
         self.inner.stands_ms.get()
     }

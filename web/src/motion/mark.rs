@@ -14,8 +14,8 @@ use super::{is_still, way};
 
 /// The animation time for the whole path, so one unit is a thousandth of the path.
 pub(super) const WHOLE: f64 = 1_000.0;
-/// Times that differ by less than this count as equal. Even at the highest speed, a mark moves less than two pixels in this
-/// time.
+/// Times that differ by less than this count as equal. Even at the highest speed, a message's symbol moves less than two
+/// pixels in this time.
 const SAME_MS: f64 = 0.5;
 
 #[derive(Default)]
@@ -24,7 +24,7 @@ pub(crate) struct Marks {
 }
 
 impl Marks {
-    /// Collects the marks below `root` again.
+    /// Finds the message symbols below `root` again after a render.
     pub(crate) fn collect(&mut self, root: &Element) {
         let mut old = std::mem::take(&mut self.marks);
         let Ok(found) = root.query_selector_all("[data-way]:not(.otherrun *)") else {
@@ -40,8 +40,8 @@ impl Marks {
         }
     }
 
-    /// Synchronizes every mark with the lab. `stands_ms` is the page's time that corresponds to the lab's time, or
-    /// `None` while the clock is stopped.
+    /// Moves every message symbol to where the simulator has its message. `stands_ms` is the page's time that corresponds
+    /// to the simulator's time, or `None` while the clock is stopped.
     pub(crate) fn follow(&mut self, lab: &Lab, stands_ms: Option<f64>) {
         let stands_ms = stands_ms.filter(|_| lab.is_playing());
         for mark in &mut self.marks {
@@ -52,7 +52,7 @@ impl Marks {
     }
 }
 
-/// The motion of a mark.
+/// How a message's symbol moves along its path.
 #[derive(Clone, Copy, PartialEq)]
 enum Course {
     /// It stands still at a position, in thousandths of its path.
@@ -74,7 +74,7 @@ impl Course {
         }
     }
 
-    /// Whether both give the same position at all times, within the tolerance.
+    /// Whether two motions give the same position at all times. Times that differ by less than `SAME_MS` count as equal.
     fn is(self, other: Self) -> bool {
         match (self, other) {
             (
@@ -95,7 +95,7 @@ impl Course {
 
 struct Mark {
     id: u64,
-    /// The element's `data-way` attribute.
+    /// The element's `data-way` attribute, which holds its path.
     way: String,
     element: Element,
     animation: Animation,

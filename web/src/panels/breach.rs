@@ -29,7 +29,7 @@ pub(crate) fn BreachCard(props: &Props) -> Html {
         return Html::default();
     };
     let find = |is: &dyn Fn(&Breach) -> bool| props.breaches.iter().find(|it| is(it));
-    // Playback pauses in each step in which another invariant is violated, so prefer the violation of the current step.
+    // Playback pauses at each newly violated invariant, so prefer the violation that happened in the current step.
     let just_now = find(&|it| it.at == props.step && it.lamp.is_some());
     let breach = find(&|it| it.property == *chosen)
         .or(just_now)

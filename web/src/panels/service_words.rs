@@ -64,7 +64,7 @@ words::plurals! {
         "{left} and {right} differ in {n} znode." | "{left} and {right} differ in {n} znodes.", "{left} 与 {right} 有 {n} 个 znode 不同。";
 }
 
-/// What the step shown did to a node.
+/// The label for what the current step did to a znode, such as "created".
 pub(super) const fn touch(touch: Touch) -> Word {
     match touch {
         Touch::Created => Word::Created,
@@ -296,7 +296,7 @@ pub(super) fn place(lang: Lang, row: &LedgerRow) -> String {
         Fate::NeverProposed => return Word::NeverProposed.get(lang).to_owned(),
         Fate::Kept | Fate::AtRisk => vec![lang.pick("committed", "已提交").to_owned(), disks],
         Fate::Open => vec![lang.pick("not committed", "未提交").to_owned(), disks],
-        // A displaced write is lost although its record stays in the log, so do not list the disks that hold it.
+        // A concurrent write overwrote this one. It is lost although its record stays in the log, so list no disks.
         Fate::Lost(Gone::Displaced) => return Word::Displaced.get(lang).to_owned(),
         Fate::Lost(Gone::NoDisk) | Fate::Dropped(Gone::NoDisk) => vec![disks],
         Fate::Lost(gone) | Fate::Dropped(gone) => vec![overruled(lang, gone), disks],
@@ -350,7 +350,7 @@ fn applied(lang: Lang, row: &LedgerRow) -> String {
         words::server_names(&missing),
     );
     // Say "applied" only if the cells beside the text show the same servers as applied. The two can differ, because a write
-    // can also enter a server's data through a restart, or be displaced by a later write.
+    // can also enter a server's data through a restart, or be overwritten by a concurrent write.
     let drawn = row.slots.iter().filter(|it| it.state == CellState::Applied);
     if have.is_empty() {
         lang.pick("not applied", "目前没有服务器应用").to_owned()

@@ -55,7 +55,7 @@ impl Panel {
     }
 }
 
-/// How many tabs are visible at first. The `Embed` layout also has room for the backups.
+/// How many tabs are visible before "more" is pressed. The `Embed` layout has room for one more, the tab for backups.
 const fn first(layout: Layout) -> usize {
     match layout {
         Layout::Embed => 6,
@@ -73,7 +73,7 @@ pub(crate) struct Props {
 #[component]
 pub(crate) fn Tabs(props: &Props) -> Html {
     let (context, all) = (use_page_context(), use_state(|| false));
-    // In the cockpit, three panels are always visible and need no tab.
+    // In the widest layout, the caption, the event list and the space-time diagram are always visible and need no tab.
     let cockpit = context.layout == Layout::Cockpit;
     let own_place = |it: &Panel| matches!(it, Panel::Caption | Panel::Events | Panel::Time);
     let panels = Panel::ALL

@@ -54,7 +54,7 @@ fn write(context: &PageContext, row: &LedgerRow) -> Html {
     let id = format!("{}/{}", row.name, row.entry);
     // The write's outcome would give away the answer to the open question.
     let class = if context.asks { "veiled" } else { class(row) };
-    // A write that was given up on purpose is not drawn as a failure, but `data-state` still reports it as lost.
+    // A write that a restore discarded on purpose is not drawn as a failure, but `data-state` still reports it as lost.
     let look = match row.fate {
         Fate::Lost(Gone::Declared) if !context.asks => "never",
         _ => class,

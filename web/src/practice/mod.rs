@@ -17,15 +17,15 @@ pub(crate) use view::PracticeView;
 /// A request from the practice view.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Request {
-    /// Submits the answer with this index in the case's list.
+    /// Submits the answer with this index among the question's answers.
     Answer(usize),
-    /// Switches to another kind of question, at the level reached in it.
+    /// Switches to another kind of question, at the difficulty level that the reader has reached for that kind.
     Kind(Option<Kind>),
-    /// Goes to the next question, at this level or else at the one that the streak has earned.
+    /// Goes to the next question at this difficulty level. With `None`, the level rises after enough right answers in a row.
     Next(Option<u8>),
 }
 
-/// The case that is being practised.
+/// The current practice question, and the reader's progress with its kind.
 #[derive(Clone, PartialEq)]
 pub(crate) struct Practice {
     case: Rc<Case>,
@@ -46,7 +46,7 @@ impl Practice {
         }
     }
 
-    /// A new case of this kind, or of the one that was practised last.
+    /// A new random question of this kind, or of the kind that was practised last.
     pub(crate) fn any(kind: Option<Kind>) -> Self {
         let kind = kind.or_else(|| Kind::from_name(&place::remembered("practice")?));
         let kind = kind.unwrap_or(Kind::Election);
@@ -54,7 +54,7 @@ impl Practice {
         Self::of(Case::new(kind, level, new_seed()))
     }
 
-    /// Parses the value of `?practice=`, which names a case or a kind, or is empty.
+    /// Parses the value of `?practice=`, which names one question (`election-2-4711`) or a kind of question, or is empty.
     pub(crate) fn named(name: &str) -> Result<Self, Text> {
         match Kind::from_name(name) {
             None if !name.is_empty() => name.parse().map(Self::of),
@@ -62,7 +62,7 @@ impl Practice {
         }
     }
 
-    /// The case after this one, at this level or at the one that the streak has earned.
+    /// The next question at this difficulty level. With `None`, the level rises after enough right answers in a row.
     pub(crate) fn next(&self, level: Option<u8>) -> Self {
         let level = level.unwrap_or_else(|| self.streak.next_level());
         // Carry the streak over directly, because local storage may be unavailable.

@@ -16,12 +16,12 @@ crate::words::words! {
 
 crate::words::phrases! {
     level(level: u8): "Level {level}", "难度 {level}";
-    /// The main button after a full streak.
+    /// The main button once the reader has enough right answers in a row for the next level.
     on_to(level: u8): "On to level {level}", "进入难度 {level}";
     in_a_row(length: u32): "{length} in a row", "连对 {length} 题";
-    /// After a streak has ended.
+    /// The most right answers in a row so far, shown after a wrong answer has ended the series.
     best(length: u32): "Your best: {length}", "最多连对 {length} 题";
-    /// The streak that the progress dots count up to.
+    /// How many right answers in a row lead to the next level.
     harder_after(goal: u32): "Harder after {goal}", "连对 {goal} 题升级";
     /// Beside the verdict on a wrong answer.
     you_said(answer: &str): "You said: {answer}", "你选了：{answer}";

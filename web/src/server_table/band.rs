@@ -12,7 +12,7 @@ use crate::words::{self, Word};
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
     pub(super) view: PhaseView,
-    /// Whether to show the reason too.
+    /// Whether to also show the reason for the phase's latest event.
     pub(super) full: bool,
 }
 

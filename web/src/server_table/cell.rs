@@ -89,7 +89,7 @@ pub(super) fn is_long(number: &str) -> Option<&'static str> {
     }
 }
 
-/// Draws a write that a later one displaced, or that a restore gave up.
+/// Draws a crossed-out cell for a write that another one overwrote, or that a restore discarded on purpose.
 pub(super) fn undone(shape: Shape, label: &str) -> Html {
     let Shape { x, w, h } = shape;
     let (half, mid) = (h as i32 / 2, (x + w / 2) as i32);

@@ -90,7 +90,7 @@ pub(super) fn spans(row: &ServerRow, strip: &Strip, m: Metrics, lang: Lang) -> H
     }
 }
 
-/// The row under all servers, while the vault holds backups.
+/// The row below all servers that shows the backups, if there are any.
 pub(super) fn backups(
     context: &PageContext,
     frame: &Frame,
@@ -136,10 +136,11 @@ pub(super) fn backups(
     }
 }
 
-/// A backup that has a line of its own.
+/// A backup that is drawn as a bracket on a line of its own.
 struct Tier<'a> {
     backup: &'a BackupView,
-    /// The first backup of its chain, if the earlier ones have no line. The bracket then covers the whole chain.
+    /// The first backup of its chain of incremental backups, if the earlier ones are not drawn. This backup's bracket then
+    /// spans the whole chain.
     root: Option<&'a BackupView>,
     /// The indices of the backups that its bracket stands for.
     stands_for: Vec<usize>,
@@ -239,8 +240,8 @@ fn bracket(
     let chain = chain.filter(|chain| x1 + log::text_width(chain) + 14 <= x2);
     let text = chain.unwrap_or(own);
     let width = log::text_width(&text) + 5;
-    // Put the label inside the bracket, or else after it. If the gap is in the way, put it before the bracket or after
-    // the gap.
+    // Put the label inside the bracket, or else after it. If the "not backed up" range is in the way, put the label before
+    // the bracket or after that range.
     let inside = x1 + width + 14 <= x2;
     let x = match beside {
         _ if inside => Some(x1 + 9),
@@ -280,8 +281,8 @@ const fn room(context: &PageContext, m: Metrics) -> u32 {
 struct Gap {
     x1: u32,
     x2: u32,
-    /// The position from which no bracket overlaps the gap. The bracket of an incomplete backup may overlap the gap's
-    /// start.
+    /// The position from which this range is clear of all backups' brackets. The bracket of an incomplete backup may
+    /// overlap the start of the range.
     free: u32,
     text: String,
     width: u32,
@@ -324,8 +325,8 @@ impl Gap {
     fn draw(&self, room: u32, tiers: u32) -> Html {
         let (x1, x2) = (self.x1, self.x2);
         let y = (tiers - 1) * TIER + 5;
-        // Put the label inside the gap, or else after it. Failing that it goes above, where an older backup ends
-        // earlier, or before the gap.
+        // Put the label inside the "not backed up" range, or else after it. Failing that, put it on the line above, whose
+        // older backup ends further left, or before the range if there is only one line.
         let behind = x2 + 6 + self.width <= room;
         let (x, line, side) = match (self.holds_words(), tiers) {
             (true, _) => (u32::midpoint(self.free, x2), y + 8, None),

@@ -335,7 +335,7 @@ impl Line<'_> {
         }
     }
 
-    /// The cell for the folded newer columns. It shows no state and only scrolls back to them.
+    /// The cell that stands for all collapsed newer columns. It shows no state, and a click scrolls towards them.
     fn later(&self, fold: Fold, tabindex: &'static str) -> Html {
         let name = say::newer(self.context.lang, &range_name(fold));
         let Shape { x, w, h } = self.fold_shape();
@@ -351,7 +351,7 @@ impl Line<'_> {
     }
 }
 
-/// Draws a folded range. Returns the cell state, the label and the drawing.
+/// Draws the cell that stands for a collapsed range of log columns. Returns its state, its label and the drawing.
 fn fold_cell(shape: Shape, fold: Fold, cell: Cell, part: Option<Part>) -> (Cell, String, Html) {
     // If the server holds only the first part of the range, the label names that part.
     let alone = part.filter(|part| !part.rest.state.is_held());
@@ -380,7 +380,7 @@ fn fold_cell(shape: Shape, fold: Fold, cell: Cell, part: Option<Part>) -> (Cell,
     (plain, written, drawn)
 }
 
-/// The width of the part that a server holds: proportional, but with a visible minimum.
+/// The width in pixels of the part of a collapsed range that a server holds. It is proportional, but has a visible minimum.
 fn part_width(fold: Fold, reaches: Zx, whole: u32) -> u32 {
     if fold.first.epoch != fold.last.epoch {
         return whole / 2;
@@ -392,7 +392,7 @@ fn part_width(fold: Fold, reaches: Zx, whole: u32) -> u32 {
         .clamp(10, whole.saturating_sub(10))
 }
 
-/// The label of the fold at the left. A single write gets a leading ellipsis if earlier ones are in a snapshot.
+/// The label of the collapsed older columns. A single write gets a leading ellipsis if earlier ones are in a snapshot.
 fn older_name(fold: Fold) -> String {
     let name = range_name(fold);
     match fold.count == 1 && fold.last.counter > 1 {

@@ -97,7 +97,7 @@ impl Metrics {
         self.pitch * self.slots as u32
     }
 
-    /// The centre of the column at `index`, after the fold of older columns.
+    /// The horizontal centre of the log column at `index`, allowing for the collapsed older columns at the left.
     pub(super) fn middle(self, strip: &Strip, index: usize) -> u32 {
         let before = strip.fold.map_or(0, |_| self.range);
         before + self.pitch * index as u32 + self.pitch / 2 + 1

@@ -33,7 +33,7 @@ pub(super) fn parcels(context: &PageContext, frame: &Frame) -> Html {
     html! { <div class="cargo">{ keyed(drawn) }</div> }
 }
 
-/// One parcel from or to the server whose row is centred at `y` percent.
+/// Draws one transfer between the backup storage and the server whose row is centred at `y` percent.
 fn parcel(context: &PageContext, cargo: &CargoView, y: Thousandths, bracket: u32) -> Html {
     let title = cargo.title.get(context.lang).to_owned();
     let (class, label, state) = match cargo.course {
@@ -53,7 +53,7 @@ fn parcel(context: &PageContext, cargo: &CargoView, y: Thousandths, bracket: u32
     // If the layout has no disk column, the server's end of the path is where the log ends.
     let (across, x, lower) = match context.layout {
         _ if cargo.course == Course::ToMemory => (0, -i64::from(half), 0),
-        // The disk bar is below its numbers, and in a wide window also above the epochs.
+        // Aim at the disk's bar. It is lower than the middle of the row, except in a wide window, where the epochs are below it.
         Layout::Cockpit if context.width >= 1424 => (100, i64::from(half) + 16, 0),
         Layout::Cockpit => (100, i64::from(half) + 16, 9),
         Layout::Embed if context.width >= 760 => (100, i64::from(half) + 8, 9),
@@ -69,7 +69,7 @@ fn parcel(context: &PageContext, cargo: &CargoView, y: Thousandths, bracket: u32
         };
     }
     let server = format!("calc({across}% + {x}px),calc({y}% + {lower}px)");
-    // The vault's end is left of the columns, where it covers no bracket or label.
+    // At the backup storage, the path ends left of the log columns, where the parcel covers no bracket or label.
     let bracket = format!("-{}px,calc(100% + {bracket}px)", half + 2);
     let way = match cargo.course {
         Course::ToVault => [&server, &bracket],

@@ -131,8 +131,8 @@ pub(crate) fn lines(row: &ServerRow, lang: Lang) -> Vec<String> {
     lines
 }
 
-/// Adds what the member lists and read-only mode mean for this server. A plate may show only its first line, so that line
-/// gets the mark.
+/// Adds "read-only" or "no vote", and the server's own list of voters if it has a different one. The first two go into the
+/// first line, because there may be no room for more lines.
 fn mark_membership(lines: &mut Vec<String>, row: &ServerRow, lang: Lang) {
     let has_no_vote = row.power == Power::Up && !row.counts && !row.observer;
     if row.read_only {
@@ -140,7 +140,7 @@ fn mark_membership(lines: &mut Vec<String>, row: &ServerRow, lang: Lang) {
     } else if has_no_vote {
         lines.insert(0, Word::NoVote.get(lang).to_owned());
     }
-    // The third line of a ballot or a synchronisation says more than the list.
+    // During an election or a synchronisation, the third line is needed for that and not for the list of voters.
     let is_free = row.ballot.is_none() && row.sync.is_none();
     if let Some(voters) = row.own_voters.as_ref().filter(|_| is_free) {
         lines.truncate(2);

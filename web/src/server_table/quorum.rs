@@ -6,7 +6,7 @@
 use yew::prelude::*;
 use zablab_view::frame::{Cell, CellState, Deciders, ServerRow, Slot, counted_first};
 
-/// The slots of one column. A voter whose machine has not been added has no row, and counts as down.
+/// The state of one transaction on each voter. A voter whose machine has not been added has no row, and counts as down.
 pub(super) fn slots(
     deciders: &Deciders,
     rows: &[ServerRow],

@@ -12,7 +12,7 @@ use crate::words::Word;
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
     pub(super) verdict: WriteVerdict,
-    /// Whether to show the reason and the connecting words too.
+    /// Whether to show a whole sentence, with the words between the zxid and the servers and with the reason.
     pub(super) full: bool,
 }
 

@@ -85,7 +85,7 @@ struct Drawing<'a> {
 }
 
 impl Drawing<'_> {
-    /// Converts a lane height into thousandths of a percent of the column.
+    /// Converts a vertical position, in which a row is `ROW` high, into thousandths of a percent of the column's height.
     fn y(&self, height: u32) -> u32 {
         let rows = self.frame.servers.len().max(1);
         height * 100_000 / (ROW * rows as u32)
@@ -103,7 +103,7 @@ impl Drawing<'_> {
         first + apart * lane as u32
     }
 
-    /// A unique key for a bracket: the id of its first message.
+    /// A unique key for a bracket (a path that messages of one sender share): the lowest id of its messages.
     fn key(&self, bracket: &Bracket) -> u64 {
         let ids = bracket.flights.iter();
         let ids = ids.map(|flight| self.messages[flight.message].id);
@@ -129,8 +129,7 @@ impl Drawing<'_> {
         </>}
     }
 
-    /// Draws the marks of the messages that move along one bracket. If several have the same label, only the last one shows
-    /// it.
+    /// Draws the symbols of the messages that share one path. If several have the same label, only the last one shows it.
     fn flights(&self, bracket: &Bracket) -> Vec<Html> {
         let outermost = bracket.lane + 1 == self.lanes.width;
         let room = self.lanes.width <= 2 || self.lanes.width == 3 && outermost;
@@ -164,8 +163,8 @@ impl Drawing<'_> {
         all.filter(is_ping).chain(others).map(mark).collect()
     }
 
-    /// Whether two marks of a bracket overlap for their whole path, as when one waits behind a late one. With reduced
-    /// motion, all marks on one path overlap.
+    /// Whether the symbols of two messages on one path overlap all the way, as when one waits behind a delayed one. With
+    /// reduced motion, all symbols on one path overlap.
     fn is_near(&self, a: &lanes::Flight, b: &lanes::Flight) -> bool {
         let [one, other] = [a, b].map(|it| &self.messages[it.message]);
         let slack = one.due_us.saturating_sub(one.sent_us) / 4;
@@ -174,8 +173,8 @@ impl Drawing<'_> {
         a.enters == b.enters && both_fly && (self.context.still || apart <= slack)
     }
 
-    /// The offset that keeps a mark from covering earlier ones. Messages lost together are spread out. Of those that
-    /// travel together, the first stays in place and the rest share one offset.
+    /// The offset that keeps a message's symbol from covering earlier ones. Messages lost together are spread out. Of those
+    /// that travel together, the first stays in place and the rest share one offset.
     fn aside(&self, bracket: &Bracket, flight: &lanes::Flight) -> i32 {
         let is_lost = |it: &lanes::Flight| self.messages[it.message].fate == MessageFate::Lost;
         let mut same = bracket.flights.iter().filter(|other| {
@@ -203,7 +202,7 @@ impl Drawing<'_> {
         </>}
     }
 
-    /// The label beside a mark. With three or more lanes there is only room for its zxid.
+    /// The label beside a message's symbol. With three or more paths side by side, there is only room for the message's zxid.
     fn label<'b>(&self, message: &'b MessageView) -> &'b str {
         if self.lanes.width > 2 && message.zxid.is_some() {
             ""
@@ -212,13 +211,13 @@ impl Drawing<'_> {
         }
     }
 
-    /// Whether a label fits at this height, which it does not where a mark passes.
+    /// Whether a label fits at this height. It does not fit where the path of a message passes.
     fn has_room(&self, height: u32) -> bool {
         let passes = |(top, bottom)| top < height + ROW / 2 && height < bottom + ROW / 2;
         self.props.metrics.labels && !self.lanes.brackets.iter().map(Bracket::span).any(passes)
     }
 
-    /// A wall between two rows of different groups.
+    /// The line above row `at` that shows a network partition, if that row and the one above it are on different sides.
     fn wall(&self, at: usize) -> Html {
         if !apart(self.frame, at) {
             return Html::default();

@@ -23,9 +23,9 @@ words! {
 }
 
 phrases! {
-    /// The folded range on the left.
+    /// The label of the collapsed log columns on the left.
     older(range: &str): "Show older entries, {range}", "显示更早的条目，{range}";
-    /// The folded range on the right.
+    /// The label of the collapsed log columns on the right.
     newer(range: &str): "Show newer entries, {range}", "显示更新的条目，{range}";
     /// `, 2 more`: the number of backups for which there is no room to draw a bracket.
     more(count: usize): ", {count} more", "，另 {count} 份";
@@ -33,7 +33,7 @@ phrases! {
     agree(round: u64, agree: u8, of: usize): "round {round} · {agree} of {of}", "第 {round} 轮 · {agree}/{of} 票";
     /// `14 not backed up`, said of writes.
     gap(n: u64): "{n} not backed up", "{n} 个未备份";
-    /// `S1 | S2 S3`, on the wall between them.
+    /// The tooltip of the line that shows a network partition. `groups` is like `S1 | S2 S3`.
     wall(groups: &str): "no connection: {groups}", "网络不通：{groups}";
 }
 
@@ -124,7 +124,7 @@ pub(super) fn backup(lang: Lang, backup: &BackupView) -> String {
     say!(lang, "{name}: copy of {source}, to {zxid}", "{name}：{source} 的文件，至 {zxid}"; name, source, zxid)
 }
 
-/// The accessible description of a voter's slot in the phase band.
+/// The accessible description of what one voter has sent during election, discovery or synchronization.
 pub(super) fn say(lang: Lang, say: &Say) -> String {
     let Say { server, says, .. } = say;
     if says.is_empty() {

@@ -376,9 +376,10 @@ fn site_row(lang: Lang, site: &UseStateHandle<Option<String>>) -> Html {
     }
 }
 
-/// A slide for reveal.js, with a fragment for each moment but the first. Its size fits the default of 960 by 700.
+/// The HTML of a reveal.js slide that embeds the page. Each moment after the first becomes a reveal.js fragment (a step
+/// within the slide). The frame fits the default slide size of 960 by 700.
 fn slide(framed: &str, title: &str, moments: &[String]) -> String {
-    /// Shows the moment of the last visible fragment, so that it works in both directions.
+    /// Sends the frame the moment of the last visible reveal.js fragment, so that stepping works forwards and backwards.
     const SCRIPT: &str = "(s => ['fragmentshown', 'fragmenthidden'].forEach(name => document.addEventListener(name, e => \
         s.contains(e.fragment) && s.querySelector('iframe').contentWindow.postMessage({ zablab: { at: \
         ([...s.querySelectorAll('.fragment.visible')].pop() || s).dataset.at } }, '*'))))(document.currentScript.parentNode)";

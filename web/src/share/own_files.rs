@@ -23,7 +23,7 @@ impl From<JsValue> for Failure {
     }
 }
 
-/// All style sheets in their order. A release has one, and `trunk serve` links each by itself.
+/// The text of all style sheets, in order. A release build links only one, while `trunk serve` links each source file.
 pub(crate) async fn style() -> Result<String, Failure> {
     let mut all = String::new();
     for address in &addresses("link[rel=stylesheet]", "href")? {
@@ -81,7 +81,8 @@ fn addresses(css: &str, attribute: &str) -> Result<Vec<String>, JsValue> {
     Ok(elements.iter().filter_map(own).collect())
 }
 
-/// Fetches a text whose media type contains `kind`. The browser required that type when it loaded the page.
+/// Fetches a text, and fails unless its media type contains `kind`. A working server sends that type, or the browser would
+/// not have loaded the file for this page.
 async fn text(address: &str, kind: &str) -> Result<String, Failure> {
     let (media_type, bytes) = fetched(address).await.ok_or_else(|| missing(address))?;
     let text = String::from_utf8(bytes.to_vec()).unwrap_or_default();

@@ -174,7 +174,7 @@ async fn packed(bytes: &Uint8Array) -> Result<String, JsValue> {
     Ok(letters)
 }
 
-/// The page as one file that opens at the start page. `cargo xtask dist` calls this.
+/// Builds the page as one HTML file that opens as it does without a query in its URL. `cargo xtask dist` calls this.
 ///
 /// # Errors
 ///

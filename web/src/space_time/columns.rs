@@ -37,7 +37,7 @@ impl PartialEq for Props {
     }
 }
 
-/// The buttons of a tile.
+/// The column buttons of one tile (a section of the diagram).
 #[component]
 pub(super) fn TileColumns(props: &Props) -> Html {
     let first = props.tile.index * TILE;

@@ -339,7 +339,7 @@ impl Props {
         is_first(height) || self.tile.columns.iter().any(in_the_way)
     }
 
-    /// Whether the label of an event on a close line below stands where this event's label would go below its line.
+    /// Whether this event's label, if put below its line, would overlap the label of an event on a nearby lower line.
     fn is_blocked_below(&self, column: &Column, height: u32) -> bool {
         let starts = self.axis.along(column.at);
         self.tile.columns.iter().any(|other| {

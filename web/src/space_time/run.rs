@@ -49,8 +49,8 @@ impl Run {
         self.ask_mut(|lab| lab.space_time(key.branch, cells, key.differs_from))
     }
 
-    /// A cache key for the results of `cone` and `life`. It changes when the run is edited or extended, or another branch
-    /// is shown.
+    /// A cache key for the diagram's highlights (a step's causes and effects, or the steps of one write). It changes when
+    /// the run is edited or extended, or another branch is shown.
     pub(super) fn age(&self) -> (u64, usize, u64) {
         let key = self.key();
         (key.shown.edition, key.branch, key.total)

@@ -46,7 +46,7 @@ pub(crate) enum Msg {
     PageContext(PageContext),
     /// The reader has scrolled the diagram.
     Scrolled,
-    /// The lab has not computed all tiles yet, so request them again.
+    /// The simulator has not computed all visible tiles (sections of the diagram) yet, so request them again.
     Again,
     /// The size of the scroll box may have changed.
     Measured,

@@ -11,7 +11,7 @@ const SVG: &str = "http://www.w3.org/2000/svg";
 /// An animation time that is past the end of any animation.
 const AT_REST: u32 = u32::MAX;
 
-/// All stages on the page. They show the same moment, so that two runs keep in step.
+/// All animated pictures on the page. They share one animation time, so that two compared runs keep in step.
 #[derive(Clone, Default)]
 pub(crate) struct Stages(Rc<Mounted>);
 
@@ -21,8 +21,8 @@ struct Mounted {
     motion_ms: Cell<Option<u32>>,
     /// Whether the reader prefers reduced motion.
     still: Cell<bool>,
-    /// Whether a render is in progress. It can take several frames, during which the drawings may still hold the
-    /// previous move.
+    /// Whether a Yew render is in progress. It can take several frames, during which the pictures may still hold the
+    /// previous animation.
     rendering: Cell<bool>,
 }
 
@@ -33,7 +33,7 @@ impl PartialEq for Stages {
 }
 
 impl Stages {
-    /// Called before a render, which may show another move. Records the lab's animation time.
+    /// Called before a render, which may start another animation. Records the simulator's animation time.
     pub(crate) fn prepare(&self, lab: &Lab, still: bool) {
         self.0.still.set(still);
         self.0.rendering.set(true);
@@ -46,7 +46,7 @@ impl Stages {
         self.follow(lab);
     }
 
-    /// Draws every stage at the lab's moment.
+    /// Draws every picture at the simulator's current animation time.
     pub(crate) fn follow(&self, lab: &Lab) {
         self.0.motion_ms.set(lab.motion_ms());
         if self.0.rendering.get() {

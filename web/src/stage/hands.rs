@@ -23,7 +23,8 @@ use crate::lab_handle::LabHandle;
 use crate::widgets::icon::Icon;
 use crate::widgets::popover::holds;
 
-/// The minimum width and height of a button. `REACH` is the diameter of the click area around its knob.
+/// The minimum width and height of a button, in pixels. `REACH` is the diameter of the click area around the small round
+/// handle that marks an object as clickable.
 const LEAST: f32 = 24.0;
 const REACH: i32 = 44;
 
@@ -63,7 +64,7 @@ impl Layout {
         for (_, (x, y)) in &mut power_buttons {
             (*x, *y) = (*x * zoom, *y * zoom);
         }
-        // A task offers the faults of a site only in the menus, which know what it allows and what they cost.
+        // In an exercise, offer site-wide faults only in the menus, which check whether a fault is allowed and show its cost.
         let mut site_buttons = match lab.task() {
             Some(_) => Vec::new(),
             None => animation.site_buttons(),

@@ -21,7 +21,7 @@ use crate::widgets::popover::on_key;
 
 /// These sizes match `static/styles/story/hands.css`, in pixels. A menu that turns out taller scrolls.
 const WIDTH: f32 = 350.0;
-/// The extra width for showing how much of a task's fault budget an item uses.
+/// The extra width for showing an item's cost, in an exercise that allows only a limited number of faults.
 const COST_WIDTH: f32 = 70.0;
 const HEAD: f32 = 76.0;
 const ROW: f32 = 50.0;
@@ -73,7 +73,7 @@ pub(super) enum Choice {
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
     pub(super) menu: Rc<Menu>,
-    /// Whether to mark the items that count against a task's fault budget.
+    /// Whether to mark the items that use up one of the faults that an exercise allows.
     pub(super) shows_costs: bool,
     /// The object's area, in pixels of the stage.
     pub(super) beside: Area,

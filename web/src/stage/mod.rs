@@ -132,7 +132,7 @@ impl Component for Stage {
 }
 
 impl Stage {
-    /// Lays out and draws the shot for the current box. Returns true if the buttons must be rendered again.
+    /// Lays out and draws the picture for the element's current size. Returns true if the buttons must be rendered again.
     fn lay_out(&mut self, props: &Props) -> bool {
         let (Some(frame), Some(drawing)) = (self.frame.cast::<Element>(), &self.drawing) else {
             return false;

@@ -53,7 +53,7 @@ pub(crate) struct LessonContext {
     pub(crate) opens_lessons: bool,
     /// Whether the lesson is homework, which has no other view.
     pub(crate) is_homework: bool,
-    /// The label of the main button at the end, if the homework continues from there.
+    /// For homework, the label of the main button that leads on from the end of this lesson.
     pub(crate) onward: Option<crate::homework::Word>,
 }
 
@@ -80,12 +80,12 @@ pub(crate) fn asks(story: &StoryView) -> bool {
     story.question.is_some() && story.answer.is_none()
 }
 
-/// Whether a move between two chapters is shown.
+/// Whether the lesson is between two chapters.
 pub(crate) const fn is_on_the_way(story: &StoryView) -> bool {
     story.moves.done > 0
 }
 
-/// Whether there is a next move that the reader may see.
+/// Whether the reader can step forward: more of the run follows, and no question is open.
 fn can_go_forward(story: &StoryView) -> bool {
     !asks(story) && (is_on_the_way(story) || story.moves.of > 0 || story.plays)
 }

@@ -3,7 +3,7 @@
 /// A size class, from which the style sheet takes its dimensions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Size {
-    /// From 1,000 pixels of height.
+    /// A window that is at least 1,000 pixels high.
     Tall,
     /// A laptop window.
     Desk,

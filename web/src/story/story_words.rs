@@ -66,20 +66,20 @@ crate::words::words! {
 crate::words::phrases! {
     /// The accessible name of a chapter's dot.
     chapter(n: usize): "Chapter {n}", "第 {n} 章";
-    /// Follows the number of a chapter.
+    /// The total after a chapter's number, as in `2 of 5`.
     out_of(all: usize): " of {all}", " / {all}";
-    /// Follows the chapter count while between two chapters.
+    /// The progress towards the next chapter, appended to `2 of 5`.
     step(done: usize, all: usize): ", step {done} of {all}", "，第 {done} 步，共 {all} 步";
-    /// The link that goes to the next chapter one move at a time.
+    /// The link that goes to the next chapter one move (a group of similar steps) at a time.
     step_by_step(moves: usize): "Step by step ({moves})", "逐步查看（{moves} 步）";
     first_difference(after: &str): "This write differs after {after}", "{after} 后，这次写入有了差别";
-    /// At the end of a lesson.
+    /// Announces the exercise at the end of a lesson.
     task(title: &str): "Task: {title}", "任务：{title}";
-    /// What follows, and how long it takes.
+    /// Announces the next lesson, with its reading time.
     next_lesson(minutes: u32): "Next lesson, {minutes} minutes", "下一课，{minutes} 分钟";
 }
 
-/// The challenge at the end of a lesson, and the chapter at which it starts.
+/// The text that invites the reader to experiment at the end of a lesson. It names the chapter that the experiment starts from.
 pub(super) fn to_try(lang: Lang, back_to: Option<&Text>, challenge: &Text) -> String {
     let challenge = challenge.get(lang);
     match back_to.map(|chapter| chapter.get(lang)) {

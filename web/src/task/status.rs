@@ -7,7 +7,7 @@ use super::words::{self, Word};
 use crate::context::PageContext;
 use crate::widgets::icon::Icon;
 
-/// A larger fault budget is shown only as a number, without marks.
+/// Up to this many allowed faults are drawn as one diamond each. More are shown only as a number.
 const MARKS_MAX: u32 = 6;
 
 /// The diamond that stands for one fault, here and in the menus.

@@ -15,10 +15,10 @@ use crate::words::label_width;
 /// Only this many of the newest backups are drawn.
 const SHOWN: usize = 24;
 
-/// Draws the backups and the gap.
+/// Draws the backups, and the range of writes that are in no backup.
 pub(super) fn covers(context: &PageContext, t: &Transport) -> Html {
     let track = track(context);
-    // If there are other branches, their labels take this room.
+    // Label the backups only if the run has a single branch, because the labels of other branches need the same room.
     let roomy = context.layout == Layout::Cockpit && t.branches.len() == 1;
     let x = |step: u64| t.scale.place(step, track);
     let gap = t.gap.map(|gap| (x(gap.from), x(gap.to)));

@@ -177,7 +177,7 @@ fn unit(context: &PageContext, t: &Transport) -> Html {
     }
 }
 
-/// The list of the five step units, each with what it stops at.
+/// The menu of the five step sizes, such as message or phase, each with a description of where it stops.
 fn unit_list(context: &PageContext, chosen: Unit) -> Html {
     let item = |unit: Unit| {
         let (name, about) = words::unit(context.lang, unit);

@@ -18,7 +18,7 @@ pub(super) struct Props {
     pub(super) on_link: Callback<MouseEvent>,
 }
 
-/// Which page is shown.
+/// Whether the main menu or one of its submenus is shown.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Shown {
     Menu,

@@ -14,7 +14,7 @@ use crate::context::{Layout, PageContext};
 use crate::motion::percent;
 use crate::words as page;
 
-/// The width of the other controls beside the cockpit's slider, in pixels.
+/// The width of the other controls beside the slider in the widest layout, in pixels.
 const AROUND: u32 = 720;
 /// Marks of one kind that are closer than this many pixels are merged.
 pub(super) const CLOSE: u64 = 4;
@@ -59,8 +59,8 @@ pub(super) fn slider(context: &PageContext, t: &Transport, sentence: &str) -> Ht
     }
 }
 
-/// A range input spaces its steps evenly. If the track does not, this overlay handles the pointer and the input only
-/// handles keys.
+/// An overlay that handles the pointer when a stretch of the run is shortened on the track. The `<input type="range">`
+/// below it can only space its steps evenly, so it then handles only keys.
 fn pointer_area(context: &PageContext, scale: Scale) -> Html {
     let act = context.act.clone();
     let seek = Callback::from(move |event: PointerEvent| {

@@ -62,7 +62,7 @@ crate::words::phrases! {
     concurrent(n: u32): "+{n} concurrent", "另有 {n} 个同时发生";
 }
 
-/// The name of a unit, and what it stops at.
+/// The name of a step size, such as message or phase, and a description of where it stops.
 pub(super) fn unit(lang: Lang, unit: Unit) -> (&'static str, &'static str) {
     let (name, about) = match unit {
         Unit::Micro => (Word::Micro, Word::AboutMicro),

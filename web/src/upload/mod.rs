@@ -104,7 +104,8 @@ impl Source<'_> {
         self.file.size() as u64
     }
 
-    /// The path of a member. People pack `data/` on every server, so only the archive's name tells them apart.
+    /// The path of an archive member. Unless the archive is the only file, the path starts with the archive's name, because
+    /// archives from different servers all contain `data/`.
     fn path_of(&self, member: &str) -> String {
         match self.alone {
             true => member.to_owned(),

@@ -8,8 +8,8 @@ use super::inflate::Inflating;
 use super::words::Skipped;
 use super::{Source, Stopped, Upload};
 
-/// The files of an archive so far. A hard link has no bytes of its own, so those of earlier files are kept until the
-/// archive ends. The lab's limit on content also bounds them.
+/// The content of the archive's files so far. It is kept until the archive ends, because a later hard link has no bytes of
+/// its own. The simulator's size limit for an import also bounds this memory.
 #[derive(Default)]
 struct Earlier {
     files: BTreeMap<String, Kept>,

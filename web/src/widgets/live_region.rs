@@ -1,8 +1,9 @@
 //! The page's polite live region, which announces the captions to screen readers.
 //!
-//! While paused, every step is announced. During playback only turning points are, and at most one every 1.5 seconds,
-//! because a screen reader that is constantly interrupted is useless. A violated invariant is announced at once by its
-//! own card. No timer is needed, because the region is updated with each render.
+//! While paused, every step is announced. During playback, only turning points such as a new leader or a crash are
+//! announced, and at most one every 1.5 seconds, because a screen reader that is constantly interrupted is useless. A
+//! violated invariant is announced at once by its own card. No timer is needed, because the region is updated with each
+//! render.
 
 use yew::prelude::*;
 use zablab_view::Lang;
@@ -18,7 +19,7 @@ pub(crate) struct Props {
     pub(crate) text: AttrValue,
     pub(crate) lang: Lang,
     pub(crate) playing: bool,
-    /// Whether the current moment is a turning point.
+    /// Whether the current step is a turning point, such as a new leader, a commit or a crash.
     pub(crate) turning: bool,
 }
 

@@ -63,7 +63,7 @@ impl Document {
         }
     }
 
-    /// The whole file. `up` is the relative address of the page's folder.
+    /// The complete HTML file. `up` is the relative path from it to the folder of the built ZabLab page.
     pub(super) fn html(&self, up: &str, is_chinese: bool) -> String {
         let [lang, index, manual, open, contents] = match is_chinese {
             true => [
@@ -103,7 +103,8 @@ impl Document {
     }
 }
 
-/// Writes the tags of tables, because pulldown-cmark aligns cells with inline styles.
+/// The state for writing table tags ourselves. pulldown-cmark would align cells with inline styles, which the content
+/// security policy forbids.
 #[derive(Default)]
 struct Table {
     alignments: Vec<Alignment>,

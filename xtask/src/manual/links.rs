@@ -29,7 +29,7 @@ impl Kind {
         }
     }
 
-    /// The file's path below the page's folder.
+    /// The path at which the file is published, relative to the folder of the built ZabLab page.
     pub(super) fn published(self, path: &str) -> Option<String> {
         let stem = path.strip_suffix(".md").unwrap_or(path);
         match self {
@@ -86,7 +86,7 @@ impl<'a> Links<'a> {
     }
 }
 
-/// The relative address of the page's folder, from a file below it.
+/// The relative path from a published file up to the folder of the built ZabLab page.
 pub(super) fn up(published: &str) -> String {
     "../".repeat(published.matches('/').count())
 }

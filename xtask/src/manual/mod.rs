@@ -32,7 +32,7 @@ pub(crate) fn beside_page(markdown: &str) -> String {
     Document::new(markdown, |link| Some(link.to_owned())).html("./", false)
 }
 
-/// The address of this commit's files, which is known only in a workflow.
+/// The GitHub URL of this commit's files, which is known only inside GitHub Actions.
 fn sources_on_github() -> Option<String> {
     let [server, repository, commit] =
         ["SERVER_URL", "REPOSITORY", "SHA"].map(|it| env::var(format!("GITHUB_{it}")).ok());

@@ -25,7 +25,7 @@ pub(crate) fn run(args: &[String]) -> Result<(), String> {
     add_packages(&places::dist())
 }
 
-/// `cargo xtask pack [FOLDER]`: the same for a page that is built already. Its manual is rendered again.
+/// `cargo xtask pack [FOLDER]`: like `dist`, but for a page that is already built. Its manual is rendered again.
 pub(crate) fn pack(args: &[String]) -> Result<(), String> {
     let folder = match args {
         [] => places::dist(),

@@ -41,12 +41,13 @@ impl Toolbox {
         Self::with(bindgen::any)
     }
 
-    /// Also provides the splitter, and our own wasm-bindgen, which prepares the wasm for it.
+    /// Provides the tools for a release page: trunk, `wasm-split`, and our own wasm-bindgen, which prepares the wasm for
+    /// splitting.
     pub(crate) fn for_release() -> Result<Self, String> {
         Self::with(|| bindgen::build(&["--bins"]))
     }
 
-    /// Also provides the runner of the wasm tests.
+    /// Provides the build tools and `wasm-bindgen-test-runner`, which runs the wasm tests.
     pub(crate) fn for_tests() -> Result<Self, String> {
         Self::with(|| bindgen::build(&["--features", "test-runner"]))
     }

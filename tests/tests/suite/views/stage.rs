@@ -15,10 +15,10 @@ use zablab_core::view::stage::{Look, Overlay, Role, Server, Shot, Stage, Story};
 use zablab_core::view::writes::Notes;
 use zablab_core::world::{Actor, Host};
 
-/// The stage sizes of the three layouts, and the smallest sizes that a page leaves for them.
+/// Sizes of the animated picture in pixels: the usual size in each of three page layouts, then the two smallest sizes.
 pub(super) const BOXES: [(u32, u32); 5] =
     [(1220, 600), (374, 400), (696, 316), (374, 290), (696, 230)];
-/// The number of random runs for each fault class, unless `ZABLAB_SEEDS` asks for more or `ZABLAB_SEED` for a single one.
+/// The number of random runs for each class of faults. `ZABLAB_SEEDS` asks for more runs, and `ZABLAB_SEED` for a single one.
 const SEEDS: u64 = 12;
 
 #[test]
@@ -58,8 +58,8 @@ fn seeds() -> RangeInclusive<u64> {
     number("ZABLAB_SEED").map_or(1..=number("ZABLAB_SEEDS").unwrap_or(SEEDS), |it| it..=it)
 }
 
-/// Checks the stage of one random run. Even seeds show every detail of the run, and the moves alternate between the two
-/// languages.
+/// Checks the animated picture of one random run. With an even seed it shows every detail of the run. The language
+/// alternates from one move (a group of similar steps) to the next.
 fn check(seed: u64, timeline: &Timeline) -> Result<(), String> {
     let mut story = Story::default();
     if seed.is_multiple_of(2) {
@@ -95,7 +95,7 @@ fn every_move_of_every_scenario_can_be_read_in_every_size() {
         while forward(&mut lab) {
             shots.extend(lab.shot());
         }
-        // Each stage size alternates between the two languages from move to move.
+        // Alternate the language from picture to picture and from size to size, so that each size is checked in both.
         let readable = shots.iter().enumerate().try_for_each(|(at, shot)| {
             let lang = |nth: usize| [Lang::En, Lang::Zh][(at + nth) % 2];
             let mut boxes = BOXES.into_iter().enumerate();
@@ -124,7 +124,7 @@ fn what_users_write_stays_text() {
     assert!(!svg.contains("<b "));
 }
 
-/// Advances by one move, or answers a question. Returns false at the last chapter.
+/// Advances the lesson by one move (a group of similar steps), or answers its question. Returns false at the last chapter.
 pub(super) fn forward(lab: &mut Lab) -> bool {
     let told = lab.story_view();
     let goes_on = lab.is_asking() || told.number < told.chapters.len();
@@ -139,7 +139,8 @@ pub(super) fn forward(lab: &mut Lab) -> bool {
     goes_on
 }
 
-/// No label covers another or leaves the picture, keys are unique, and the motion ends when the player expects it to.
+/// Checks that no label covers another or leaves the picture, that the SVG groups have unique keys, and that the animation
+/// ends when playback expects it to.
 pub(super) fn can_be_read(
     shot: &Shot,
     (width, height): (u32, u32),
@@ -184,8 +185,8 @@ pub(super) fn can_be_read(
     }
 }
 
-/// Checks that after each move, the stage shows each server in the state that the engine had after the last shown step of
-/// that server, or after the last shown fault.
+/// Checks that after each move (a group of similar steps), the picture shows every server as the engine has it. The
+/// engine's state is taken after the last step shown for that server, or after the last fault shown if that is later.
 fn equals_engine(stage: &Stage, timeline: &Timeline) -> Result<(), String> {
     let mut actors = Vec::new();
     timeline.replay_from(0, &mut |step| {
@@ -202,7 +203,7 @@ fn equals_engine(stage: &Stage, timeline: &Timeline) -> Result<(), String> {
                 _ => {}
             }
         }
-        // In the middle of a step the engine has no state to compare with.
+        // These two kinds of move end partway through an engine step, where the engine has no state to compare with.
         if !matches!(it.kind, Kind::BeforeFault | Kind::Recovery(_)) {
             wanted.extend(
                 (1..)
@@ -230,7 +231,7 @@ fn equals_engine(stage: &Stage, timeline: &Timeline) -> Result<(), String> {
     Ok(())
 }
 
-/// Checks that the moves of a recovery end with the same data tree that the engine's server has after it starts.
+/// Checks that the animation of a server's recovery ends with the data tree that this server has in the engine once started.
 fn recoveries_end_as_the_engines(stage: &Stage, timeline: &Timeline) -> Result<(), String> {
     let mut walk = timeline.walk(0);
     for (moves, pair) in (1..).zip(stage.moves().windows(2)) {

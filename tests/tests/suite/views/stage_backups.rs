@@ -11,7 +11,7 @@ const DESK: (u32, u32) = (1220, 600);
 const LOW_DESK: (u32, u32) = (1220, 480);
 const LOW_PHONE: (u32, u32) = (378, 240);
 
-/// A lesson with three znodes, whose chapters are each a list of settings, a script and a text.
+/// Opens a lesson that begins by creating three znodes. Each item of `chapters` adds a chapter as `[settings, script, text]`.
 fn lesson(top: &str, chapters: &[[&str; 3]]) -> Lab {
     let mut lesson = format!(
         "# Files\n```lesson\nyou: a\n{top}\n```\n```zab\nensemble servers=3\nuntil quiet\nclient a server=3\n\

@@ -1,4 +1,5 @@
-//! The stage draws member lists, the two quorums of a change, machines that join or leave, sites and read-only mode.
+//! Checks that the animated picture of a run shows member lists, the old and new quorum of a reconfiguration, machines that
+//! join or leave, sites and read-only mode.
 
 use std::path::Path;
 

@@ -8,7 +8,7 @@ use zablab_core::view::Target;
 use zablab_core::view::figure::{Figure, Style};
 use zablab_core::view::stage::{Group, Shot};
 
-/// The picture at rest after a move.
+/// The last frame of the animation of one move (a group of similar steps), with its caption.
 pub(super) struct Seen {
     pub(super) line: String,
     groups: Vec<Group>,
@@ -29,7 +29,7 @@ impl Seen {
         groups.filter(move |it| attribute(it, "data-kind") == kind)
     }
 
-    /// The `data-id` and `data-state` of all marks of a kind.
+    /// The `data-id` and `data-state` of every SVG group with this `data-kind`.
     pub(super) fn states(&self, kind: &str) -> Vec<String> {
         let state = |it| {
             format!(
@@ -43,7 +43,7 @@ impl Seen {
             .collect()
     }
 
-    /// Whether a mark whose key starts with `key` contains this text.
+    /// Whether an SVG group whose key starts with `key` shows this text.
     pub(super) fn says(&self, key: &str, text: &str) -> bool {
         let mut groups = self.groups.iter();
         groups.any(|it| it.key.starts_with(key) && it.content.contains(&format!(">{text}<")))

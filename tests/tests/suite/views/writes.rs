@@ -171,7 +171,7 @@ fn with_checker(
         let Some(zxid) = write.zxid.filter(|_| world.config().protocol.has_leader()) else {
             continue;
         };
-        // The checker knows one transaction for each zxid.
+        // The invariant checker tracks only one transaction per zxid, so skip a zxid that was used twice.
         if writes.with_zxid(zxid).count() > 1 {
             continue;
         }
@@ -196,14 +196,15 @@ fn with_checker(
             "committed {committed}: {}",
             brief(write)
         );
-        // After a joint restore, the checker still refers to the previous leader until a new one is established.
+        // After the whole ensemble was restored from a backup, the checker still refers to the previous leader until a new
+        // one is established.
         let overruled =
             monitor.overruled(zxid, world.steps()).is_some() && !(is_just_restored && committed);
         let is_found = || !lost.contains(&zxid) || write.durable_on.iter().all(has_fault);
         let agrees = match write.fate {
             Fate::Kept => is_found() && !overruled,
-            // The checker ignores copies that are only in memory, and tracks only the newer of two leaders, so either
-            // result agrees.
+            // The checker may count an at-risk write as present or as discarded by a leader, because it ignores copies that
+            // are only in memory and tracks only the newer of two leaders. Accept both.
             Fate::AtRisk => is_found() || overruled,
             Fate::Lost(Gone::Overruled { .. }) | Fate::Dropped(Gone::Overruled { .. }) => overruled,
             Fate::Lost(_) => lost.contains(&zxid) || zxid <= monitor.origin(),

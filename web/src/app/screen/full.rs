@@ -134,7 +134,7 @@ impl FullView<'_> {
         }
     }
 
-    /// The stage, shown instead of the table, with the caption of the current move.
+    /// The animated picture that can replace the server table, with its current caption.
     fn stage(&self, lab: &Lab, beside: Option<&Beside>) -> Html {
         let (lang, stages) = (
             self.screen.context.lang,
@@ -201,7 +201,7 @@ impl FullView<'_> {
         })
     }
 
-    /// A handle to the lab that triggers a render whenever the shown moment changes.
+    /// A handle to the simulator that makes a component render again whenever another moment of the run is shown.
     fn moment(&self) -> LabHandle {
         self.screen.session.handle(Lab::shown)
     }
@@ -215,7 +215,8 @@ impl FullView<'_> {
             .pane(id, || self.inside(panel, lab, frame))
     }
 
-    /// The content of a panel. The tree and ledger panels query the lab themselves, so they cost nothing while hidden.
+    /// The content of a panel. The znode tree and "Writes" panels query the simulator themselves, so they cost nothing
+    /// while hidden.
     fn inside(&self, panel: Panel, lab: &Lab, frame: &Frame) -> Html {
         match panel {
             Panel::Caption => Html::default(),
@@ -279,7 +280,8 @@ fn runs(lab: &Lab, frame: &Arc<Frame>, lang: Lang, beside: Option<Beside>) -> Ht
     </>}
 }
 
-/// Renders its children without animation, because the lab only has message timings for its own run.
+/// Renders its children without animation. It wraps the second of two compared runs, for which the simulator has no message
+/// timings.
 #[component]
 fn AtRest(props: &html::ChildrenProps) -> Html {
     let context = PageContext {
@@ -289,7 +291,7 @@ fn AtRest(props: &html::ChildrenProps) -> Html {
     html! { <ContextProvider<PageContext> context={context}>{ props.children.clone() }</ContextProvider<PageContext>> }
 }
 
-/// The targets that the current chapter highlights.
+/// The items, such as servers or log entries, that the current chapter highlights.
 fn spotlight(lab: &Lab) -> Vec<Target> {
     let spotlight = lab.story().map(|story| story.spotlight).unwrap_or_default();
     spotlight.into_iter().map(|(_, target)| target).collect()

@@ -60,7 +60,7 @@ impl Screen<'_> {
         }
     }
 
-    /// A handle to the lab for the stage's controls, if the stage is interactive.
+    /// The handle to the simulator that makes the objects in the animated picture clickable, or `None` if they should not be.
     fn hands(&self) -> Option<LabHandle<u64>> {
         self.lab
             .has_hands()
@@ -74,7 +74,7 @@ impl Screen<'_> {
     }
 
     fn space_time(&self) -> Html {
-        // Prefer the transaction that the server table's verdict line is about.
+        // The diagram offers to highlight one transaction. Prefer the one whose status is shown below the server table.
         let judged = self.frame.verdict.as_ref().map(|verdict| verdict.zxid);
         let last = self.frame.columns.shown.last().copied();
         let offers = judged.or(lens(self.frame)).or(last);
@@ -82,7 +82,7 @@ impl Screen<'_> {
     }
 }
 
-/// The transaction whose outcome is still undecided.
+/// The zxid of the highlighted log column, whose write is still undecided.
 fn lens(frame: &Frame) -> Option<Zx> {
     frame.columns.shown.get(frame.columns.lens?).copied()
 }

@@ -46,7 +46,7 @@ pub(in crate::app) fn story_view(
     let (size, lang) = editing
         .preview_looks(&session.room, lang)
         .unwrap_or((size, lang));
-    // The smallest frame has room for one run only.
+    // The smallest size has no room for a second run to compare with.
     let beside = lab.beside().filter(|_| size != Size::Card);
     let pictures = story::pictures(
         lab,

@@ -79,7 +79,7 @@ impl Session {
         LabHandle::new(&self.lab, key)
     }
 
-    /// Whether the full view shows the stage. A small window only has room for the table beside a panel.
+    /// Whether the full view shows the animated picture instead of the server table. A small window always gets the table.
     pub(super) fn shows_stage(&self) -> bool {
         (self.place.ui, self.place.picture, self.room.layout)
             == (Ui::Full, Picture::Stage, Layout::Cockpit)
@@ -99,7 +99,7 @@ impl Session {
         self.fit_room();
     }
 
-    /// Changes the lab at the moment that is on screen, and clears the notices of the previous action.
+    /// Advances the simulator to the moment on screen and applies `change` to it. Also clears the previous action's notices.
     pub(super) fn change<T>(&mut self, change: impl FnOnce(&mut Lab) -> T) -> T {
         self.notices.clear();
         self.time.catch_up();
@@ -107,7 +107,7 @@ impl Session {
     }
 
     pub(super) fn dispatch(&mut self, action: Action) {
-        // While the stage is shown, actions from the panels also play at once, like those on the stage.
+        // While the animated picture is shown, an action from a panel starts playback at once, like a click in the picture.
         let at_once = |operation| Action::Act {
             operation,
             watch: !is_still(),

@@ -50,7 +50,7 @@ impl Time {
         }
     }
 
-    /// Advances the lab to the moment on screen, so that the next action applies to that moment.
+    /// Advances the simulator to the moment on screen, so that the next action applies to that moment.
     pub(crate) fn catch_up(&self) {
         self.clock.catch_up();
     }
@@ -82,7 +82,8 @@ impl Time {
         self.stages.prepare(lab, is_still());
     }
 
-    /// Called after a render. Collects the animated marks and synchronizes them and the stages with the lab.
+    /// Called after a render. Finds the symbols of messages in flight, and synchronizes them and the animated pictures with
+    /// the simulator's time.
     pub(crate) fn drawn(&mut self, lab: &Lab, root: Option<&Element>, first: bool) {
         if let Some(root) = root {
             self.marks.borrow_mut().collect(root);
@@ -96,7 +97,7 @@ impl Time {
         self.deferred.end();
     }
 
-    /// Updates the progress line in the main button, which shows how much of `hold_ms` has passed.
+    /// Updates the progress line in the main button. `hold_ms` is how long the current picture stays before playback goes on.
     pub(crate) fn show_wait(&mut self, lab: &Lab, root: Option<&Element>, hold_ms: Option<u32>) {
         let hold_ms = hold_ms.filter(|_| self.seen.get() && !is_still());
         let wait = hold_ms.map(|hold_ms| (lab.held_ms(), hold_ms));

@@ -3,7 +3,7 @@
 use zablab_view::Target;
 use zablab_view::disk::{Choice, Pick};
 
-/// The file, the part, and how they are shown.
+/// The selected file, the selected part of it (a log record, for example), and how they are shown.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct DiskChoice {
     /// The file and the part; by default the newest record of the newest log.
@@ -12,7 +12,7 @@ pub(crate) struct DiskChoice {
     pub(crate) list: bool,
     /// Whether bytes are shown instead of fields, if there is no room for both.
     pub(crate) bytes: bool,
-    /// The inspected target that this selection last followed.
+    /// The item in the inspector when this selection was last updated to match it.
     pub(crate) inspected: Option<Target>,
     /// The first row of the list, once the user has paged through it.
     pub(crate) first: Option<usize>,

@@ -12,7 +12,7 @@ use super::words::Word;
 use crate::context::PageContext;
 use crate::panels::piece::span;
 
-/// The bytes of `range`, counted from the start of the part.
+/// Renders the bytes in `range`, which counts from the start of the selected part of the file, such as a log record.
 pub(super) fn hex(
     context: &PageContext,
     file: &FileView,

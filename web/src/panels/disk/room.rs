@@ -4,7 +4,7 @@ use crate::context::{Layout, PageContext};
 
 /// The height of the side panel that is not available for files, fields, bytes and the recovery preview.
 const AROUND: u32 = 200;
-/// The height that is not available for these rows in the `Embed` layout.
+/// The panel height, in pixels, that is not available for rows of data in the `Embed` layout.
 const AROUND_LOW: u32 = 30;
 /// Below this height, the recovery preview is hidden.
 const LOW: u32 = 100;
@@ -14,7 +14,7 @@ const FILE: u32 = 24;
 const ROW: u32 = 17;
 /// From this window width, the side panel is wider.
 const WIDE: u32 = 1800;
-/// The number of field rows that a create transaction needs.
+/// The number of rows needed to list the fields of a znode `create` transaction.
 const CREATE: usize = 14;
 /// The number of rows needed to show fields and bytes together.
 const BOTH: usize = 15;
@@ -26,7 +26,7 @@ const LINES: usize = 3;
 pub(super) struct Room {
     /// Rows of files, or 0 if the files are in a drop-down.
     pub(super) files: usize,
-    /// Cells of the row of parts.
+    /// How many cells fit in the row that shows a file's parts, such as log records.
     pub(super) cells: usize,
     /// Rows of the list of parts.
     pub(super) list: usize,

@@ -71,7 +71,7 @@ pub(super) fn file_note(lang: Lang, file: &FileRow) -> Option<String> {
     })
 }
 
-/// The start of a line in the recovery preview.
+/// The start of a line that predicts a recovery, such as "If it lost power now:".
 pub(super) const fn cause(lang: Lang, cause: Cause) -> &'static str {
     match cause {
         Cause::Crash => lang.pick("If it crashed now:", "如果此刻宕机："),
@@ -81,7 +81,7 @@ pub(super) const fn cause(lang: Lang, cause: Cause) -> &'static str {
     }
 }
 
-/// The end of a line in the recovery preview.
+/// The rest of a line that predicts a recovery: how far the server would recover, or why it would refuse to start.
 pub(super) fn outcome(lang: Lang, outlook: &Outlook) -> String {
     if let Some(refusal) = &outlook.refusal {
         return say!(lang, "it refuses to start: {lang}", "拒绝启动：{lang}"; lang = refusal.get(lang));

@@ -23,13 +23,13 @@ pub(crate) struct Props {
     pub(crate) filter: EventFilter,
     /// The current step.
     pub(crate) step: u64,
-    /// The first step that differs from the branch it is compared with.
+    /// The first step in which this branch of the run differs from the branch that it is compared with.
     pub(crate) differs: Option<u64>,
 }
 
 /// How many lines are rendered at first when none of the previous ones can be reused.
 const FEW: usize = 12;
-/// The older lines are rendered after this many milliseconds, which keeps jumping between moments fast.
+/// After a jump, the older lines are rendered only after this many milliseconds, which keeps repeated jumps fast.
 const STAYS_MS: u32 = 200;
 
 /// How many past lines to render. After a jump that reuses no line, it is only a few at first.
@@ -94,7 +94,7 @@ pub(crate) fn Events(props: &Props) -> Html {
     // All rows are in one keyed list, so Yew reuses those that stay.
     let line = |line| row(&context, line, props);
     let older = past.len() - lines;
-    // #33021 and 1350.067 s take more room than #321 and 50.067 s.
+    // Step numbers and times with many digits, such as #33021 and 1350.067 s, need wider columns.
     let long = past
         .last()
         .is_some_and(|line| line.step >= 9_999 || line.at_us >= 1_000_000_000);

@@ -35,7 +35,7 @@ crate::words::words! {
 crate::words::phrases! {
     disk_of(server: ServerId, step: u64): "Disk of {server} at step {step}", "第 {step} 步时 {server} 的磁盘";
     disk_for(server: usize): "Disk for S{server}", "S{server} 的磁盘";
-    /// Why a member of an ensemble refuses the epochs.
+    /// Why a server with the epochs on this disk would refuse to start in an ensemble.
     epochs_refused(why: &str): "In an ensemble this server does not start: {why}", "作为集群成员时无法启动：{why}";
     next(step: &str): "What to do: {step}.", "处理办法：{step}。";
 }
@@ -60,7 +60,7 @@ pub(super) fn facts(lang: Lang, disk: &DiskView, verdict: &VerdictView) -> Strin
     parts.join(lang.pick(", ", "，"))
 }
 
-/// The sentences that explain a choice of disks.
+/// The sentences that explain how the imported disks are assigned to servers, such as two servers sharing one disk.
 pub(super) fn meaning(plan: &[Option<usize>]) -> Vec<Word> {
     let chosen: Vec<usize> = plan.iter().flatten().copied().collect();
     if chosen.is_empty() {

@@ -61,7 +61,7 @@ pub(crate) fn ScriptBox(props: &Props) -> Html {
     let error = notice.filter(|n| n.kind == NoticeKind::Script);
     let typed = draft.clone();
     use_effect_with(props.script.clone(), move |script| {
-        // The run now has the typed script, so that is no longer a draft.
+        // Once the run uses the typed script, the field no longer has unapplied edits.
         if typed.as_deref() == Some(script.as_str()) {
             typed.set(None);
         }
@@ -136,8 +136,8 @@ pub(crate) fn ScriptBox(props: &Props) -> Html {
     }
 }
 
-/// A copy of the text behind the field, which scrolls with it and highlights the current line. It is not shown for a
-/// draft.
+/// A copy of the text behind the field, which scrolls with it and highlights the current line. It is not shown while the
+/// field has unapplied edits.
 fn behind(text: &str, line: Option<u32>, mark: &NodeRef, node: &NodeRef) -> Html {
     let wanted = line.and_then(|line| (line as usize).checked_sub(1));
     let mut lines = text.split_inclusive('\n');

@@ -10,7 +10,7 @@ use crate::server_table::gap_words;
 
 /// The time axis takes this many thousandths of the width. The rest is room for the last label.
 const SPAN: u64 = 960;
-/// The pins' labels alternate between this many rows, so that they do not overlap.
+/// The backups' names alternate between this many rows, so that they do not overlap.
 const ROWS: usize = 2;
 
 /// Renders the timeline, or nothing if there are no backups.
@@ -23,7 +23,7 @@ pub(super) fn ruler(lang: Lang, view: &VaultView) -> Html {
         |from: u64, to: u64| percent(to.saturating_sub(from).min(view.now_us) * SPAN / view.now_us);
     let last = reached(view);
     let gap = view.gap.filter(|_| last < view.now_us);
-    // A short gap has no room for its label, which then goes below, in the middle of the axis.
+    // The gap is the time since the last usable backup. If it is too short for its label, that goes below the axis.
     let (at, y) = match (view.now_us - last.min(view.now_us)) * 3 < view.now_us {
         true => (x(view.now_us / 2), "68"),
         false => (x(u64::midpoint(last, view.now_us)), "45"),
@@ -48,7 +48,7 @@ pub(super) fn ruler(lang: Lang, view: &VaultView) -> Html {
                     <svg x={at} y="0" overflow="visible"><text {class} x={dx} y={y.to_string()}>{ &backup.name }</text></svg>
                 </>}
             }) }
-            // The gap's label is drawn after the backups' pins, so that it lies on top of them.
+            // Draw the "not backed up" label after the backups' vertical lines, so that it lies on top of them.
             if let Some(gap) = gap {
                 <text class="gapl" x={at} {y}>{ gap_words(lang, gap.count) }</text>
             }
@@ -60,7 +60,7 @@ pub(super) fn ruler(lang: Lang, view: &VaultView) -> Html {
     }
 }
 
-/// The period that a backup adds: since its parent for an increment, and otherwise the time in which it was copied.
+/// The period that a backup covers: the time since its parent if it is incremental, and otherwise the time spent copying it.
 fn covers(view: &VaultView, backup: &VaultBackup) -> (u64, u64) {
     let parent = backup.parent.as_ref();
     let parent = parent.and_then(|name| view.backups.iter().find(|b| b.name == *name));

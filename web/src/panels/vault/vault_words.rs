@@ -74,7 +74,7 @@ crate::words::plurals! {
         "找回此前丢失的 {n} 次写入，没有新的丢失";
     /// Writes that the restore loses.
     gets_lost(n: u64): "{n} write with OK is lost" | "{n} writes with OK are lost", "丢失 {n} 次已返回成功的写入";
-    /// Writes that the restore loses as announced beforehand.
+    /// Confirmed writes that the restore discards on purpose, having listed them beforehand.
     given_up(n: u64): "{n} write with OK is given up, as listed" | "{n} writes with OK are given up, as listed", "按清单放弃 {n} 次已返回成功的写入";
     differs(n: u64): "{n} znode differs: before and after" | "{n} znodes differ: before and after", "数据树有 {n} 个 znode 不同：前后对比";
     backups(n: usize, bytes: &str): "{n} backup, {bytes} B" | "{n} backups, {bytes} B", "{n} 份备份，{bytes} B";
@@ -84,7 +84,7 @@ crate::words::plurals! {
         "{after} 之后有 {n} 次写入不在任何备份中{lost}";
 }
 
-/// The general explanation of a plan, which does not depend on the drill's result.
+/// The general explanation of a restore plan, which does not depend on the results of its trial runs.
 pub(super) fn meaning(plan: &Plan, voters: usize) -> Word {
     match plan {
         Plan::Joint { .. } => Word::Joint,

@@ -47,7 +47,7 @@ pub(in crate::server_table) fn clients(
     }
 }
 
-/// As many one-line chips as there is room for; the last line counts the others.
+/// Renders one line per client. If they need more than `room` lines, the last line counts the clients that are left out.
 fn lines(clients: &[&ClientView], room: usize, now_us: u64, context: &PageContext) -> Html {
     let lang = context.lang;
     let fits = clients.len() <= room;
@@ -131,7 +131,7 @@ fn mark(client: &ClientView, size: u32) -> Html {
     }
 }
 
-/// A bar for the time left in the session. While the session's clock is stopped, it shows only a pattern.
+/// A bar for the time left until the session expires. Without a leader the timeout does not run, so it shows only a pattern.
 fn bar(client: &ClientView, now_us: u64, lang: Lang) -> Html {
     let Some(session) = &client.session else {
         return Html::default();

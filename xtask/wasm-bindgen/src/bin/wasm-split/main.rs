@@ -33,10 +33,10 @@ const PAGE_OF_MEMORY: u64 = 65_536;
 const PAGE: &str = "./zablab-web_bg.js";
 /// The import module under which REST finds FIRST.
 const FIRST: &str = "first";
-/// A function that did not run is still put into FIRST if a function that ran can call it, and if its instructions and
-/// bytes of data, including those of its callees, add up to at most this.
+/// The size limit for putting a function that did not run into FIRST anyway, if a function that ran can call it. The size
+/// counts instructions and bytes of data, including those of its callees.
 const DETOUR: u64 = 400;
-/// The same limit for functions that are exported or in the table, whose callers are unknown.
+/// Like `DETOUR`, for functions that are exported or in the table, whose callers are unknown.
 const DETOUR_BY_TABLE: u64 = 100;
 
 fn main() -> ExitCode {
@@ -173,8 +173,8 @@ impl Plan {
     }
 }
 
-/// The functions that ran, plus the small functions that they could have called, with their callees. In another run a list
-/// may grow at a different moment or two hashes may collide, and such a small deviation should not have to wait for REST.
+/// The functions that ran, plus the small functions that they could have called, with their callees. Another playthrough
+/// may take a slightly different path, such as a hash collision, and that should not have to wait for REST to load.
 fn with_short_detours(
     module: &Module,
     ran: &HashSet<FunctionId>,
