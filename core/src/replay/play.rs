@@ -20,7 +20,7 @@ use crate::protocol::{ClientPacket, Profile, ServerPacket};
 use crate::storage::jute::Reader;
 use crate::world::client::{AUTH_XID, PING_XID};
 
-/// The most timers that are fired while waiting for the server to reach a recorded zxid. They cover about 20 simulated minutes.
+/// The maximum number of timers that are fired while waiting for the server to reach a recorded zxid. They cover about 20 simulated minutes.
 const TIMERS_MAX: u32 = 2_500;
 
 /// The result of playing a trace.

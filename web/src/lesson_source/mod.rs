@@ -32,7 +32,7 @@ use self::unit::Source;
 pub(crate) use self::unit::Unit;
 use crate::browser::place;
 
-/// The most simulation steps to spend on checking a lesson file, because the check blocks the page. It is enough to run a
+/// The maximum number of simulation steps to spend on checking a lesson file, because the check blocks the page. It is enough to run a
 /// lesson of 2,000 steps with every seed that the check tries.
 const CHECKED_STEPS: u64 = 42_000;
 

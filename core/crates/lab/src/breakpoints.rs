@@ -18,7 +18,7 @@ use zablab_store::model::Zxid;
 use self::Condition::Reached;
 use crate::run::{BranchState, Run, message_words};
 
-/// The most breakpoints that can be set at a time.
+/// The maximum number of breakpoints that can be set at a time.
 const MAX: usize = 32;
 
 /// The kind of event at which a breakpoint stops the run.

@@ -17,7 +17,7 @@ use zablab_store::base::Text;
 use super::lesson::{LESSON_BYTES_MAX, LessonFiles, too_large};
 use super::share_link::value;
 
-/// The most characters in a link that carries a lesson. Every current browser opens a URL of this length.
+/// The maximum number of characters in a link that carries a lesson. Every current browser opens a URL of this length.
 pub const LESSON_LINK_MAX: usize = 60_000;
 
 impl LessonFiles {

@@ -10,7 +10,7 @@
 
 use zablab_script::scenario::parser::SCRIPT_BYTES_MAX;
 
-/// The most characters in a link. A longer run is shared as a file.
+/// The maximum number of characters in a link. A longer run is shared as a file.
 pub const LINK_MAX: usize = 2_000;
 
 /// A run as a link carries it.

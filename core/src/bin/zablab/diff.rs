@@ -14,7 +14,7 @@ use crate::output::{self, Failure};
 use crate::recover as verdict;
 use crate::server_files::layout::{self, ServerDirs};
 
-/// The most differences that are listed.
+/// The maximum number of differences that are listed.
 const LISTED_MAX: usize = 1_000;
 
 #[derive(Serialize)]

@@ -108,8 +108,8 @@ pub(super) fn keep_the_rules(
     if let Some(pair) = moves.windows(2).find(|it| it[0].position >= it[1].position) {
         return Err(format!("the positions do not rise: {pair:?}"));
     }
-    // A move that shows only the beginning of a step must be followed by the move that holds that step. Only a recovery can
-    // have several such partial moves in a row.
+    // A move (one animation) usually covers whole simulation steps, but some moves only lead up to a step. The next move must
+    // then contain that step. Only a recovery has several such preparatory moves in a row.
     for (at, part) in moves.iter().enumerate() {
         let is_of_recovery = |it: &&Move| matches!(it.kind, Kind::Recovery(_));
         let whole = match part.kind {

@@ -43,7 +43,7 @@ const PATIENCE: Duration = Duration::from_s(30);
 const REST: Duration = Duration::from_s(1);
 /// The step limit of one trial.
 const STEPS_MAX: u64 = 40_000;
-/// The most lost writes that an outcome lists.
+/// The maximum number of lost writes that an outcome lists.
 const NAMED: usize = 40;
 
 /// The restore that an operator intends to perform.

@@ -20,9 +20,9 @@ use zablab_sim::world::{Client, ClientState};
 use zablab_store::base::{Instant, Text};
 use zablab_store::model::{ErrorCode, Reply, ReplyBody, Request};
 
-/// The most lines that are kept. Older ones are dropped.
+/// The maximum number of lines that are kept. Older ones are dropped.
 pub const LINES_MAX: usize = 500;
-/// The most lines that can be queued behind a running command.
+/// The maximum number of lines that can be queued behind a running command.
 const AHEAD_MAX: usize = 16;
 
 /// A line of a console.

@@ -75,7 +75,8 @@ fn turn_to(player: &mut Player, name: &str) {
     }
 }
 
-/// Switches to the lesson's own branch, and shows its end or its first unanswered question.
+/// Leaves the user's own experiments and returns to the run as the lesson wrote it. Shows the first question that is still
+/// unanswered, or the end if there is none.
 pub(crate) fn back_to_lesson(player: &mut Player) {
     player.run.switch_to(0);
     player.pause_at(u64::MAX);

@@ -6,7 +6,7 @@ use crate::playback::Pass;
 use crate::player::Player;
 use crate::unit::Unit;
 
-/// The most steps for one call of [`advance`], so that a slow page stays responsive.
+/// The maximum number of steps for one call of [`advance`], so that a slow page stays responsive.
 const SHOWN_AT_ONCE: usize = 64;
 /// Playback pauses after this much simulated time with nothing but heartbeats.
 const QUIET_US: u64 = 20_000_000;

@@ -12,9 +12,9 @@ use crate::player::Player;
 use crate::run::BranchState;
 use crate::unit::{Direction, Unit};
 
-/// The most steps that are simulated within one action.
+/// The maximum number of steps that are simulated within one action.
 const AT_ONCE: u64 = 64;
-/// The most steps that a search for a stop may take.
+/// The maximum number of steps that a search for a stop may take.
 const SEARCH_MAX: u64 = 10_000;
 
 /// A simulation of further steps of the current branch that has not reached its target yet.

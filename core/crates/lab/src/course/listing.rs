@@ -11,7 +11,7 @@ use crate::lesson::{
 use crate::share_link::{decoded, value};
 use zablab_store::base::{Order, Text};
 
-/// The most problems that are reported. A file with more is probably not a unit, which the first problems already make clear.
+/// The maximum number of problems that are reported. A file with more is probably not a unit, which the first problems already make clear.
 const PROBLEMS_MAX: usize = 100;
 
 #[derive(Debug, Default)]

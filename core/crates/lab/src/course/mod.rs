@@ -23,7 +23,7 @@ use crate::lesson::{Lesson, LessonFiles, Prose};
 use zablab_store::base::Text;
 use zablab_view::Lang;
 
-/// The most lessons that a unit may list.
+/// The maximum number of lessons that a unit may list.
 pub const LESSONS_MAX: usize = 50;
 /// The limit on the total size of a unit's lesson files, in bytes.
 pub const COURSE_BYTES_MAX: usize = 1024 * 1024;

@@ -26,14 +26,14 @@ use zablab_view::machines;
 
 use crate::run::Run;
 
-/// The most bytes of a file that are parsed in one call.
+/// The maximum number of bytes of a file that are parsed in one call.
 const BYTES_PASSED: u64 = 1 << 20;
-/// The most bytes that are recovered in one call.
+/// The maximum number of bytes that are recovered in one call.
 const BYTES_RECOVERED: u64 = 96 << 10;
 /// The largest disk, in bytes, whose recovery is predicted during playback. The prediction is repeated at every step, which would
 /// be too slow for a larger disk.
 const BYTES_PLAYED: u64 = 256 << 10;
-/// The most parsed files in the cache.
+/// The maximum number of parsed files in the cache.
 const KEPT: usize = 12;
 
 type Files = BTreeMap<FileName, Content>;

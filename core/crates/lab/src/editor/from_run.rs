@@ -12,7 +12,7 @@ use zablab_script::scenario::{Action, Options, Program, Runner, parse, print, re
 use zablab_sim::world::Command;
 use zablab_view::Lang;
 
-/// The most chapters that are created by splitting at commands. A `beat` line in the script makes a chapter regardless of this
+/// The maximum number of chapters that are created by splitting at commands. A `beat` line in the script makes a chapter regardless of this
 /// limit.
 const CHAPTERS_MAX: usize = 12;
 const HEADING_CHARS_MAX: usize = 48;

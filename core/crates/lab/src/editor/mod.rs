@@ -39,7 +39,7 @@ pub use LineRole as LineKind;
 /// The lesson that a new draft begins with.
 pub const EXAMPLE: &str = include_str!("../../../../../static/examples/two-disks.md");
 
-/// The most attempts to parse a draft. Each attempt removes the parts that had errors in the previous one. A draft that still has
+/// The maximum number of attempts to parse a draft. Each attempt removes the parts that had errors in the previous one. A draft that still has
 /// errors after that gets no preview.
 const ATTEMPTS_MAX: usize = 12;
 /// The number of cached runs. Two are needed, because a script with a failing line is run twice: in full, and up to that line.

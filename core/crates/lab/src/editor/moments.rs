@@ -13,7 +13,7 @@ use zablab_script::scenario;
 use zablab_script::scenario::ast::Line;
 use zablab_store::base::Order;
 
-/// The most facts that the editor suggests.
+/// The maximum number of facts that the editor suggests.
 const OFFERED_MAX: usize = 16;
 
 /// A position in a lesson that the editor's preview can show.

@@ -12,7 +12,7 @@ use zablab_sim::protocol::Effect;
 use zablab_sim::world::{Outcome, Step};
 use zablab_store::base::{Instant, Text};
 
-/// The most steps that the editor simulates and checks. The preview itself has no such limit.
+/// The maximum number of steps that the editor simulates and checks. The preview itself has no such limit.
 pub(super) const STEPS_MAX: u64 = 42_000;
 /// The steps in one slice of work. It is also the distance between checkpoints, and so the longest replay.
 const SLICE: u64 = 400;

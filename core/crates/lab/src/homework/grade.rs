@@ -14,7 +14,7 @@ use crate::lesson::Lesson;
 use crate::task::{Attempt, Judge};
 use crate::{Action, Given, Lab};
 
-/// The most other students that a note lists by name. Any further ones are only counted.
+/// The maximum number of other students that a note lists by name. Any further ones are only counted.
 const NAMED_MAX: usize = 2;
 
 /// A student's result for one question.

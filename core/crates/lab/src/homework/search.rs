@@ -17,10 +17,10 @@ use super::variant::Variant;
 use super::{read, rewrite};
 use crate::lesson::Lesson;
 
-/// The most server numberings to try. A student's file names the variant that it was made with, so changing this limit or the
+/// The maximum number of server numberings to try. A student's file names the variant that it was made with, so changing this limit or the
 /// next two could make an old file impossible to grade from the lesson file.
 const NUMBERINGS_MAX: usize = 24;
-/// The most seeds to try for a numbering, which may have failed only because of random delays.
+/// The maximum number of seeds to try for a numbering, which may have failed only because of random delays.
 const SEEDS_MAX: u64 = 8;
 /// No further run starts after this many steps, because the search blocks the page.
 const STEPS_MAX: u64 = 60_000;

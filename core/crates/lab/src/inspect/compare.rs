@@ -21,11 +21,11 @@ pub type Row = ComparisonRow;
 /// The earlier name of [`FinalState`], kept for compatibility.
 pub type End = FinalState;
 
-/// The most events shown for each branch.
+/// The maximum number of events shown for each branch.
 const EVENTS: usize = 40;
-/// The most steps of each branch that are replayed to find those events.
+/// The maximum number of steps of each branch that are replayed to find those events.
 const STEPS: u64 = 1_500;
-/// The most acknowledged writes that are listed.
+/// The maximum number of acknowledged writes that are listed.
 const WRITES: usize = 8;
 
 /// Two branches side by side.

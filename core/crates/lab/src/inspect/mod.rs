@@ -1,8 +1,8 @@
-//! The inspector, which explains one selected thing, and the other panels that look at the run.
+//! The inspector, which explains the server, message or other object that the user has selected, and the other read-only panels.
 //!
-//! The state of the selected thing (the target) and its operations come from the current step. Its history comes from a replay of
-//! the most recent steps. Each operation is tried on a copy of the world, to find its script line or the reason why it is
-//! refused.
+//! The inspector shows the current state of this object (the target), its recent history, and the actions that the user can take
+//! on it, such as a crash. The history comes from a replay of the most recent steps. Each action is first tried on a copy of the
+//! simulation, so that the inspector can show either the equivalent script line or why the action is not possible.
 //!
 //! Searching the history replays several hundred steps, so the result is cached, and during playback each new step is only
 //! appended. The cache belongs to one target on one branch, and is dropped when either changes.
@@ -35,11 +35,11 @@ const WINDOW: u64 = 768;
 const AHEAD: u64 = 256;
 /// For a transaction that is older than [`WINDOW`], how many steps after its commit are searched for its history.
 const AROUND: u64 = 256;
-/// The most lines in a history.
+/// The maximum number of lines in a history.
 const HISTORY: usize = 14;
-/// The most decisions that are listed.
+/// The maximum number of decisions that are listed.
 const DECISIONS: usize = 4;
-/// The most steps in the causal chain of a step.
+/// The maximum number of steps in the causal chain of a step.
 const CHAIN: usize = 8;
 
 /// The cached history of one target.

@@ -23,11 +23,11 @@ use zablab_view::space_time::{
 
 use crate::run::{BranchState, Run};
 
-/// The most steps that are replayed in one call.
+/// The maximum number of steps that are replayed in one call.
 const SLICE: u64 = 2_000;
-/// The most cached tiles per branch.
+/// The maximum number of cached tiles per branch.
 const KEPT: usize = 64;
-/// The most tiles in a window.
+/// The maximum number of tiles in a window.
 const WINDOW: u64 = 12;
 /// How many steps back and ahead are searched for causes and effects.
 const REACH: u64 = 20_000;

@@ -30,7 +30,7 @@ use crate::share_link::{Arrival, Unreadable, read_lesson_link};
 use crate::unit::Direction;
 use crate::what_if::Fork;
 
-/// The most steps of a what-if branch that are replayed within one action. A longer replay continues as a job with a progress
+/// The maximum number of steps of a what-if branch that are replayed within one action. A longer replay continues as a job with a progress
 /// bar.
 const REPLAYED_AT_ONCE: u64 = 20_000;
 

@@ -14,7 +14,7 @@ use crate::lesson::guide::Question;
 use crate::staging::{AFTER_MOTION_MS, reading_ms};
 use crate::unit::Direction;
 
-/// The most moves (animated groups of steps) in one exported chart or animation.
+/// The maximum number of moves (animated groups of steps) in one exported chart or animation.
 pub const FIGURE_MOVES_MAX: usize = 60;
 
 /// The moves (animated groups of steps) from which a reader chooses a range for a figure.

@@ -18,7 +18,7 @@ use zablab_script::scenario::parser::is_name;
 use zablab_store::base::Text;
 use zablab_view::Lang;
 
-/// The most answers that a question may have. More would not fit below the picture.
+/// The maximum number of answers that a question may have. More would not fit below the picture.
 const ANSWERS_MAX: usize = 8;
 /// The id of the chapter that is generated for the end of the set-up (the script before the first `##` heading).
 const OPENING: &str = "start";

@@ -6,9 +6,9 @@ use super::{Flaw, Lesson};
 use crate::anchor::Anchor;
 use zablab_store::base::Text;
 
-/// The most words of an English text.
+/// The maximum number of words of an English text.
 pub(crate) const WORDS_MAX: usize = 45;
-/// The most characters in a Chinese text, as counted by [`characters`].
+/// The maximum number of characters in a Chinese text, as counted by [`characters`].
 pub(crate) const CHARACTERS_MAX: usize = 80;
 
 /// The length of a Chinese text. A Latin word counts as at most two characters, because it is read at a glance. Spaces do not
@@ -107,7 +107,7 @@ fn question_flaws(lesson: &Lesson, question: &Question) -> Vec<String> {
 }
 
 fn text_flaws<'a>(texts: impl IntoIterator<Item = &'a Text>) -> Vec<String> {
-    /// The most words that a text may have without a translation. A name may be the same in both languages, but a sentence may
+    /// The maximum number of words that a text may have without a translation. A name may be the same in both languages, but a sentence may
     /// not.
     const SHARED_WORDS_MAX: usize = 3;
     let flaw = |text: &Text| {

@@ -4,7 +4,7 @@ use std::fmt;
 
 use zablab_store::base::{Order, Text};
 
-/// The most problems that are reported. A file with more is probably not a lesson, which the first problems already make clear.
+/// The maximum number of problems that are reported. A file with more is probably not a lesson, which the first problems already make clear.
 const PROBLEMS_MAX: usize = 100;
 
 /// An error or a warning.

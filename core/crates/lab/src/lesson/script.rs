@@ -3,7 +3,7 @@
 use super::problem::Problems;
 use zablab_script::scenario::{Program, ScriptError, parse};
 
-/// The most syntax errors that are reported. The parser stops at its first error, so each further one costs another pass.
+/// The maximum number of syntax errors that are reported. The parser stops at its first error, so each further one costs another pass.
 const ERRORS_MAX: usize = 20;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

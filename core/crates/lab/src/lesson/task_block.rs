@@ -19,7 +19,7 @@ use super::task::rules::Allowed;
 use super::task::{Goal, Task, words};
 use crate::tools::Tool;
 
-/// The most hints and goals that fit on the page. Any further goals are merged into the last one.
+/// The maximum number of hints and goals that fit on the page. Any further goals are merged into the last one.
 const HINTS_MAX: usize = 8;
 const GOALS_MAX: usize = 6;
 /// If the author has written no `offer` setting for a client, its menu lists at most this many of the requests that the client

@@ -23,9 +23,9 @@ use crate::run::{BranchState, Run};
 use crate::screen::Screen;
 use crate::staging::Staging;
 
-/// The most steps that a branch may have.
+/// The maximum number of steps that a branch may have.
 const STEPS_MAX: u64 = 1_000_000;
-/// The most steps by which [`Player::look_ahead`] grows a branch.
+/// The maximum number of steps by which [`Player::look_ahead`] grows a branch.
 const AHEAD: u64 = 4_000;
 
 #[derive(Clone, Debug)]

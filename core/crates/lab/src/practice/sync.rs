@@ -10,7 +10,7 @@ use zablab_view::caption::Caption;
 
 /// The number of writes that a leader keeps in memory.
 const COMMIT_LOG: u64 = 4;
-/// The most writes in a log file. A server that must get a SNAP misses more than this. Otherwise the leader might send a DIFF
+/// The maximum number of writes in a log file. A server that must get a SNAP misses more than this. Otherwise the leader might send a DIFF
 /// from its log on disk, which the learner could not tell from the picture.
 const SNAP_COUNT: u64 = 8;
 

@@ -8,9 +8,9 @@ use zablab_store::base::{Order, Text};
 use super::{MarkedStep, Run};
 use crate::unit::Direction;
 
-/// The most bookmarks in a run.
+/// The maximum number of bookmarks in a run.
 const MAX: usize = 64;
-/// The most characters in a name.
+/// The maximum number of characters in a name.
 const NAME_MAX: usize = 60;
 
 /// A bookmark as it is listed.

@@ -24,7 +24,7 @@ use super::milestones::Milestones;
 use super::recoveries::Recoveries;
 use super::trace::Traces;
 
-/// The most changes of role that are listed for a server.
+/// The maximum number of changes of role that are listed for a server.
 const TURNS: usize = 4;
 
 #[derive(Clone, Debug, Default)]

@@ -37,7 +37,7 @@ pub(crate) use self::script_run::{ScriptRun, Slice, script_notice};
 pub(crate) use self::trace::words as message_words;
 pub(crate) use self::undo::RunState;
 
-/// The most branches that a run keeps.
+/// The maximum number of branches that a run keeps.
 const BRANCHES_MAX: usize = 32;
 
 /// Identifies the position that is shown. While it stays the same, a panel can reuse the result of its last query.

@@ -11,7 +11,7 @@ use zablab_view::{Text, breach, guarantee};
 
 use crate::run::{EventLine, events};
 
-/// The most steps that are listed as proof of a violation. The last ones are kept, because they are the most relevant.
+/// The maximum number of steps that are listed as proof of a violation. The last ones are kept, because they are the most relevant.
 const WITNESSES: usize = 12;
 
 /// A violated property.

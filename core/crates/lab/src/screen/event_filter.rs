@@ -13,13 +13,13 @@ use zablab_view::caption;
 
 use crate::run::{EventLine, event};
 
-/// The most past events that are kept.
+/// The maximum number of past events that are kept.
 const FOUND: usize = 40;
-/// The most future events that are kept.
+/// The maximum number of future events that are kept.
 const AHEAD: usize = 20;
 /// The number of steps searched in one slice.
 const CHUNK: u64 = 128;
-/// The most characters in a filter.
+/// The maximum number of characters in a filter.
 const TEXT_MAX: usize = 100;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

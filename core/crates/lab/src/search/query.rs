@@ -8,9 +8,9 @@ use super::words::{self, is_chinese, stem};
 use crate::glossary::{self, TERMS};
 use zablab_store::base::{Lang, Order};
 
-/// The most characters of a query that are read. The rest is ignored.
+/// The maximum number of characters of a query that are read. The rest is ignored.
 const CHARACTERS_MAX: usize = 120;
-/// The most terms in a query. The limit is needed because each term costs one pass over all lessons.
+/// The maximum number of terms in a query. The limit is needed because each term costs one pass over all lessons.
 pub(super) const TERMS_MAX: usize = 40;
 const GLOSSARY_MAX: usize = 3;
 

@@ -9,7 +9,7 @@ use zablab_view::inspect;
 use crate::consequence::Consequence;
 use crate::run::Run;
 
-/// The most znodes that a sentence names.
+/// The maximum number of znodes that a sentence names.
 const NAMED: usize = 3;
 
 /// Describes the result of the most recent command if it is a successful backup or restore, and returns `None` otherwise.

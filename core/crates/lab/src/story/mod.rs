@@ -142,8 +142,8 @@ pub(crate) fn title(player: &Player) -> Text {
     )
 }
 
-/// Whether the lesson belongs to a built-in course or was loaded from a teacher's file. Such a lesson shows its formatted texts
-/// in every view, even without a `write` block.
+/// Whether the lesson belongs to a built-in course or was loaded from a teacher's file. The page then shows the author's
+/// Markdown text of each chapter in every view.
 pub(crate) fn is_course_or_teachers(player: &Player) -> bool {
     player.run.teachers_files().is_some() || player.reader.group().is_some_and(Group::is_course)
 }

@@ -6,7 +6,7 @@ use super::{Mark, MarkKind};
 use crate::anchor::Anchor;
 use crate::player::Player;
 
-/// The most breakpoint hits that are marked. If there are more, neighbouring hits share one mark.
+/// The maximum number of breakpoint hits that are marked. If there are more, neighbouring hits share one mark.
 const FLAGS: u64 = 240;
 
 /// Returns all marks in step order.

@@ -13,7 +13,7 @@ use zablab_core::storage::scan::log_files;
 use zablab_core::storage::{FileName, LogFile, ReadFiles};
 use zablab_core::tree::{DataTree, NodeOwner, NodeStat, Znode, path};
 
-/// The most paths that are listed for each kind of loss.
+/// The maximum number of paths that are listed for each kind of loss.
 const NAMED: usize = 20;
 
 /// What a directory held before the start.

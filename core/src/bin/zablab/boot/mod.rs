@@ -41,7 +41,7 @@ use crate::server_files::layout::{self, ServerDirs};
 
 /// The longest wait, in simulated time, for the servers to start serving clients.
 const PATIENCE: Duration = Duration::from_s(60);
-/// The most differing paths that are listed.
+/// The maximum number of differing paths that are listed.
 const LISTED_MAX: usize = 20;
 
 #[derive(Serialize)]

@@ -48,7 +48,8 @@ impl Numbers {
         })
     }
 
-    /// Replaces the simulated server's name in a sentence of the engine by its real number.
+    /// The engine numbers servers from 1, but real ones may have any `myid`. This puts the real number into a message that names
+    /// server `id`.
     pub fn in_sentence(&self, sentence: &str, id: ServerId) -> String {
         sentence.replacen(&id.to_string(), &format!("S{}", self.real(id)), 1)
     }

@@ -20,7 +20,7 @@ use crate::server_files::data_dir::DataDir;
 use crate::server_files::layout::{self, Member, ServerDirs};
 use crate::server_files::zoo_cfg::ConfigFault;
 
-/// The most deleted znodes that are listed by name.
+/// The maximum number of deleted znodes that are listed by name.
 const NAMED: usize = 5;
 
 #[derive(Default, Serialize)]

@@ -26,7 +26,7 @@ use zablab_core::storage::{Content, FileName, MyId, Packing, ReadFiles};
 
 use crate::output::Failure;
 
-/// The most bytes that a directory may hold, not counting zeros, because they are kept in memory.
+/// The maximum number of bytes that a directory may hold, not counting zeros, because they are kept in memory.
 pub const CONTENT_MAX: u64 = 4 << 30;
 /// Bytes read at once.
 const PIECE: usize = 1 << 20;

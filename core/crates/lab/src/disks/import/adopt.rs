@@ -17,7 +17,7 @@ use crate::disks::export::loaded;
 use crate::notice::{NoticeKind, Status};
 use crate::run::Run;
 
-/// The most servers that can get a disk.
+/// The maximum number of servers that can get a disk.
 const SERVERS_MAX: usize = 9;
 
 impl Imports {

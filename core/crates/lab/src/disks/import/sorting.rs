@@ -18,15 +18,15 @@ use zablab_store::storage::{Content, MyId};
 pub(super) const CONTENT_MAX: u64 = 64 << 20;
 /// The limit on the total length of all files.
 const APPARENT_MAX: u64 = 1 << 30;
-/// The most files that are read.
+/// The maximum number of files that are read.
 const FILES_MAX: usize = 1_000;
-/// The most characters in the name of a disk.
+/// The maximum number of characters in the name of a disk.
 const NAME_MAX: usize = 80;
-/// The most servers in an ensemble.
+/// The maximum number of servers in an ensemble.
 const DISKS_MAX: usize = 9;
-/// The most bytes that are read of a script. It is one more than a script may have, so that the parser reports an oversized one.
+/// The maximum number of bytes that are read of a script. It is one more than a script may have, so that the parser reports an oversized one.
 const SCRIPT_MAX: u64 = 65_537;
-/// The most file names that a note lists.
+/// The maximum number of file names that a note lists.
 const LISTED: usize = 3;
 /// The name of the disk for files that are in no directory.
 const NAMELESS: &str = "dropped";

@@ -18,7 +18,7 @@ use super::attempt::Attempt;
 use super::rules::is_fault;
 use crate::lesson::Lesson;
 
-/// The most steps of an attempt. With only heartbeats, that is about a quarter of an hour of simulated time.
+/// The maximum number of steps of an attempt. With only heartbeats, that is about a quarter of an hour of simulated time.
 pub const ATTEMPT_STEPS_MAX: u64 = 20_000;
 /// How many simulated seconds to wait for a goal to come true by itself. This covers the longest session timeout, 40 seconds.
 const WAIT_S: u64 = 60;

@@ -9,7 +9,7 @@ use crate::check::verdict::Property;
 use crate::world::World;
 use zablab_store::base::StepId;
 
-/// The most requests and notifications of a run that are judged. Each watch is compared with later reads of its client, so
+/// The maximum number of requests and notifications of a run that are judged. Each watch is compared with later reads of its client, so
 /// the cost can grow with the square of this number.
 pub const REQUESTS_MAX: usize = 20_000;
 

@@ -1,7 +1,7 @@
 //! The faults of a server or of its disk, and their repairs, each declared once.
 //!
-//! A row of [`FAULTS`] gives the syntax, the sentence, the menu entries and the class of a fault. The script parser and
-//! printer, the captions, the menus, the checker and the rules of tasks all read it. What the fault does to the world is in
+//! A row of [`FAULTS`] gives a fault's script syntax, the caption that describes it, its menu entries and its class. The script
+//! parser and printer, the page, the checker and the exercises that limit a student's faults all read it. What the fault does to the world is in
 //! `perform.rs`.
 
 use super::declaration::{
