@@ -178,6 +178,11 @@ pub(super) fn can_be_read(
         ));
     }
     let picture = animation.at(animation.duration_ms() / 2);
+    let plates = picture.groups.iter();
+    let mut plates = plates.filter(|it| it.content.contains("list-plate"));
+    if let Some(blank) = plates.find(|it| !it.content.contains("<text")) {
+        return fail(format!("the member list {} is blank", blank.key));
+    }
     let mut keys = BTreeSet::new();
     match picture.groups.iter().find(|it| !keys.insert(&it.key)) {
         Some(twice) => fail(format!("the key {} is there twice", twice.key)),

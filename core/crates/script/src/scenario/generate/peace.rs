@@ -41,7 +41,10 @@ impl Player {
     }
 
     pub(super) fn until_quiet(&mut self) -> Result<(), ScriptError> {
-        self.until(Fact::Quiet, QUIET_AFTER)
+        // The election may complete a pending change. A server that this removes is no longer sent votes, so it finds the new
+        // leader only when it resends its own, which can take another minute.
+        let waits = if self.reconfigurer.is_some() { 2 } else { 1 };
+        self.until(Fact::Quiet, waits * QUIET_AFTER)
     }
 
     fn mend_everything(&mut self) -> Result<(), ScriptError> {
