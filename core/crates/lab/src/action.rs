@@ -44,15 +44,15 @@ pub enum Action {
     /// given by its index in the client's history.
     SeekTold(ClientId, u32),
     /// Goes to the next chapter of the lesson, or to the next notable event. With `watch`, the run plays up to that point, and a
-    /// second `Next` during playback jumps to it. The story view (the page's mode for lessons) animates similar steps together.
-    /// There, a second `Next` only ends the current animation, or the pause after it.
+    /// second `Next` during playback jumps to it. In the story view (the page's mode for lessons), a second `Next` only ends the
+    /// current animation or the pause after it.
     Next {
         /// Plays the steps instead of jumping over them.
         watch: bool,
     },
     /// Jumps to the next chapter, or to the next notable event.
     NextChapter,
-    /// Goes one move (an animated group of steps) forward or back in the story view.
+    /// Goes forward or back by one move, that is, one animation of similar steps in the story view (the page's mode for lessons).
     Move {
         direction: Direction,
         /// Animates the move if it goes forward.
@@ -65,13 +65,14 @@ pub enum Action {
     },
     /// Answers or skips the question that is currently shown.
     Give(Given),
-    /// Starts the lesson's exercise, or lets the reader experiment freely if it has none. The lesson's own branch is not changed.
+    /// Starts the lesson's exercise, or lets the user experiment freely if it has none. The user's commands go to a fork of the
+    /// run, so the lesson's scripted run is not changed.
     FreePlay,
     /// Acts on the current attempt at the lesson's task (its exercise). Outside a task, this action is ignored.
     Task(crate::task::TaskAction),
     /// Enters the lesson's task (its exercise), replays this attempt at it, and shows the result.
     ReplayAttempt(crate::task::Attempt),
-    /// Leaves the branch that the reader has made, and returns to the lesson's own branch.
+    /// Returns to the lesson's scripted run from the fork in which the user has been experimenting.
     BackToLesson,
     /// Sends the write that the lesson is about, and continues to its result.
     SendWrite {
@@ -84,7 +85,7 @@ pub enum Action {
         /// Plays the steps instead of jumping over them.
         watch: bool,
     },
-    /// Performs a menu operation at the current step, and continues until the run is quiet.
+    /// Performs an operation chosen from a menu at the current step, and simulates until the ensemble has finished reacting.
     Act {
         operation: Operation,
         /// Plays the steps instead of jumping over them.
@@ -138,13 +139,13 @@ pub enum Action {
     },
     /// Starts replaying a run that [`crate::Lab::saved`] returned.
     Restore(String),
-    /// Runs recovery on the imported disks again, by the rules of another ZooKeeper release.
+    /// Repeats the server's startup recovery on the imported data directories, by the rules of another ZooKeeper release.
     Judge(Profile),
     /// Starts an ensemble from the imported disks. For each server, the list holds the index of its disk, or `None`.
     UseDisks(Vec<Option<usize>>),
     /// Closes the view of the imported disks.
     CloseImport,
-    /// Cancels the running job.
+    /// Cancels the background work in progress, such as loading a script or importing data directories.
     Stop,
     /// Filters the event list.
     FilterEvents(EventFilter),
@@ -161,9 +162,10 @@ pub enum Action {
     Compare(Option<(usize, usize)>),
     /// Shows or hides a second run, with the bug fixed, next to a run that demonstrates a bug; see [`crate::Lab::compares`].
     Beside(bool),
-    /// Scrolls the log view by this many columns, towards older transactions if negative. `None` follows the newest again.
+    /// Scrolls the table of the servers' logs by this many columns, towards older transactions if negative. With `None`, the
+    /// table follows the newest transaction again.
     Columns(Option<i32>),
-    /// Dismisses the notice.
+    /// Dismisses the status message that is shown to the user.
     Dismiss,
 }
 
@@ -214,7 +216,8 @@ impl Action {
         )
     }
 
-    /// Whether playback that was started by a console command should still pause at its reply after this action.
+    /// A command in a client's console starts playback, which pauses when the reply arrives. Returns false if this action cancels
+    /// that pause.
     pub(crate) const fn keeps_console_waiting(&self) -> bool {
         matches!(
             self,

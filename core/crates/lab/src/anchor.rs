@@ -1,11 +1,11 @@
 //! Anchors: names for positions in a run, as used in links and typed by users. They have these forms:
 //!
 //! ```text
-//!   beat:quorum          a named moment of the script; its bare name does too
-//!   commit:1.3  e1·3     after the step that committed a transaction; 0x100000003 does too
+//!   beat:quorum          a named moment of the script; `beat:` may be omitted
+//!   commit:1.3  e1·3     after the step that committed a transaction; also written 0x100000003
 //!   crash:S1#2           the second crash of S1; without a number the first
 //!   t=14  14             after this many steps
-//!   t=14.2               in a story: the second move on the way from there to the next step
+//!   t=14.2               in a lesson: the second move between steps 14 and 15
 //!   3.2s  500ms          after all events of that instant
 //! ```
 //! The URL and the input field share this grammar. A move is a group of similar steps that are animated together. An anchor names

@@ -1,12 +1,12 @@
-//! A second run that is shown beside the main one for comparison. It is one of two kinds.
+//! A second simulation run that is shown beside the main one for comparison. There are two kinds.
 //!
-//! A run under other rules has different options in its `ensemble` line, and repeats each command of the main run at the same
-//! simulated time. A command that is impossible there is skipped. Both runs have the same steps up to the first difference. This
-//! run is never simulated past an unanswered question, so it cannot reveal the answer. It suits scripts that do not depend on
-//! which server is elected.
+//! The first kind has different settings (options in the script's `ensemble` line), and repeats each command of the main run at
+//! the same simulated time. A command that is impossible there is skipped. Both runs have the same steps up to the first
+//! difference. The second run is never simulated past a question that the user has yet to answer, so it cannot reveal the answer.
+//! This kind suits scripts that do not depend on which server is elected.
 //!
-//! A lesson about a ZooKeeper defect instead has a corrected run, which is shown on request. That run has its own script with the
-//! same chapters. Both runs are shown at the same time since the last chapter that they share.
+//! The second kind belongs to a lesson about a ZooKeeper bug. It has the bug fixed, is shown on request, and has its own script
+//! with the same chapters. The two runs are aligned by the simulated time since the last chapter that they share.
 
 use std::sync::Arc;
 
@@ -22,18 +22,18 @@ use crate::reader::Reader;
 use crate::run::{BranchIndex, BranchState, Run, ScriptRun};
 use crate::screen::Screen;
 
-/// What is shown of the other run.
+/// What the page shows of the second run, which is displayed beside the main run for comparison.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Beside {
     /// The label of the main run.
     pub here: Text,
-    /// The label of the other run.
+    /// The label of the second run.
     pub there: Text,
-    /// The other run's frame at the same time.
+    /// The second run's state at the same simulated time.
     pub frame: Arc<Frame>,
-    /// What the other run's stage (its animated picture) shows, in the story view.
+    /// The second run's animated picture, in the story view (the page's mode for lessons).
     pub shot: Option<Arc<Shot>>,
-    /// Set if the write that the lesson follows is committed in only one of the two runs.
+    /// Set if the write that the lesson is about is committed in only one of the two runs.
     pub parting: Option<Parting>,
 }
 
@@ -68,7 +68,7 @@ enum Origin {
     /// The second run repeats the main run's commands with different settings. The fields are the options of the script's
     /// `ensemble` line that differ, and the commands that have been repeated so far.
     Rules(String, Vec<Recorded>),
-    /// The other run has its own script.
+    /// The second run has its own script.
     Script(Arc<Lesson>),
 }
 
@@ -81,7 +81,7 @@ struct Replica {
 }
 
 impl SideBySide {
-    /// Sets up the other run that a lesson asks for.
+    /// Sets up the second, side-by-side run if the lesson asks for one.
     pub(crate) fn read_lesson(&mut self, lesson: Option<&Lesson>) {
         self.other = lesson.and_then(|it| it.beside.clone()).map(|it| OtherRun {
             origin: Origin::Rules(it.rules, Vec::new()),
@@ -98,7 +98,7 @@ impl SideBySide {
         self.wants_corrected = wanted;
     }
 
-    /// Whether the second run, which has the bug fixed, is shown. `None` if there is none, or the reader has changed the main
+    /// Whether the side-by-side run with the bug fixed is shown. `None` if there is no such run, or the user has changed the main
     /// run.
     pub(crate) fn shows_corrected(&self, run: &Run) -> Option<bool> {
         let is_offered = self.corrected.is_some() && run.branch().source.is_some();
@@ -109,7 +109,7 @@ impl SideBySide {
         self.other.is_some()
     }
 
-    /// The branch of the other run, and the names of both runs.
+    /// The branch of the side-by-side run, and the labels of the main and the side-by-side run.
     pub(crate) fn other(&self) -> Option<(&BranchState, &[Text; 2])> {
         let other = self.other.as_ref()?;
         Some((other.replica.as_ref()?.run.branch(), &other.names))
@@ -132,7 +132,7 @@ impl SideBySide {
         }
     }
 
-    /// Maps ascending steps of `run` to the corresponding steps of the other run. The result is empty if there is no other run.
+    /// Maps ascending steps of `run` to the corresponding steps of the side-by-side run. The result is empty if there is none.
     pub(crate) fn places(&mut self, run: &Run, stops: &[u64]) -> Vec<u64> {
         let mut places: Vec<u64> = Vec::new();
         if let Some(other) = &mut self.other {
@@ -231,7 +231,7 @@ fn play_by_rules(
             other.timeline.beat(&beat.name);
         }
         other.keep_up_with(branch, recorded.at_step, Some(recorded.at));
-        // A command that is impossible in the other run is skipped.
+        // A command that is impossible in the second run is skipped.
         let _ = other.perform((*recorded.command).clone());
         done.push(recorded.clone());
     }
@@ -246,8 +246,8 @@ fn play_by_rules(
     })
 }
 
-/// Maps a position in the `first` run to a step of the `other` run, which has the same chapters. The time since the last shared
-/// chapter is kept the same, but the result never lies beyond the next shared chapter.
+/// Maps a position in the `first` run to the step of the `other` run that lies equally long after the last chapter they share.
+/// The result never lies beyond their next shared chapter.
 fn same_place(first: &Run, other: &Run, (at, now): (u64, u64)) -> u64 {
     let run = first.branch();
     let other = other.branch();
@@ -269,7 +269,7 @@ fn same_place(first: &Run, other: &Run, (at, now): (u64, u64)) -> u64 {
     other.timeline.briefs().first_at(until).clamp(there, end)
 }
 
-/// Returns the server that committed the write which the lesson follows, if only one of the two runs has committed it.
+/// If only one of the two runs has committed the write that the lesson is about, returns the server that committed it.
 fn parting(runs: [(&Run, &Frame); 2]) -> Option<Parting> {
     let commits = runs.map(|(run, frame)| {
         let write = frame.followed.as_ref()?;

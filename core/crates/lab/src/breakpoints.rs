@@ -154,7 +154,7 @@ pub struct Breakpoint {
     pub id: String,
     pub text: Text,
     pub on: bool,
-    /// How often the condition is met in the recorded part of this branch.
+    /// How often the condition is met in the steps simulated so far.
     pub hits: u32,
 }
 
@@ -229,7 +229,7 @@ impl Breakpoints {
         self.hits.iter().map(|(hit, at)| (*hit, &self.set[*at]))
     }
 
-    /// The first hit after step `at` in the recorded part of the branch.
+    /// The first step after `at` that hits a breakpoint, among the steps simulated so far.
     pub(crate) fn next_hit(&mut self, branch: &BranchState, at: u64) -> Option<u64> {
         self.update(branch);
         self.hits.beyond(at).first().map(|(hit, _)| *hit)
@@ -248,7 +248,8 @@ impl Breakpoints {
         Some(&self.set[self.hits[found].1])
     }
 
-    /// Lists all conditions that take no parameter, set or not, followed by the conditions with a parameter that are set.
+    /// Lists the breakpoints for display: first every parameterless condition, set or not, then the other conditions that are
+    /// set.
     pub(crate) fn list(&self, branch: &BranchState) -> Vec<Breakpoint> {
         let set = &self.set;
         let plain = PLAIN.iter().map(|(condition, _)| condition);

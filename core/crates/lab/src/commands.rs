@@ -38,7 +38,7 @@ fn isolation(world: &World, server: ServerId) -> Command {
     Command::Partition(vec![others, vec![me]])
 }
 
-/// Returns the commands with which a client of `server` sends a request. They create a client first if none is ready.
+/// Returns the commands that send a request through a client of `server`. If no client is ready, the first command creates one.
 fn request_via(world: &World, server: ServerId, request: Arc<Request>) -> Vec<Command> {
     let ready = |c: &&Client| {
         c.server == Some(server)

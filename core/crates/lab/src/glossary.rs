@@ -212,7 +212,8 @@ pub fn marked(text: &str) -> impl Iterator<Item = &str> {
         .map(|(word, _)| word)
 }
 
-/// Removes the brackets from the `{term}` and `[S1]` marks in a text from a lesson folder.
+/// Removes the brackets from marked glossary terms (`{term}`) and server names (`[S1]`), as used in the older folder format of
+/// lessons.
 pub fn plain(text: &Text) -> Text {
     text.map(|mut text| {
         let mut out = String::new();

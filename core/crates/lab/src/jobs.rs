@@ -1,7 +1,7 @@
 //! Work that takes longer than one screen refresh: running a script, restoring a saved run, replaying or growing a branch.
 //!
 //! There is at most one job. While it runs, the current run can still be used, and a script that turns out to be invalid
-//! changes nothing. The caller chooses the size of each slice.
+//! changes nothing. The caller chooses how many steps each call may simulate.
 
 use std::sync::Arc;
 
@@ -62,7 +62,7 @@ impl Jobs {
         self.job.take_if(|job| matches!(job, Job::Grow(_)));
     }
 
-    /// Starts a job for the steps that a forward step could not simulate at once, if there are any.
+    /// Starts a background job for the rest of a forward jump that was too long to simulate at once. Does nothing for `None`.
     pub(crate) fn grow(&mut self, growth: Option<Growth>) {
         if let Some(growth) = growth {
             self.job = Some(Job::Grow(growth));
@@ -211,7 +211,7 @@ impl Jobs {
         false
     }
 
-    /// Starts the next branch of a saved run, or shows the run when all have been run.
+    /// Starts replaying the next branch of a saved run, or shows the run once all its branches have been replayed.
     fn restore_next(&mut self, context: JobContext, saved: Box<SavedRun>) {
         let JobContext {
             player,
@@ -235,7 +235,8 @@ impl Jobs {
         player.breakpoints.replace(breakpoints);
         let before = player.run.lesson().cloned();
         player.run.restore(state);
-        // The answers must be set first, or the branch would be truncated at its first question, which would count as unanswered.
+        // The user's answers must be set first, or the run would be cut off at its first question, which would count as
+        // unanswered.
         player.read_lesson(before.as_ref(), library);
         player.reader.set_answers(reader.given);
         let lesson = player.run.lesson().cloned();

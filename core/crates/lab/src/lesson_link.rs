@@ -1,4 +1,4 @@
-//! A teacher's lesson in a link: its files, compressed.
+//! Encodes the files of a teacher's lesson in a URL fragment, and decodes them.
 //!
 //! ```text
 //!   #at=beat:two-disks&lesson=eNpLzs8r…&translation=eNrLSM3J…

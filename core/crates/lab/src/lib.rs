@@ -11,9 +11,9 @@
 //!   frame, transport     the servers and messages, and the state of the timeline
 //!   story_view, task     the chapters, text and question of a lesson, and the goals of its task
 //!   shot, motion_ms      the move on the stage, and the progress of its animation
-//!   explain, menu        the state and history of a selected thing, and the operations on it
+//!   explain, menu        a selected server, message, etc.: its state, its history, and what the user can do to it
 //!   tree, ledger, …      the data of a panel, computed only while it is open
-//!   disk, file, outlook  a server's files field by field, and what recovery would make of them
+//!   disk, file, outlook  a server's files field by field, and what it would recover from them
 //!   risks, drill         the risks of a restore, and a trial of it on copies of the run
 //!   console, complete    a client's prompt
 //!   import_…, download_… real disks, read and written in chunks
@@ -33,7 +33,7 @@
 //!   player                                       the shared core: show, jump, perform
 //!   staging beside reader screen playback        the parts of the player
 //!   run                                          branches, position and undo
-//!   gallery task                                 the list of lessons, and a learner's session in a task
+//!   gallery task                                 the list of lessons, and a student's session in a task
 //!   lesson                                       a lesson as it was written, with its task and judge
 //! ```
 

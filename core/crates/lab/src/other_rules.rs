@@ -1,4 +1,4 @@
-//! Changes settings of an ensemble, for a lesson that compares two sets of rules.
+//! Overrides settings of an ensemble, for a lesson that shows two runs with different settings side by side.
 
 use zablab_script::scenario::{Action, ScriptError, parse, print};
 use zablab_sim::protocol::Config;

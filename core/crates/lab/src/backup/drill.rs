@@ -94,11 +94,11 @@ pub struct TrialOutcome {
     pub red: Vec<String>,
     /// The state of each server at the end.
     pub servers: Vec<Standing>,
-    /// How the served tree changed. `None` if no server served before the trial, or none after it.
+    /// How the data tree that clients can read has changed. `None` if no server was serving before the trial, or none after it.
     pub tree: Option<TreeChange>,
 }
 
-/// The difference between the served tree before and after a trial.
+/// How a trial restore changed the data tree that clients can read.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TreeChange {
     /// The last transaction in each tree.
@@ -407,7 +407,7 @@ impl Before {
     }
 }
 
-/// Returns the database of the serving server with the highest zxid, which is the most that clients can read.
+/// Returns the newest database that clients can read: of all serving servers, the one with the highest zxid.
 fn served(world: &World) -> Option<&Database> {
     let processes = world.hosts().iter().flat_map(|host| &host.process);
     let serving = processes.filter(|peer| peer.serves());

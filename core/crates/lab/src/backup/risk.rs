@@ -1,11 +1,11 @@
 //! The risks of a restore, stated before it is tried: which servers forget which writes, which servers still have them, and
 //! which clients have seen them.
 //!
-//! The risks are named by their kind. With `minority`, a few servers forget acknowledged writes, which then depend on the others.
-//! With `majority`, the servers that forget can elect a leader on their own. With `mix`, the logs end at different transactions,
-//! so the order of starting decides which one wins. With `empty`, servers with empty disks can elect a leader without data. With
-//! `ahead`, a client has seen a newer zxid than the restored servers have. With `declared`, a joint restore (a rollback of all
-//! servers) discards writes on purpose.
+//! The risks are named by their kind. With `minority`, a few servers forget acknowledged writes, so only the other servers still
+//! have them. With `majority`, the servers that forget can elect a leader on their own. With `mix`, the logs end at different
+//! transactions, so the order of starting decides which one wins. With `empty`, servers with empty disks can elect a leader
+//! without data. With `ahead`, a client has seen a newer zxid than the restored servers have. With `declared`, a joint restore (a
+//! rollback of all servers) discards writes on purpose.
 //!
 //! The risks are read from the state at the current step. The [drill](crate::drill) then tries the restore on copies of the run,
 //! to show what really happens.
@@ -57,7 +57,7 @@ pub(crate) fn risks(run: &Run, screen: &mut Screen, plan: &Plan) -> Vec<Risk> {
     .risks(plan)
 }
 
-/// The state of the run from which risks are read.
+/// The state of the run from which the risks of a restore are worked out.
 struct RiskContext<'a> {
     run: &'a Run,
     frame: &'a Frame,
@@ -329,7 +329,7 @@ fn client_ahead(ahead: &[(String, Zx)], point: Zx, joint: bool) -> Option<Risk> 
 }
 
 impl Told {
-    /// Formats the writes, as in `e1·3 … e1·4 (2 writes with OK for a)`.
+    /// Formats the writes, as in `e1·3 … e1·4 (2 writes with OK for a)`, where `a` is the client that got the acknowledgements.
     fn words(&self) -> Text {
         let count = self.writes.len();
         let range = match self.writes.as_slice() {

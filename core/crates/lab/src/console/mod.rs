@@ -149,7 +149,7 @@ impl Consoles {
     }
 }
 
-/// The consoles together with the player on which their commands act.
+/// The client consoles, together with the `Player` that holds the run on which their commands act.
 pub(crate) struct ConsoleControl<'a> {
     consoles: &'a mut Consoles,
     player: &'a mut Player,
@@ -311,7 +311,7 @@ impl ConsoleControl<'_> {
         }
     }
 
-    /// Creates a client and shows its console. The previous client of the console closes its session.
+    /// Creates a client and shows its console. `old`, the client that used the console before, closes its session.
     pub(crate) fn connect(
         &mut self,
         server: ServerId,
@@ -381,13 +381,13 @@ impl ConsoleControl<'_> {
         self.at_console(id, |terminal, _| terminal.advise(advice, None));
     }
 
-    /// Has each console print what its client has received up to the current step, and continue its command. Playback pauses
-    /// once the last command has its reply.
+    /// Prints in each console what its client has received up to the current step, and sends the follow-up requests of running
+    /// commands. Playback pauses once the last command has its reply.
     pub(crate) fn print_replies(&mut self) {
         while self.hear_once() {}
         if self.consoles.plays && !self.awaits() {
             self.consoles.plays = false;
-            // A view with the animated picture does not pause at the reply, but plays on until nothing more happens.
+            // If the page shows the animated picture of the ensemble, playback goes on past the reply until nothing more happens.
             if self.player.staging().is_none() {
                 self.player.clock.pause();
             }

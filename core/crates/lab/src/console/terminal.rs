@@ -90,7 +90,7 @@ impl Terminal {
         }
     }
 
-    /// Returns a console for another client that inherits the lines of this one.
+    /// Returns a console for `client` that starts with the lines of this console.
     pub(super) fn taken_over(&self, client: &Client) -> Self {
         Self {
             shell: self.shell.clone(),

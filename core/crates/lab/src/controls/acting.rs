@@ -1,7 +1,7 @@
 //! Performs the reader's commands, and continues the run to show their result.
 //!
-//! The run is simulated ahead to find where to stop. `BranchState::foreseen` marks those extra steps as provisional, so that a
-//! command given at one of them overwrites the later ones instead of starting another branch.
+//! The run is simulated ahead to find where to stop. `BranchState::foreseen` marks those extra steps as provisional: if the user
+//! gives a command among them, the steps after it are overwritten, and the run does not fork.
 
 use std::sync::Arc;
 
@@ -37,7 +37,7 @@ pub(crate) fn try_out(player: &mut Player, commands: Vec<Command>, watch: bool) 
     }
 }
 
-/// Performs a menu operation, and continues until the run is quiet.
+/// Performs an operation chosen from a menu, and simulates until no server or write changes its state any more.
 pub(crate) fn act(player: &mut Player, operation: &Operation, watch: bool) {
     player.clock.end_tour();
     let (from, edition) = (player.position(), player.run.edition());
@@ -47,9 +47,9 @@ pub(crate) fn act(player: &mut Player, operation: &Operation, watch: bool) {
     }
 }
 
-/// Shows an edit that was made at position `from`, and the steps that follow it until the run is quiet.
+/// Shows an edit that was made at position `from`, and the steps after it until no server or write changes its state any more.
 pub(crate) fn play_out(player: &mut Player, from: Position, watch: bool) {
-    // The story view shows no branches, so it drops the notice about a new one.
+    // The story view (the page's mode for lessons) hides that runs can fork, so the notice about a new branch is dropped.
     if player.reader.is_story()
         && player
             .status
@@ -82,8 +82,8 @@ pub(crate) fn write_anywhere(player: &mut Player, watch: bool) {
     }
 }
 
-/// Starts a new branch in which the reader can experiment. It forks at the chapter that the lesson names for this purpose, or
-/// else at the first chapter.
+/// Forks the lesson's run so that the user can experiment. The fork starts at the chapter that the lesson names for this purpose,
+/// or else at the first chapter.
 pub(crate) fn begin_free_play(player: &mut Player) {
     let first_branch = Arc::clone(&player.run.branches()[0]);
     let main = first_branch.whole();
@@ -107,7 +107,7 @@ pub(crate) fn begin_free_play(player: &mut Player) {
     player.status.set_notice(None);
 }
 
-/// Continues until the run is quiet. Returns false if it already is.
+/// Continues until no server or write changes its state any more. Returns false if that is already so.
 pub(super) fn let_time_pass(player: &mut Player, watch: bool) -> bool {
     let (from, at) = (player.position(), player.run.at());
     let end = grow_until_quiet(player);
@@ -135,8 +135,8 @@ pub(super) fn grow_until_quiet(player: &mut Player) -> u64 {
     let done = last.map_or(at, |it| at.max(it.at_step + 1));
     player.grow_to(end);
     let branch = player.run.branch_mut();
-    // In the reader's own branch, an edit replaces the steps that were simulated ahead. The lesson's branch must stay intact, so
-    // its steps are not marked, and an edit there starts a new branch.
+    // In a fork made by the user, the steps simulated ahead are marked as provisional, so that an edit replaces them. The
+    // lesson's scripted run must stay intact, so its steps are not marked, and an edit there forks the run.
     if branch.source.is_none() {
         branch.foreseen = Some(done);
     }

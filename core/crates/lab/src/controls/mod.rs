@@ -7,8 +7,8 @@
 //! ```text
 //!   places      go to a named moment            steps    step by a unit, or to a breakpoint
 //!   playing     play, and let time pass         moves    go through the moves of the stage
-//!   next        the story's main button         acting   do something, and see what comes of it
-//!   questions   answer or skip                  task     what the same actions mean in a task
+//!   next        a lesson's main button          acting   do something, and see what comes of it
+//!   questions   answer or skip                  task     the same actions during an exercise
 //!   history     undo, redo and branches
 //! ```
 
@@ -42,7 +42,7 @@ pub(crate) fn settle(player: &mut Player) {
     player.update_script();
 }
 
-/// Switches between the story view and the other views. Questions before the current step count as skipped.
+/// Turns the story view (the page's mode for lessons) on or off. Questions before the current step count as skipped.
 pub(crate) fn set_story(player: &mut Player, is_story: bool) {
     if player.reader.is_story() == is_story {
         return;

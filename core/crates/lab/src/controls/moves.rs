@@ -42,7 +42,7 @@ pub(super) fn hurry(player: &mut Player, watch: bool) -> bool {
     true
 }
 
-/// Pauses, and skips to the end of the current move's animation.
+/// Pauses, and skips to the end of the current animation.
 pub(crate) fn hold(player: &mut Player) {
     player.clock.pause();
     if let Some(staging) = player.staging_mut() {
@@ -64,7 +64,7 @@ pub(super) fn resume(player: &mut Player) {
     }
 }
 
-/// Plays the moves from a position to step `end`.
+/// Animates the steps from position `from` to step `end`.
 pub(super) fn play(player: &mut Player, from: Position, end: u64) {
     let end = first_halt(player, from.steps, end).unwrap_or(end);
     if let Some((first, last)) = player.stage_way(from, end) {
@@ -72,7 +72,8 @@ pub(super) fn play(player: &mut Player, from: Position, end: u64) {
     }
 }
 
-/// Returns the first step before `end` that hits a breakpoint or violates an invariant. The story view never halts at such steps.
+/// Returns the first step before `end` that hits a breakpoint or violates an invariant. Always `None` in the story view (the
+/// page's mode for lessons), which does not halt there.
 fn first_halt(player: &mut Player, from: u64, end: u64) -> Option<u64> {
     if player.reader.is_story() {
         return None;
@@ -86,13 +87,13 @@ fn first_halt(player: &mut Player, from: u64, end: u64) -> Option<u64> {
     halts.filter(|at| (from + 1..end).contains(at)).min()
 }
 
-/// Goes one move forward or back on the stage.
+/// Goes forward or back by one move (a group of steps that are animated together).
 pub(crate) fn step(player: &mut Player, direction: Direction, watch: bool) {
     player.clock.pause();
     let Some(staging) = player.staging_mut() else {
         return;
     };
-    // After the last move before a chapter, the chapter's own text comes next.
+    // When the last animation before a chapter is over, the chapter's text is shown before any further animation.
     if staging.leave_way() && direction == Direction::Forward {
         return staging.rest();
     }
@@ -109,7 +110,8 @@ pub(crate) fn step(player: &mut Player, direction: Direction, watch: bool) {
     }
 }
 
-/// Shows the next move (animated group of steps) when those prepared so far have run out, and extends the run if necessary.
+/// Prepares more moves (animated groups of steps) after the last one has been shown, and shows the first of them. Simulates more
+/// steps if necessary.
 fn step_beyond(player: &mut Player, position: Position, watch: bool) {
     let next_stop =
         |branch: &BranchState, at| branch.next_news(at).or(branch.next_stop(Unit::Beat, at));
@@ -126,7 +128,7 @@ fn begin_move(player: &mut Player, at: usize, watch: bool, way_end: Option<usize
     // A reader who sends many writes should not have to wait for the same captions each time, so repeated ones get no reading
     // time.
     let skims = player.is_interactive();
-    // In an exercise, the last caption stays on screen anyway, so the learner may act again before its reading time is over.
+    // In an exercise, the last caption stays on screen anyway, so the user may act again before its reading time is over.
     let way_end = way_end.filter(|end| *end != at || !player.reader.is_in_task(&player.run));
     let Some(staging) = player.staging_mut() else {
         return;

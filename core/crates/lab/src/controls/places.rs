@@ -51,7 +51,7 @@ pub(crate) fn seek_bookmark(player: &mut Player, direction: Direction) {
     }
 }
 
-/// Goes to the next chapter that is at the same step as the current one. Returns false if there is none.
+/// Several chapters can be at the same step. Goes to the next one at the current step, and returns false if there is none.
 pub(super) fn turn_chapter(player: &mut Player) -> bool {
     let has_more = player.place().chapters_ahead() > 0;
     if has_more {
@@ -60,7 +60,7 @@ pub(super) fn turn_chapter(player: &mut Player) -> bool {
     has_more
 }
 
-/// Shows the named chapter among those that stop at the current step, and skips the questions of the earlier ones.
+/// Several chapters can be at the current step. Shows the one called `name`, and skips the questions of those before it.
 fn turn_to(player: &mut Player, name: &str) {
     let at = player.place().chapters().position(|it| it.name == name);
     let Some(at) = at.filter(|_| player.run.shows_authors_branch()) else {

@@ -72,7 +72,7 @@ fn pauses_at(player: &Player, steps: u64) -> bool {
     is_stop || branch.broken().any(|it| it == steps)
 }
 
-/// Whether playback is at the end of the recorded steps and has shown nothing but heartbeats for a long time.
+/// Whether playback has reached the last step simulated so far, and has shown nothing but heartbeats for a long time.
 pub(crate) fn is_idle(player: &Player) -> bool {
     let (branch, at) = (player.run.branch(), player.run.at());
     if !player.clock.is_playing() || player.staging().is_some() || at < branch.timeline.len() {

@@ -27,7 +27,7 @@ pub(crate) fn reopen_all(player: &mut Player) {
     player.jump(player.run.at());
 }
 
-/// If the named position lies behind an unanswered question, skips all questions before that position.
+/// If the position named by `anchor` comes after an unanswered question, skips all questions before that position.
 pub(crate) fn skip_to(player: &mut Player, anchor: &str) {
     let branch = player.run.branch();
     if let Some(whole) = branch.rest.clone()

@@ -1,8 +1,8 @@
 //! Stepping by a count, by a unit (such as a message or a chapter), or to a breakpoint.
 //!
-//! A stop is a step at which stepping ends. In the recorded part of a branch, the next stop is looked up in the branch's index.
-//! Beyond that part, more steps are simulated until a stop is found. If that takes long, these functions return a [`Growth`] that
-//! the caller runs in slices. Stepping forward by any unit also stops at a breakpoint.
+//! A stop is a step at which stepping ends. Among the steps simulated so far, the next stop is looked up in the branch's index.
+//! Beyond them, more steps are simulated until a stop is found. If that takes long, these functions return a [`Growth`] that the
+//! caller runs in slices. Stepping forward by any unit also stops at a breakpoint.
 
 use std::sync::Arc;
 
@@ -17,11 +17,11 @@ const AT_ONCE: u64 = 64;
 /// The maximum number of steps that a search for a stop may take.
 const SEARCH_MAX: u64 = 10_000;
 
-/// A simulation of further steps of the current branch that has not reached its target yet.
+/// An unfinished job that extends the current branch of the run up to step `to`, a slice at a time.
 #[derive(Clone, Debug)]
 pub(crate) struct Growth {
     to: u64,
-    /// The search whose first result ends the simulation early, and the branch to restore if the search finds nothing.
+    /// If set, the job ends as soon as this search finds a step. If it finds none, the run is reset to the saved branch.
     search: Option<(StopSearch, Arc<BranchState>)>,
 }
 
@@ -70,7 +70,7 @@ impl Growth {
 }
 
 impl StopSearch {
-    /// Returns the step that is searched for, if it lies in the recorded part of the branch.
+    /// Returns the step that is searched for, if it has already been simulated.
     fn find(self, player: &mut Player) -> Option<u64> {
         let (branch, breakpoints) = (player.run.branch(), &mut player.breakpoints);
         match self {
@@ -125,8 +125,8 @@ pub(crate) fn by_unit(player: &mut Player, unit: Unit, direction: Direction) -> 
     let (branch, since) = (player.run.branch(), player.run.at());
     if direction == Direction::Back {
         let mut stop = branch.previous_stop(unit, since);
-        // Past the last chapter of a branch that the reader has made, stepping forward goes by notable events instead of by
-        // chapters. Stepping back does the same.
+        // In a fork made by the user, stepping forward from the last chapter goes by notable events instead of by chapters.
+        // Stepping back does the same.
         let is_own = branch.parent.is_some() && since > branch.from;
         if unit == Unit::Beat && is_own && branch.next_stop(unit, since).is_none() {
             stop = stop

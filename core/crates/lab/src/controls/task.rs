@@ -1,4 +1,4 @@
-//! Handles actions while the learner is in a lesson's task (its exercise). There, injecting a fault lets no simulated time pass,
+//! Handles actions while the user is in a lesson's task (its exercise). There, injecting a fault lets no simulated time pass,
 //! and each press of the main button advances by one move (a group of similar steps).
 
 use std::sync::Arc;
@@ -13,7 +13,7 @@ use crate::run::BranchState;
 use crate::task::{Attempt, Session, TaskAction, TaskView, request_arrival};
 use crate::unit::Direction;
 
-/// The state of the task at the current step, or `None` if the learner is not in the task.
+/// The state of the lesson's task (its exercise) at the current step, or `None` if the user is not working on it.
 pub(crate) fn view(player: &Player) -> Option<TaskView> {
     let timeline = &player.run.branch().timeline;
     let mut view =
@@ -27,7 +27,8 @@ pub(crate) fn view(player: &Player) -> Option<TaskView> {
     Some(view)
 }
 
-/// Handles an action that has a special meaning in a task. Any other action is returned to the caller.
+/// Handles an action that has a special meaning during a lesson's task (its exercise). Any other action is returned to the
+/// caller.
 pub(crate) fn dispatch(player: &mut Player, action: Action) -> Option<Action> {
     let Some(start) = player
         .reader
@@ -70,7 +71,7 @@ pub(crate) fn dispatch(player: &mut Player, action: Action) -> Option<Action> {
     None
 }
 
-/// Replaces the current attempt, and shows the end of the new one.
+/// Replaces the user's current attempt at the exercise with `attempt`, and shows its end.
 pub(crate) fn replay_attempt(player: &mut Player, attempt: &Attempt) {
     if !player.reader.is_in_task(&player.run) {
         acting::begin_free_play(player);
@@ -100,8 +101,8 @@ pub(crate) fn replay_attempt(player: &mut Player, attempt: &Attempt) {
     }
 }
 
-/// Checks the attempt against the task's goals, and simulates far enough for the learner to step through it: up to the step that
-/// solves the task, or else until the run is quiet.
+/// Checks the user's attempt against the exercise's goals. Also simulates ahead, so that the user can step through the attempt:
+/// up to the step that solves the exercise, or else until no server or write changes its state any more.
 pub(crate) fn update(player: &mut Player) {
     let Some((start, lesson)) = player
         .reader
@@ -180,8 +181,8 @@ fn finish_step(player: &mut Player) {
     }
 }
 
-/// Rewinds the attempt to just before the learner's action with this index, or before the last action if `index` is `None`. If
-/// there is no such action, it rewinds to the start of the task.
+/// Rewinds the attempt at the exercise to just before the user's action with this index, or before the last action if `index` is
+/// `None`. If there is no such action, it rewinds to the start of the exercise.
 fn go_back(player: &mut Player, index: Option<usize>) {
     finish_step(player);
     let Some(session) = player.reader.session(&player.run) else {

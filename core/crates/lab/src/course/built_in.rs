@@ -36,7 +36,7 @@ pub fn recommended<'a>(
         .or_else(|| all().find(|it| !is_done(it)))
 }
 
-/// Returns a course as the files of a unit, or `None` if the group is not a course.
+/// Returns a built-in course as a unit (a Markdown file that lists lessons), or `None` if the group of lessons is not a course.
 pub fn as_unit(cards: &[Card], group: Group) -> Option<LessonFiles> {
     macro_rules! introduction {
         ($name:literal) => {

@@ -22,8 +22,8 @@ impl CourseFiles {
         format!("{}&files={files}", self.unit.fragment())
     }
 
-    /// Decodes the unit in a URL fragment. Returns `None` if the fragment holds no unit, and an error if its files cannot be
-    /// read.
+    /// Decodes the unit (a sequence of lessons) in a URL fragment. Returns `None` if the fragment holds no unit, and an error if
+    /// its files cannot be read.
     pub fn from_fragment(fragment: &str) -> Option<Result<Self, Text>> {
         let unit = LessonFiles::from_fragment(fragment)?.ok();
         let unit = unit.filter(|it| is_unit(&it.lesson))?;

@@ -11,7 +11,8 @@ use crate::lesson::{
 use crate::share_link::{decoded, value};
 use zablab_store::base::{Order, Text};
 
-/// The maximum number of problems that are reported. A file with more is probably not a unit, which the first problems already make clear.
+/// The maximum number of problems reported for one file. A file with more is probably not a list of lessons at all, and the first
+/// problems already show that.
 const PROBLEMS_MAX: usize = 100;
 
 #[derive(Debug, Default)]
@@ -49,11 +50,11 @@ struct Item {
 #[derive(Debug, PartialEq, Eq)]
 enum Link {
     Lesson(Target),
-    /// A Markdown file whose address is not relative to the unit.
+    /// A link to a Markdown file by an absolute path or URL.
     Absolute,
 }
 
-/// Whether this is a unit's file, which has no script and has a list that links to a lesson.
+/// Whether `text` is the file of a unit (a sequence of lessons): it has no script, and has a list with a link to a lesson.
 pub fn is_unit(text: &str) -> bool {
     let is_link = |it: &Item| it.link.is_some() || it.has_broken_link();
     Introduction::read(text).is_some_and(|it| !it.has_script) && items(text).iter().any(is_link)
@@ -152,8 +153,7 @@ impl Listing {
     }
 
     pub(super) fn add(&mut self, line: u32, is_error: bool, what: Text) {
-        // Errors have a higher limit than warnings, so that an error, which keeps the unit from opening, is never dropped for
-        // warnings.
+        // Errors get twice the limit of warnings, so that warnings cannot crowd out the error that keeps the file from opening.
         if self.problems.len() < PROBLEMS_MAX * (1 + usize::from(is_error)) {
             self.problems.push(Problem {
                 in_translation: false,
@@ -166,7 +166,8 @@ impl Listing {
 }
 
 impl Item {
-    /// Whether the item has a link to a lesson that Markdown reads as plain text, such as `[Title](week 1.md)` with its space.
+    /// Whether the item has a malformed link to a lesson. For example, Markdown reads `[Title](week 1.md)` as plain text because
+    /// of the space.
     fn has_broken_link(&self) -> bool {
         let address = self.rest.split_once("](").map(|(_, it)| it);
         let address = address.and_then(|it| it.split_once(')'));
@@ -235,7 +236,7 @@ fn is_lesson_file(path: &str) -> bool {
 fn link(address: &str) -> Option<Link> {
     let address = address.split('#').next().unwrap_or_default();
     let (path, query) = address.split_once('?').unwrap_or((address, ""));
-    // A link from the Share dialog starts with ZabLab's own address. Only the id is used.
+    // A link copied from ZabLab's Share dialog is a full URL of the page. Only the lesson id in its `s` parameter is used.
     let is_page = path.is_empty() || path.ends_with('/') || path.ends_with(".html");
     if let Some(id) = value(query, "s").filter(|_| is_page) {
         return Some(Link::Lesson(Target::BuiltIn(id.to_owned())));
@@ -253,8 +254,8 @@ fn link(address: &str) -> Option<Link> {
     })
 }
 
-/// Splits a unit's text at its first list of lessons. Returns the text above that list, and the text below it with all lists of
-/// lessons removed.
+/// Splits the text of a unit (a Markdown file that lists lessons) at its first list of lessons. Returns the text above that list,
+/// and the text below it with all lists of lessons removed.
 pub(super) fn around_lists(text: &[Node]) -> [Vec<Node>; 2] {
     fn has_lesson(node: &Node) -> bool {
         match node {

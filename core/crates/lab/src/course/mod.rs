@@ -1,4 +1,5 @@
-//! A unit: lessons in a teacher's order, with one score. The code says "course", because [`crate::Unit`] is a step size.
+//! A unit is a sequence of lessons that a teacher has put together, with one overall score. The code calls it a "course", because
+//! the name [`crate::Unit`] is taken by the step size of playback.
 //!
 //! `listing` parses the unit's file (`unit.md` and its translation) into links to lessons. `reading` loads these lessons from a
 //! [`Source`], such as a folder, a web site or a link, and builds the [`Course`]. A [`Record`] holds one reader's progress in it.
@@ -23,17 +24,17 @@ use crate::lesson::{Lesson, LessonFiles, Prose};
 use zablab_store::base::Text;
 use zablab_view::Lang;
 
-/// The maximum number of lessons that a unit may list.
+/// The maximum number of lessons that a unit (a teacher's sequence of lessons) may list.
 pub const LESSONS_MAX: usize = 50;
-/// The limit on the total size of a unit's lesson files, in bytes.
+/// The limit on the total size of the lesson files of a unit (a teacher's sequence of lessons), in bytes.
 pub const COURSE_BYTES_MAX: usize = 1024 * 1024;
 
-/// A unit with all its lessons.
+/// A unit: a sequence of lessons that a teacher has put together, with all of them loaded.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Course {
     /// The unit's title. Without a translation, it is the same in both languages.
     pub title: Text,
-    /// The unit's language, or `None` if it has both.
+    /// The language of the text, or `None` if it is available in both English and Chinese.
     pub lang: Option<Lang>,
     /// The text above the list of lessons.
     pub above: Prose,
@@ -57,7 +58,7 @@ pub struct Part {
     pub lesson: Arc<Lesson>,
 }
 
-/// How a unit names a lesson.
+/// What a link in a teacher's list of lessons points to.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Target {
     /// A path relative to the unit's folder.
@@ -66,12 +67,12 @@ pub enum Target {
     BuiltIn(String),
 }
 
-/// The Markdown files of a unit and of its lessons. Built-in lessons are not included.
+/// The Markdown files of a unit (a teacher's sequence of lessons) and of its lessons. Built-in lessons are not included.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct CourseFiles {
     /// The unit's own file, and its translation.
     pub unit: LessonFiles,
-    /// The other files, by their paths relative to the unit's folder.
+    /// The lesson files, by their paths relative to the unit's folder.
     pub lessons: BTreeMap<String, String>,
 }
 

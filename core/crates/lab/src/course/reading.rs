@@ -12,7 +12,7 @@ use crate::lesson::{Introduction, Lesson, LessonFiles, Problem, original_name, t
 use zablab_store::base::{Order, Text};
 use zablab_view::Lang;
 
-/// Where the lessons of a unit come from. Paths are relative to the unit's folder.
+/// Where the files of a unit (a teacher's sequence of lessons) come from. Paths are relative to the unit's folder.
 pub trait Source {
     /// Returns the text of a file. All listed files are requested before the first is awaited, so a source can fetch them
     /// concurrently.
@@ -26,7 +26,7 @@ pub trait Source {
     fn built_in(&self, id: &str) -> impl Future<Output = Result<Arc<Lesson>, Text>>;
 }
 
-/// The result of reading a unit.
+/// The result of loading a unit (a teacher's sequence of lessons).
 #[derive(Clone, Debug)]
 pub struct Reading {
     /// `None` if any file has an error.
@@ -118,12 +118,12 @@ impl Course {
     }
 }
 
-/// An entry, with the same entry of the unit's translation if there is one.
+/// An item of the list of lessons, with the corresponding item of the translated list if there is one.
 type Pair<'a> = (&'a ListedLesson, Option<&'a ListedLesson>);
 
 impl<S: Source> Loader<'_, S> {
-    /// Drops the unit's translation if it lists a different number of lessons, because its titles would be attached to the wrong
-    /// lessons. Returns the problems of the dropped translation.
+    /// Drops the translated list of lessons if its length differs from the original's, because its titles would be attached to
+    /// the wrong lessons. Returns the problems of the dropped translation.
     fn drop_unfit_translation(&mut self) -> Vec<Problem> {
         let ours = self.listing.entries.len();
         let Some(mut unfit) = self.translation.take_if(|it| it.entries.len() != ours) else {
@@ -137,8 +137,8 @@ impl<S: Source> Loader<'_, S> {
         unfit.problems
     }
 
-    /// Returns the path of an entry's lesson file, followed by the path of its translation if there is one. That is the file
-    /// which the unit's translation links to, or else a file such as `NAME.zh.md` next to the lesson.
+    /// Returns the path of a listed lesson's file, followed by the path of its translation if there is one. The translation is
+    /// the file linked from the translated list, or else a file such as `NAME.zh.md` next to the lesson.
     fn paths(&self, (entry, translated): Pair) -> Vec<String> {
         let Target::File(path) = &entry.target else {
             return Vec::new();
@@ -178,8 +178,8 @@ impl<S: Source> Loader<'_, S> {
                 "{path} 本身是一个单元。请直接列出其中的课程。"; path = paths[0]
             ));
         }
-        // The translation of a unit may be opened alone. Its links then lead to translations, which have no scripts, so the
-        // original is loaded too.
+        // A translated list of lessons may be opened without its original. Its links lead to translated lessons, which have no
+        // scripts, so the original lesson is loaded too.
         let has_no_script =
             |_: &String| Introduction::read(&lesson).is_some_and(|it| !it.has_script);
         if let Some(original) = original_name(&paths[0]).filter(has_no_script) {

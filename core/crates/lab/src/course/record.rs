@@ -113,7 +113,7 @@ impl Record {
 }
 
 impl StoryView {
-    /// Whether the reader has reached the last chapter of the lesson's own branch, and no question there is unanswered.
+    /// Whether the user has reached the last chapter of the lesson's scripted run, and no question there is unanswered.
     pub fn is_at_last_chapter(&self) -> bool {
         let asks = self.question.is_some() && self.answer.is_none();
         self.here && self.number == self.chapters.len() && !self.own && !asks

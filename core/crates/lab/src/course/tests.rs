@@ -52,7 +52,8 @@ fn assert_problems(report: &Report, expected: &[(u32, bool, &str)]) {
     }
 }
 
-/// Goes to the end of a lesson. The answers are right or wrong as given, and further questions are skipped.
+/// Plays lesson `at` to its end. `answers` says for each question whether to answer it correctly. Any further questions are
+/// skipped.
 fn play(course: &Course, at: usize, answers: &[bool], record: &mut Record) {
     let mut lab = Lab::open_lesson(Arc::clone(&course.parts[at].lesson)).expect("it runs");
     let mut answers = answers.iter();

@@ -1,4 +1,5 @@
-//! The data of the disk panel: the files of a server, the parts of one file, and what recovery would make of them now.
+//! The data of the disk panel: the files of a server, the parts of one file, and what the server would recover if it restarted
+//! now.
 //!
 //! `Lab::disk` lists the names and sizes of the files. `Lab::file` parses one file into parts, fields and raw bytes.
 //! `Lab::outlook` runs the real recovery code on the disk's current bytes.
@@ -38,7 +39,7 @@ const KEPT: usize = 12;
 
 type Files = BTreeMap<FileName, Content>;
 
-/// Parsed files and recoveries, kept so that the next call can go on with them.
+/// Caches parsed files and recovery results, including unfinished ones, which the next call continues.
 #[derive(Default)]
 pub(crate) struct DiskCache {
     anatomies: BTreeMap<(ServerId, FileName), Anatomy>,
@@ -146,7 +147,8 @@ fn host(world: &World, server: ServerId) -> Option<&Host> {
     machines::find(world, server)
 }
 
-/// Picks the file to show: the requested one, else the log that holds the picked transaction, else the newest log.
+/// Chooses the file to show: the requested one, else the log that holds the transaction selected by the user, else the newest
+/// log.
 fn wanted(disk: &Disk, ask: &FileAsk, view: DiskView) -> Option<FileName> {
     let named = |name: &str| disk.names().into_iter().find(|found| **found == *name);
     let chosen = ask.choice.file.as_deref().and_then(named);

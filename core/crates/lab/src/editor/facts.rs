@@ -31,8 +31,8 @@ impl TrueFact {
 /// The facts that the editor suggests for the line of the cursor.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Facts {
-    /// The chapter at which the facts hold. It is set only if the cursor is on an answer whose `expect` is checked at another
-    /// chapter than the one that asks the question.
+    /// The chapter at which the facts hold. It is set only if the cursor is on an answer to a question, and that answer's
+    /// `expect` is checked in a different chapter than the question's.
     pub checked_at: Option<String>,
     /// The facts. Those that have become true since the previous chapter come first.
     pub all: Vec<TrueFact>,
@@ -185,7 +185,7 @@ impl List<'_> {
         }
     }
 
-    /// Suggests facts about each active and each pending member list, unless all servers have only the initial configuration.
+    /// Suggests facts about each active and each pending ensemble configuration, unless all servers have only the initial one.
     fn add_lists(&mut self) {
         let world = self.replay.scene().world;
         let (mut active, mut pending) = (Vec::new(), Vec::new());

@@ -1,4 +1,4 @@
-//! Converts the user's run to a Markdown lesson, by splitting its script into a set-up and chapters.
+//! Converts the user's run to a Markdown lesson, by splitting its script into an initial set-up part and chapters.
 
 use std::sync::Arc;
 
@@ -12,18 +12,18 @@ use zablab_script::scenario::{Action, Options, Program, Runner, parse, print, re
 use zablab_sim::world::Command;
 use zablab_view::Lang;
 
-/// The maximum number of chapters that are created by splitting at commands. A `beat` line in the script makes a chapter regardless of this
-/// limit.
+/// The maximum number of chapters that are created by splitting the script at commands. A `beat` line (a named moment in the
+/// script) makes a chapter regardless of this limit.
 const CHAPTERS_MAX: usize = 12;
 const HEADING_CHARS_MAX: usize = 48;
 
-/// An action with its source text.
+/// A parsed script line with its source text.
 type Written = (Action, String);
 
 #[derive(Default)]
 struct ChapterDraft {
     id: Option<String>,
-    /// The chapter's first command, which becomes its heading if the chapter has no `beat` name.
+    /// The chapter's first command, which becomes its heading unless a `beat` line in the script names the chapter.
     command: Option<String>,
     script: String,
     notes: Vec<String>,
@@ -66,8 +66,8 @@ pub(crate) fn as_lesson(run: &Run, reader: &Reader, lang: Lang) -> LessonFiles {
         "# 我的课程\n\n在这里写下这节课要讲什么。",
     );
     let mut lesson = format!("{top}\n\n```zab\n{set_up}```\n");
-    // Trailing `expect` lines are kept out of the chapters. Some of them are checked only at the very end of a run, so no `beat`
-    // may follow them.
+    // Trailing `expect` lines are kept out of the chapters. Some of them are checked only at the very end of a run, so they must
+    // not be followed by the `beat` (pause marker) that ends a chapter.
     let last = story
         .iter()
         .rposition(|(it, _)| !matches!(it, Action::Expect(_)));
@@ -109,8 +109,8 @@ fn is_deed(action: &Action) -> bool {
     matches!(action, Action::Perform(it) if !matches!(**it, Command::Client { .. }))
 }
 
-/// Splits the actions into chapters. A chapter ends at a `beat`. After the last `beat`, it ends before a command that follows a
-/// wait.
+/// Splits the script's actions into chapters. A chapter ends at each `beat` line (a named moment). After the last `beat`, a new
+/// chapter starts at each command that follows a wait.
 fn chapters(story: &[Written]) -> Vec<ChapterDraft> {
     let last_beat = story
         .iter()
@@ -148,7 +148,7 @@ fn chapters(story: &[Written]) -> Vec<ChapterDraft> {
     if !open.script.is_empty() || !open.notes.is_empty() {
         all.push(open);
     }
-    // Drop an empty first chapter. A lesson stops at the end of its set-up anyway, and shows the text below the title there.
+    // Drop an empty first chapter. A lesson already pauses before its first chapter, to show the text below the title.
     let is_idle = |it: &ChapterDraft| {
         it.script.is_empty() && it.notes.is_empty() && it.id.as_deref() != Some(CALM)
     };
@@ -183,8 +183,8 @@ fn as_written(script: &str) -> Option<Vec<Written>> {
     Some(written.collect())
 }
 
-/// Replaces each `at` with an equivalent relative wait, where one exists. A recording gives the absolute time of each command,
-/// so it would break as soon as the author adds a line above.
+/// Replaces each `at` line with an equivalent relative wait, where one exists. A recorded script gives the absolute time of each
+/// command, which would break as soon as the author adds a line above it.
 fn with_relative_waits(program: &Program) -> Vec<Written> {
     let start = Program::of([Action::Ensemble(program.config())]);
     let mut runner = Runner::new(Arc::new(start), Options::default());

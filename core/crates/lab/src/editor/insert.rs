@@ -20,14 +20,15 @@ use zablab_script::scenario::ast::{Claim, Line};
 use zablab_script::scenario::{Action, print};
 use zablab_store::base::{Duration, Lang};
 
-/// The longest wait, in steps, that is searched for a fact to use in an `until` line. Each candidate is checked at every step.
+/// The longest wait, in steps, that the editor tries to express as `until FACT`. The limit is needed because each candidate fact
+/// is checked at every step.
 const SEARCHED_STEPS_MAX: u64 = 2_000;
 /// The default timeout of `until`.
 const USUAL_WAIT: Duration = Duration::from_s(60);
 
 /// The place in the lesson's text that corresponds to a position in the run.
 enum Spot<T> {
-    /// After all commands of the section on these lines.
+    /// After all commands of the chapter that occupies these lines.
     EndOf(Range<u32>),
     /// At the explicit `beat` (the script command that marks where a chapter pauses) on this line. More commands follow it.
     Beat(u32),
@@ -46,7 +47,7 @@ struct Split {
 
 impl Draft {
     /// Returns the edit that inserts a new chapter ending at this moment. If a chapter already ends there, the new one follows it
-    /// and has an empty `zab` block.
+    /// and has an empty script.
     pub fn insert_chapter(&self, moment: &Moment) -> Option<Edit> {
         let heading = heading(self.lang);
         Some(self.chapter(&self.spot(moment)?, "", Selected::Words(heading)))
@@ -133,7 +134,7 @@ impl Draft {
         let section = self
             .lines
             .section(stop.or_else(|| self.stops().next_back())?.line);
-        // Nothing can be inserted if the section has an error, because the failing line and those after it would come between
+        // Nothing can be inserted if the chapter has an error, because the failing line and those after it would come between
         // this moment and the new text.
         let is_whole = self.ends_before.is_none_or(|it| it >= section.end);
         let written = self
@@ -199,8 +200,9 @@ impl Draft {
                 .collect()
         };
         let words = format!("{prose}\n{question}");
-        // The commands after an explicit `beat` move into the new chapter. That chapter gets an explicit `beat` before them too,
-        // because an `expect` among them may hold only at the very end of the run.
+        // The commands after an explicit `beat` (the line at which a chapter pauses) move into the new chapter, below a new
+        // `beat`. Otherwise the chapter would pause after them, which breaks an `expect` that holds only at the very end of the
+        // run.
         let behind_stop = |stop: u32, before: String, after: String| {
             let is_free = |id: &String| self.stops().all(|it| it.id != id);
             let id = (1..)
@@ -346,7 +348,7 @@ fn question(lang: Lang) -> String {
     format!("### {}\n\n{answers}\n", stem(lang))
 }
 
-/// Finds a fact that first becomes true at the end of these steps.
+/// Finds a fact (a statement that a script can wait for) that is false during these steps and true at their end.
 fn first_true_at(run: &Played, steps: Range<u64>) -> Option<TrueFact> {
     let mut facts = true_facts(&run.after(steps.end)?);
     let just_before = run.after(steps.end - 1)?;

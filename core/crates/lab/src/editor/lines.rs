@@ -18,15 +18,15 @@ pub enum LineRole {
     Question,
     /// The first line of an answer.
     Answer,
-    /// A line of the quote below an answer.
+    /// A line of the block quote below an answer, which is the feedback for choosing that answer.
     Reply,
     /// The first or the last line of a code block.
     Fence,
-    /// A line of a `zab` block.
+    /// A line of script, in a code block tagged `zab`.
     Script,
-    /// A line of a `zab check` block.
+    /// A line of a code block tagged `zab check`.
     Check,
-    /// A line of a `lesson`, `task` or `write` block.
+    /// A line of settings, in a code block tagged `lesson`, `task` or `write`.
     Setting,
     /// A line of any other code block.
     Code,
@@ -164,7 +164,7 @@ impl Lines {
         Some(before.next_back()?..after.next().unwrap_or(section.end))
     }
 
-    /// The value of a setting, if the line sets that key.
+    /// Returns the value if the line has the form `key: value` and is one of the lesson's settings.
     pub(super) fn setting(&self, line: u32, key: &str) -> Option<&str> {
         let (found, value) = self.text(line).split_once([':', '：'])?;
         let is_it = self.kind(line) == LineRole::Setting && found.trim().eq_ignore_ascii_case(key);

@@ -42,7 +42,7 @@ impl Moment {
         }
     }
 
-    /// Returns the position in the lesson that `story` shows, or `None` on a branch that the reader has made.
+    /// Returns the position in the lesson that `story` shows, or `None` if the user has left the lesson's scripted run.
     pub(crate) fn of(story: StoryView, step: u64) -> Option<Self> {
         let story = Some(story).filter(|it| !it.own)?;
         let chapter = story.chapters.get(story.number.wrapping_sub(1));
@@ -101,8 +101,8 @@ impl Draft {
         }
     }
 
-    /// Returns the points at which the lesson pauses for a section's chapter and questions. Any other `beat` lines in the
-    /// section's script are left out.
+    /// Returns the points at which the lesson pauses for the chapter on these lines and for its questions. Other `beat` lines
+    /// (named moments) in the chapter's script are left out.
     pub(super) fn stops_of(&self, section: Range<u32>) -> impl Iterator<Item = Stop<'_>> {
         let lesson = self.playable().map(Arc::as_ref);
         let is_of_heading =
@@ -110,7 +110,8 @@ impl Draft {
         (self.stops().filter(is_of_heading)).filter(move |it| section.contains(&it.line))
     }
 
-    /// Returns the moment to show while the cursor is on a line: just after its command, or else the end of its chapter.
+    /// Returns the moment to preview while the cursor is on `line`: just after the command on that line, or else the end of the
+    /// chapter that contains it.
     pub fn moment_at(&self, line: u32, in_translation: bool) -> Option<Moment> {
         let lines = &self.playable.as_ref()?.lines;
         let line = match in_translation {
@@ -216,7 +217,7 @@ impl Draft {
         Some(all)
     }
 
-    /// The first line of the answer that the cursor is in, if its question is asked at this moment.
+    /// If `line` is within an answer to the question that is asked at this moment, returns the first line of that answer.
     pub(super) fn answer_at(&self, moment: &Moment, line: u32) -> Option<u32> {
         let is_in_answer = matches!(self.lines.kind(line), LineRole::Answer | LineRole::Reply);
         let is_shown = self.moment_at(line, false)?.chapter() == moment.chapter();

@@ -14,7 +14,8 @@ use zablab_store::base::{Instant, Text};
 
 /// The maximum number of steps that the editor simulates and checks. The preview itself has no such limit.
 pub(super) const STEPS_MAX: u64 = 42_000;
-/// The steps in one slice of work. It is also the distance between checkpoints, and so the longest replay.
+/// The number of steps simulated in one call. It is also the distance between checkpoints, so reaching a step never takes a
+/// longer replay than this.
 const SLICE: u64 = 400;
 
 /// A position in a run. It includes the time, because time can pass without a step.
@@ -46,7 +47,7 @@ struct Notes {
     steps: u64,
     /// The znodes that were written last, the newest first.
     paths: Vec<String>,
-    /// The lines that have begun in this slice.
+    /// The position at which each script line began, for the lines begun in the current batch of steps.
     beginnings: Vec<RunPoint>,
 }
 
@@ -132,7 +133,7 @@ impl Played {
         self.checkpoints.push(head);
     }
 
-    /// The index in the program of the line that was played last.
+    /// The index in the program of the last line that was run.
     pub(super) fn last_line(&self) -> usize {
         self.beginnings.len().saturating_sub(1)
     }

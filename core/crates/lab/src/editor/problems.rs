@@ -66,7 +66,7 @@ pub(super) fn without_errors(
                 break;
             }
         };
-        // A `zab` block may stand below a question, and the run needs it.
+        // A script block (tagged `zab`) may be placed below a question. It is kept, because the run needs it.
         let stays = |it: u32| matches!(lines.kind(it), LineRole::Script | LineRole::Fence);
         for line in emptied.filter(|it| !stays(*it)) {
             left[line as usize - 1] = "";

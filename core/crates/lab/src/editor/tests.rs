@@ -77,7 +77,7 @@ fn random_lesson(seed: u64) -> String {
     source(&draft)
 }
 
-/// Returns all chapter stops, and `count` steps that are evenly spread over the run after its set-up.
+/// Returns the moments at which the lesson pauses, and `count` steps that are evenly spread over the run after its set-up.
 fn moments(draft: &Draft, count: u64) -> Vec<Moment> {
     let steps: Vec<u64> = draft.stops().filter_map(|it| it.step).collect();
     let end = lab_of(draft).run().branch().whole().timeline.len();

@@ -4,8 +4,8 @@
 //! that feature, and fills its library from the files that `cargo xtask lessons` writes. Each file is a series of lessons, and
 //! each lesson has three parts that begin with a form feed: its id, its Markdown, and its translation.
 //!
-//! `index.txt` holds every lesson up to its first chapter. `ID.txt` holds one lesson, with its corrected version if it has one.
-//! `all.txt` holds every lesson in full, for a page that is saved as one file.
+//! `index.txt` holds every lesson up to its first chapter. `ID.txt` holds one lesson, plus the version with the bug fixed if the
+//! lesson shows a ZooKeeper bug. `all.txt` holds every lesson in full, for a page that is saved as one file.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -41,8 +41,8 @@ impl Library {
         })
     }
 
-    /// Loads the lesson with this id from the text of a file, along with its corrected version if it names one. Returns false if
-    /// either lesson is missing from the file or has errors.
+    /// Loads the lesson with this id from the text of a file. If the lesson shows a ZooKeeper bug and names a version with the
+    /// bug fixed, that is loaded too. Returns false if either lesson is missing from the file or has errors.
     pub fn add_lesson(&mut self, id: &str, text: &str) -> bool {
         let mut add = |id: &str| {
             let (_, texts) = lessons_in(text).find(|(it, _)| *it == id)?;

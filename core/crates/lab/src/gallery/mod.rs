@@ -1,4 +1,4 @@
-//! The gallery: the list of bundled lessons, with a card for each, from which a reader chooses one. No script has to run for it.
+//! The gallery: the list of bundled lessons, with a card for each, from which a reader chooses one. Building it simulates nothing.
 //!
 //! Titles and summaries come from the lessons' Markdown. [`crate::search`] searches them.
 
@@ -31,7 +31,7 @@ pub struct Card {
     has_write: bool,
     is_listed: bool,
     order: u32,
-    /// Search words that the title and summary leave out, because they would give the answer away.
+    /// Extra keywords for the search. They are kept out of the title and summary, where they would give the lesson's answer away.
     pub(crate) words: String,
 }
 
@@ -78,7 +78,7 @@ impl Card {
         self.has_write || self.group.is_course()
     }
 
-    /// Whether the gallery lists the scenario. One that another lesson has replaced is unlisted, but can still be opened by its
+    /// Whether the gallery lists the scenario. A scenario that has been superseded is not listed, but can still be opened by its
     /// URL.
     pub const fn is_listed(&self) -> bool {
         self.is_listed

@@ -60,7 +60,7 @@ impl Scenario {
         self.card().about
     }
 
-    /// The lesson's chapters, by the names of their `beat` lines in the script.
+    /// The lesson's chapters, keyed by the name of the `beat` line that marks each chapter in the script.
     pub fn beats(&self) -> BTreeMap<String, Beat> {
         self.lesson().chapters
     }

@@ -55,7 +55,7 @@ pub struct GradeRow {
     pub file: String,
     /// The student's name, or the file name if the file has none.
     pub name: String,
-    /// The variant that the name selects, counted from 1.
+    /// The number of the student's variant (the lesson with renumbered servers), counted from 1. It is derived from the name.
     pub variant: Option<usize>,
     /// False if the file could not be graded at all. A note then says why.
     pub is_graded: bool,
@@ -132,7 +132,8 @@ impl GradeRow {
 /// The hand-ins of one homework.
 pub struct Gradebook {
     homework: Homework,
-    /// A cache, so that each variant is parsed and simulated up to its task only once, however many students have it.
+    /// Caches each variant (the lesson with renumbered servers), so that it is parsed and simulated up to its exercise only once,
+    /// however many students have it.
     variants: BTreeMap<usize, Prepared>,
     rows: Vec<GradeRow>,
 }

@@ -4,11 +4,11 @@
 //! ZabLab hand-in 1
 //! name: Amara Okafor
 //! lesson: I got an OK. Can it still be lost?
-//! version: 5d41402a                 a sum of the lesson's script and right answers
+//! version: 5d41402a                 a hash of the lesson's script and right answers
 //! variant: 132-7
 //! answers: B ? -                    a letter, skipped, not reached
 //! practice: A C
-//! task: solved                      what the student's page said; grading does not believe it
+//! task: solved                      as claimed by the student's page; grading replays the actions instead
 //! actions:
 //! …                                 see `task::Attempt`
 //! end
@@ -25,7 +25,7 @@ use super::student::{Student, half_width, one_line};
 use super::variant::Variant;
 use crate::Given;
 
-/// The size limit of a hand-in, including any mail around it. One that the page writes has about 300 bytes.
+/// The size limit of a file that a student hands in, including any e-mail text around it. The page writes about 300 bytes.
 pub const HAND_IN_BYTES_MAX: usize = 128 * 1024;
 
 const HEAD: &str = "ZabLab hand-in";

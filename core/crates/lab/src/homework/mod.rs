@@ -44,8 +44,8 @@ pub type Work = Assignment;
 pub struct Homework {
     /// The lesson without its solution, and with the author's server ids.
     lesson: Arc<Lesson>,
-    /// The server numberings that students get; there is at least one. The link lists them, because finding the valid ones
-    /// requires the solution, which the link leaves out.
+    /// The server numberings that students get; there is at least one. The homework's URL lists them, because finding the valid
+    /// ones requires the exercise's solution, which the URL leaves out.
     variants: Vec<Variant>,
     practice: Practice,
 }

@@ -1,6 +1,6 @@
 //! Rewrites a lesson's Markdown for a student: the solution is removed, and the servers are renumbered.
 //!
-//! The result is parsed again, so such a variant is an ordinary lesson. [`super::search`] checks that it is still correct.
+//! The result is parsed again, so it behaves like any other lesson. [`super::search`] checks that it is still correct.
 
 use std::ops::Range;
 
@@ -182,7 +182,8 @@ impl Rewriter<'_> {
             let mut options = all.iter().filter_map(|at| option(&line[at.clone()]));
             options.any(|it| it.0 == key)
         };
-        // Without a list a client tries the servers in the order of their ids, so the renumbered order is written out.
+        // A client without a `servers` option tries the servers in the order of their ids. Renumbering would change that order,
+        // so the option is added.
         if is(0, "client") && !has("servers") {
             let servers = self.config.ensemble.servers();
             out += " servers=";
@@ -218,8 +219,8 @@ impl Rewriter<'_> {
         }
     }
 
-    /// Renumbers the server names in prose. A lower-case `s` counts too, because the id of a chapter is derived from its
-    /// heading.
+    /// Renumbers the server names (such as `S1`) in prose. `s1` is renumbered too, so that chapter ids, which are derived from
+    /// the headings, still match.
     fn prose(&self, text: &str) -> String {
         let bytes = text.as_bytes();
         let changes = text.match_indices(['S', 's']).filter_map(|(at, _)| {

@@ -1,4 +1,4 @@
-//! Searches for the numberings of a lesson's servers under which its story stays the same.
+//! Searches for the numberings of a lesson's servers under which the lesson plays out the same.
 //!
 //! ZAB is not symmetric: between equal logs the highest id wins, and each link and disk has its own random delays. So every
 //! numbering is simulated. It is valid if the lesson's `expect` lines hold, each server has the same state at each chapter as its
@@ -17,8 +17,8 @@ use super::variant::Variant;
 use super::{read, rewrite};
 use crate::lesson::Lesson;
 
-/// The maximum number of server numberings to try. A student's file names the variant that it was made with, so changing this limit or the
-/// next two could make an old file impossible to grade from the lesson file.
+/// The maximum number of server numberings to try. A handed-in file names its numbering and seed, and grading from the lesson
+/// file repeats the search. So changing this limit or the next two could make old files impossible to grade.
 const NUMBERINGS_MAX: usize = 24;
 /// The maximum number of seeds to try for a numbering, which may have failed only because of random delays.
 const SEEDS_MAX: u64 = 8;
@@ -31,7 +31,7 @@ pub struct Variants {
     /// The valid variants, starting with the author's original numbering.
     pub(super) holding: Vec<Variant>,
     left_out: BTreeMap<Vec<u8>, Text>,
-    /// The reason why no other numbering was tried, although the lesson asks for variants.
+    /// Why only the author's numbering was tried, although the lesson asks for variants.
     obstacle: Option<Text>,
 }
 
@@ -77,7 +77,7 @@ impl Variants {
         }
     }
 
-    /// The variants that students get, in the notation of hand-ins, such as `132-7`.
+    /// The variants that students get, as written in the files they hand in: `132-7` is the server numbering 1, 3, 2 with seed 7.
     pub fn given(&self) -> Vec<String> {
         self.holding.iter().map(Variant::to_string).collect()
     }
@@ -115,7 +115,7 @@ pub(super) fn lesson_in(lesson: &Lesson, variant: &Variant) -> Result<Lesson, Te
 }
 
 /// Returns numberings other than the author's, in a fixed pseudo-random order. The highest id wins the first election, so the
-/// original leader's new id must be high enough that the servers with ids up to it form a majority.
+/// original leader must get an id high enough to form a majority together with the lower ids.
 fn numberings(voters: u8) -> Vec<Vec<u8>> {
     let (mut dice, mut all) = (Dice::new(voters.into(), Subject::Generator), Vec::new());
     for _ in 0..50 * NUMBERINGS_MAX {
@@ -236,7 +236,8 @@ impl<'a> VariantSearch<'a> {
     }
 }
 
-/// The state of each server, in the order of the original ids. It covers what a chapter's prose may rely on without an `expect`.
+/// The state of each server, in the order of the original ids. It covers what a chapter's text may state without checking it in
+/// an `expect` line.
 #[derive(PartialEq, Eq)]
 struct EnsembleState(Vec<ServerState>);
 

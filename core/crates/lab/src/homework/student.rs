@@ -1,4 +1,4 @@
-//! The name or number that a student types, and the hashes derived from it.
+//! A student's identity: the name or student number typed in, and the hashes of it that choose the student's homework.
 
 use zablab_store::base::Text;
 

@@ -48,7 +48,7 @@ impl Progress {
 }
 
 impl Assignment {
-    /// Starts the assignment, or resumes it from `kept` if that is this student's hand-in for this homework.
+    /// Starts the assignment, or resumes it if `kept` is the text of this student's saved hand-in for this homework.
     ///
     /// # Errors
     /// If the student's variant cannot be parsed. That happens only with a link that was edited by hand.

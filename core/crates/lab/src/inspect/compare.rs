@@ -32,12 +32,12 @@ const WRITES: usize = 8;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Comparison {
     pub names: [String; 2],
-    /// The index of the first step that differs, or `None` if the branches are identical. To show that step, seek to `differs +
-    /// 1`.
+    /// The index of the first step that differs, or `None` if the branches are identical. To show that step, seek to
+    /// `differs + 1`.
     pub differs: Option<u64>,
     /// The events from that step on, in time order.
     pub rows: Vec<ComparisonRow>,
-    /// How the branches end, as far as they are recorded.
+    /// The state of both branches after their last simulated step.
     pub ends: Vec<FinalState>,
     /// The end time of each branch, in microseconds.
     pub ends_us: [u64; 2],

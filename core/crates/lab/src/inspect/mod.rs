@@ -37,18 +37,18 @@ const AHEAD: u64 = 256;
 const AROUND: u64 = 256;
 /// The maximum number of lines in a history.
 const HISTORY: usize = 14;
-/// The maximum number of decisions that are listed.
+/// The maximum number of role-changing decisions that are listed for a server.
 const DECISIONS: usize = 4;
 /// The maximum number of steps in the causal chain of a step.
 const CHAIN: usize = 8;
 
-/// The cached history of one target.
+/// The cached history of the object that the user has selected (the target), such as a server or a message.
 #[derive(Clone, Debug, Default)]
 struct InspectCache {
     of: Option<(Target, Shown)>,
     /// The steps that concern the target, oldest first.
     history: Vec<PastStep>,
-    /// The decisions that changed the target's role if it is a server, oldest first.
+    /// If the target is a server, the decisions that changed its role, oldest first.
     decisions: Vec<(u64, ServerId, Decision)>,
     from: u64,
     /// The next step that concerns the target.
@@ -92,8 +92,8 @@ impl Inspector {
         found
     }
 
-    /// Builds the menu of a target. With `checks`, each operation is tried first, so that the menu can say why one is not
-    /// possible.
+    /// Builds the menu of actions that the user can take on the selected object. With `checks`, each action is tried first, so
+    /// that the menu can say why one is not possible.
     pub(crate) fn menu(
         &mut self,
         source: InspectInput,
@@ -142,8 +142,8 @@ impl InspectInput<'_> {
         make(&look)
     }
 
-    /// Returns the write that a target refers to. A zxid can be used twice, for example after a wipe, so a log entry is looked up
-    /// in the log of its own server.
+    /// Returns the write that the selected object refers to. A zxid can be used twice, for example after a disk is wiped, so a
+    /// log entry is looked up in the log of its own server.
     fn write_of(&self, target: &Target) -> Option<WriteState> {
         let (server, zx) = match target {
             Target::Entry(server, zx) => (Some(*server), *zx),
@@ -158,7 +158,7 @@ impl InspectInput<'_> {
         Some(writes.state(id, &mut logs)).filter(|write| write.record.is_some())
     }
 
-    /// Updates a cache for this target and the current step, and reuses what it can.
+    /// Updates the cached history for the selected object `target` and the current step, and reuses what it can.
     fn update(&self, old: InspectCache, target: &Target) -> InspectCache {
         let shown = self.run.shown_moment();
         let same_run = |then: &Shown| (then.edition, then.branch) == (shown.edition, shown.branch);
@@ -251,7 +251,7 @@ impl InspectInput<'_> {
         self.walk(cache, target, recent, at);
     }
 
-    /// Finds the next step that concerns the target, within a limited distance.
+    /// Finds the next step that involves the selected object `target`, within a limited distance.
     fn next_step(&self, cache: &InspectCache, target: &Target) -> Option<u64> {
         let (timeline, at) = (&self.run.branch().timeline, self.run.at());
         if let Some(trace) = &cache.trace {
@@ -385,8 +385,8 @@ fn own_steps(trace: Option<&MessageTrace>, at: u64) -> Vec<u64> {
     both.filter(|step| *step < at).collect()
 }
 
-/// Returns the causal chain of a step. Each link is the step that sent the delivered message, or else the previous step of the
-/// same actor.
+/// Returns the chain of steps that led to a step. The predecessor of a message delivery is the step that sent the message. For
+/// any other step, it is the previous step of the same server or client.
 fn chain(timeline: &Timeline, step: u64) -> Vec<u64> {
     let led_to = |here: &u64| {
         let sender = timeline.index(*here)?.sender;

@@ -1,9 +1,10 @@
-//! The space-time diagram of a run, with a line per server and an arrow per message. It consists of tiles that are built
-//! incrementally by replay, and then cached.
+//! Builds the space-time diagram of a run, with a line per server and an arrow per message.
 //!
-//! A tile is a fixed number of adjacent columns. A query returns the tiles in a window, and replays at most [`SLICE`] steps to
-//! build missing ones. Only the last tile changes as the run grows. [`cone`] finds the causes and effects of a step from the
-//! index alone, and [`life`] traces a write by replaying the steps around its proposal.
+//! Each step gets one column on the time axis, except for background traffic such as heartbeats. A tile is a fixed number of
+//! adjacent columns, built by replaying their steps and then cached. A query returns the tiles for the visible range of columns
+//! (the window), and replays at most [`SLICE`] steps to build missing ones. Only the last tile changes as the run grows. [`cone`]
+//! finds the causes and effects of a step from the step index alone, and [`life`] traces a write by replaying the steps around
+//! its proposal.
 //!
 //! A tile is built from the world before its first step, so jumping into the middle of a long run replays only from the nearest
 //! checkpoint. Background traffic between two columns is skipped where a checkpoint allows it.
@@ -25,42 +26,42 @@ use crate::run::{BranchState, Run};
 
 /// The maximum number of steps that are replayed in one call.
 const SLICE: u64 = 2_000;
-/// The maximum number of cached tiles per branch.
+/// The maximum number of cached tiles (fixed-width sections of the diagram) per branch of the run.
 const KEPT: usize = 64;
-/// The maximum number of tiles in a window.
+/// The maximum number of tiles (fixed-width sections of the diagram) that one query returns.
 const WINDOW: u64 = 12;
 /// How many steps back and ahead are searched for causes and effects.
 const REACH: u64 = 20_000;
 /// For how many steps after its proposal a write is traced.
 const LIFE: u64 = 1_200;
-/// How many columns beyond the window are searched for the arrival of a message.
+/// How many columns (one per step drawn) past the visible part of the diagram are searched for the arrival of a message.
 const BEYOND: u64 = 64;
 
-/// The cached tiles of each branch.
+/// The cached sections (tiles) of the space-time diagram, for each branch of the run.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct SpaceTimes {
     edition: u64,
     branches: BTreeMap<usize, Tiles>,
 }
 
-/// The cached tiles of one branch. A tile is a fixed number of adjacent columns of the diagram.
+/// The cached tiles of one branch of the run. A tile is a fixed-width section of the diagram's time axis.
 #[derive(Clone, Debug, Default)]
 struct Tiles {
     made: BTreeMap<u64, Made>,
     pending: Option<PendingTile>,
 }
 
-/// A tile, with the data needed to tell whether it is still valid.
+/// A cached tile (a fixed-width section of the diagram), with the data needed to tell whether it is still valid.
 #[derive(Clone, Debug)]
 struct Made {
     tile: Arc<Tile>,
-    /// The number of diagram columns in the whole run when the tile was built.
+    /// The total number of steps drawn in the diagram (one column each) when the tile was built.
     cells: u64,
-    /// The digest of the run just after this tile, which shows whether an edit has changed it; see [`digest_behind`].
+    /// The hash of the run up to the end of this tile, which shows whether an edit has changed the tile; see [`digest_behind`].
     digest: Option<u32>,
 }
 
-/// A tile that is being built.
+/// A tile (a fixed-width section of the diagram) that is being built.
 #[derive(Clone, Debug)]
 struct PendingTile {
     tile: u64,
@@ -123,7 +124,7 @@ pub(crate) fn life(run: &Run, branch: usize, zx: Zx) -> Option<Life> {
     Some(life)
 }
 
-/// Adds the first snapshot of each server and the first backup that contain the write.
+/// Adds to `life` the copies of the write: for each server the first snapshot that contains it, and the first backup that does.
 fn copies(life: &mut Life, branch: &BranchState, zxid: Zxid, proposed: u64) {
     let monitor = branch.timeline.monitor();
     let mut seen = Vec::new();
@@ -154,7 +155,7 @@ fn now(branch: &BranchState, shown: u64, us: Option<u64>) -> Now {
     let waits = index.step_at_cell(cells).and_then(|step| index.get(step));
     let at = match last {
         Some(last) if last.loud => cells * 2 - 1,
-        // The position is between two columns, or inside an idle period that the diagram has collapsed.
+        // The last step is not drawn, so the marker goes between two drawn steps, or into an idle period that is collapsed.
         _ if cells > 0 => cells * 2 + u64::from(waits.is_some_and(|next| next.folded)),
         _ => 0,
     };
@@ -167,7 +168,7 @@ fn now(branch: &BranchState, shown: u64, us: Option<u64>) -> Now {
     }
 }
 
-/// Extends the arrows of messages that are in flight at the end of a window to where they arrive.
+/// Extends the arrows of messages that are still in flight at the end of the visible part of the diagram to where they arrive.
 fn reach(open: &[Arrow], index: &StepIndex) -> Vec<Arrow> {
     let beyond = open.first().map_or(0, |arrow| arrow.ends / 2);
     let later: Vec<(u64, Option<u64>, Option<EndView>)> = (beyond..beyond + BEYOND)
@@ -191,7 +192,8 @@ fn reach(open: &[Arrow], index: &StepIndex) -> Vec<Arrow> {
 }
 
 impl SpaceTimes {
-    /// Returns the cached tiles of a branch. After an edit, only tiles whose digest still matches are kept.
+    /// Returns the cached tiles (sections of the diagram) of a branch. After an edit, a tile is kept only if the hash of the run
+    /// up to its end is unchanged.
     fn tiles(&mut self, number: usize, branch: &BranchState, edition: u64) -> &mut Tiles {
         if std::mem::replace(&mut self.edition, edition) != edition {
             let old = std::mem::take(&mut self.branches).into_values();
@@ -204,9 +206,9 @@ impl SpaceTimes {
         self.branches.entry(number).or_default()
     }
 
-    /// Returns the tiles of a branch's space-time diagram that cover the columns `cells`. Tiles are built in slices, so while the
-    /// result is incomplete, the caller should ask again in the next frame. `differs_from` is the first step in which the branch
-    /// differs from the one that it is compared with.
+    /// Returns the tiles (fixed-width sections) of a branch's space-time diagram that cover the range `cells` of its time axis.
+    /// Each call does a limited amount of work, so while the result is incomplete, the caller should ask again in the next frame.
+    /// If two branches are being compared, `differs_from` is the first step in which they differ.
     pub(crate) fn window(
         &mut self,
         run: &Run,
@@ -248,7 +250,8 @@ impl SpaceTimes {
     }
 }
 
-/// Returns the digest of the run at the first step after a tile, or `None` while the tile can still grow.
+/// Returns the hash of the run at the first step after a tile (a section of the diagram), or `None` while the tile can still
+/// grow.
 fn digest_behind(tile: u64, branch: &BranchState) -> Option<u32> {
     branch
         .index
@@ -257,7 +260,7 @@ fn digest_behind(tile: u64, branch: &BranchState) -> Option<u32> {
 }
 
 impl Tiles {
-    /// Returns a cached tile, unless the run has grown within it since it was built.
+    /// Returns a cached tile (a section of the diagram), unless steps have been added to it since it was built.
     fn known(&self, tile: u64, cells: u64) -> Option<Arc<Tile>> {
         let end = (tile + 1) * TILE;
         let made = self.made.get(&tile)?;
@@ -265,7 +268,8 @@ impl Tiles {
         same.then(|| Arc::clone(&made.tile))
     }
 
-    /// Builds the missing tiles, up to a limit of steps. Returns true if none is missing.
+    /// Builds the missing tiles (sections of the diagram) in `window`, replaying a limited number of steps. Returns true if none
+    /// is missing any more.
     fn make(&mut self, window: Range<u64>, branch: &BranchState) -> bool {
         let timeline = &branch.timeline;
         let cells = timeline.briefs().cells();
@@ -361,13 +365,13 @@ impl PendingTile {
     }
 }
 
-/// Returns the first step of a tile that is not background traffic, or the end of the run if there is none.
+/// Returns the first step drawn in a tile (a section of the diagram), or the end of the run if there is none.
 fn first_step(tile: u64, timeline: &Timeline) -> u64 {
     let index = timeline.briefs();
     index.step_at_cell(tile * TILE).unwrap_or(index.len())
 }
 
-/// Returns the next step of the replay that is not background traffic, such as a heartbeat.
+/// Returns the next step of the replay, skipping background traffic such as heartbeats.
 fn next_loud(walk: &Walk, timeline: &Timeline) -> Option<u64> {
     let index = timeline.briefs();
     index.step_at_cell(index.cells_before(walk.at()))

@@ -30,8 +30,8 @@ use crate::share_link::{Arrival, Unreadable, read_lesson_link};
 use crate::unit::Direction;
 use crate::what_if::Fork;
 
-/// The maximum number of steps of a what-if branch that are replayed within one action. A longer replay continues as a job with a progress
-/// bar.
+/// When the user changes a past event, at most this many steps are replayed at once. A longer replay continues in the background
+/// with a progress bar.
 const REPLAYED_AT_ONCE: u64 = 20_000;
 
 impl Lab {
@@ -226,14 +226,14 @@ impl Lab {
         self.jobs.is_busy() || self.imports.is_busy()
     }
 
-    /// Sets whether the view is the story view, which asks the questions of every lesson. Questions before the current step
-    /// count as skipped.
+    /// Turns the story view (the page's mode for lessons) on or off. In that view, every lesson asks its questions. Questions
+    /// before the current step count as skipped.
     pub fn ask_questions(&mut self, asks: bool) {
         controls::set_story(&mut self.player, asks);
     }
 
-    /// Sets whether the animated picture is shown in views other than the one for lessons. If it is, playback in those views also
-    /// animates similar steps together instead of one by one.
+    /// Sets whether the animated picture of the ensemble is also shown outside the story view (the page's mode for lessons). If
+    /// it is, playback there also animates similar steps together instead of one by one.
     pub fn show_stage(&mut self, shown: bool) {
         controls::show_stage(&mut self.player, shown);
     }
@@ -253,7 +253,7 @@ impl Lab {
         self.player.cut_at_question();
     }
 
-    /// Rebuilds the frame of the current step.
+    /// Rebuilds the displayed state (the `Frame`) of the current step.
     pub(crate) fn show_again(&mut self) {
         self.player.jump(self.player.run.at());
     }
@@ -342,7 +342,7 @@ impl Lab {
         self.upload(id).add_progress(bytes)
     }
 
-    /// Adds part of a member of an archive that the front end opens itself. It does not count as progress; see
+    /// Adds a piece of a file from an archive that the front end unpacks itself. It does not count as progress; see
     /// [`Lab::import_progress`]. Returns false if the import has ended.
     pub fn import_piece(&mut self, id: ImportId, piece: Piece<'_>) -> bool {
         self.upload(id).piece(piece)

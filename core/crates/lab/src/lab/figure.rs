@@ -1,7 +1,7 @@
 //! Collects the moments from which figures (exported pictures) and printed handouts are made.
 //!
 //! A copy of the `Lab` steps through the lesson as a reader would, so a figure matches the animated picture on the page. It never
-//! passes an open question, so it cannot reveal the answer.
+//! passes an unanswered question, so it cannot reveal the answer.
 
 use zablab_sim::history::Beat;
 use zablab_store::base::Text;
@@ -37,7 +37,7 @@ pub struct HandoutPart {
     pub question: Option<Question>,
 }
 
-/// A paused copy of a lab in the story view, which can be stepped through without affecting the original.
+/// A paused copy of a `Lab` in its mode for lessons. It can be stepped through without affecting the original.
 pub(super) struct Storyboard {
     lab: Lab,
 }
@@ -106,7 +106,7 @@ impl Storyboard {
                     most = FIGURE_MOVES_MAX
                 ));
             }
-            // If the range ends in the middle of a move, that move is cut short.
+            // If the range ends in the middle of a move (an animated group of steps), that move is cut short.
             moves.push(match self.lab.position() > end {
                 true => last.clone(),
                 false => self.present(),

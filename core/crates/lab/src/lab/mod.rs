@@ -1,7 +1,8 @@
 //! [`Lab`] is the simulator's interface for a front end. It owns and connects the *features*, which are parts such as the console
 //! or the import of disks. It has no logic of its own.
 //!
-//! This file opens a lab, `dispatch` routes actions and time to the features, and `queries` forwards what a front end reads.
+//! This file has the constructors. `dispatch` routes actions and time to the features, and `queries` forwards what a front end
+//! reads.
 
 mod dispatch;
 mod figure;
@@ -72,8 +73,8 @@ impl Lab {
         Self::open_in(Library::default(), id, false)
     }
 
-    /// Like [`Self::open`], for the story view. It starts at the first chapter and asks the questions, see
-    /// [`Self::ask_questions`].
+    /// Like [`Self::open`], for the story view (the page's mode for lessons). It starts at the first chapter and asks the
+    /// lesson's questions; see [`Self::ask_questions`].
     pub fn open_story(id: Option<&str>) -> Self {
         Self::open_in(Library::default(), id, true)
     }
@@ -95,8 +96,8 @@ impl Lab {
         self.library = library;
     }
 
-    /// Opens a lesson at its first chapter, for the story view. This blocks like [`Self::new`], so a page should use
-    /// [`crate::Action::OpenLesson`].
+    /// Opens a lesson at its first chapter, for the story view (the page's mode for lessons). This blocks like [`Self::new`], so
+    /// a page should use [`crate::Action::OpenLesson`].
     pub fn open_lesson(lesson: Arc<Lesson>) -> Result<Self, ScriptError> {
         Self::with_lesson(lesson, Library::default(), true)
     }
@@ -128,7 +129,7 @@ impl Lab {
         all.map(|it| (it.id.to_owned(), it.title())).collect()
     }
 
-    /// The ids of the lessons, those of "Start here" first.
+    /// The ids of the lessons, beginning with the course "Start here".
     pub fn lessons() -> Vec<String> {
         let lessons = Self::gallery().into_iter().filter(Card::is_lesson);
         lessons.map(|card| card.id).collect()

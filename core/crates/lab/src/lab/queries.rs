@@ -108,8 +108,8 @@ impl Lab {
         self.player.screen.breaches(&self.player.run)
     }
 
-    /// The invariants I1 to I6. While a question is unanswered, none is reported as violated, because that could reveal the
-    /// answer.
+    /// The six invariants that the page shows, each with whether it holds. While a question is unanswered, none is reported as
+    /// violated, because that could reveal the answer.
     pub fn invariants(&self) -> Vec<InvariantView> {
         self.player.screen.invariants(&self.player.run)
     }
@@ -141,7 +141,7 @@ impl Lab {
         self.player.clock.is_playing()
     }
 
-    /// The state of the controls and the timeline.
+    /// The state of the playback controls and the timeline.
     pub fn transport(&self) -> Transport {
         transport::transport(&self.player, &self.compared)
     }
@@ -176,7 +176,7 @@ impl Lab {
         self.player.run.branch().beat_names()
     }
 
-    /// The step that an anchor names on the shown branch, or why there is none.
+    /// The step that an anchor (a named position, such as `crash:S1`) refers to in the shown run, or why there is none.
     pub fn find(&self, anchor: &Anchor) -> Result<u64, Text> {
         self.player.run.branch().find(anchor)
     }
@@ -233,18 +233,19 @@ impl Lab {
         story::title(&self.player)
     }
 
-    /// Whether the lesson belongs to a built-in course or was loaded from a teacher's file. Such lessons show their formatted
-    /// texts in every view.
+    /// Whether the lesson belongs to a built-in course or was loaded from a teacher's file. The page then shows the author's
+    /// Markdown text of each chapter in every view.
     pub fn is_course_or_teachers(&self) -> bool {
         story::is_course_or_teachers(&self.player)
     }
 
-    /// For a lesson without questions, the chapter at which it opens if the URL selects a view. It has the form `beat:NAME`.
+    /// For a lesson without questions, its `start` chapter as `beat:NAME`. The page opens there if the URL has selected a view
+    /// but no position.
     pub fn start_without_questions(&self) -> Option<String> {
         self.lesson().filter(|it| it.guide.is_none())?.start.clone()
     }
 
-    /// The texts and buttons of the story view.
+    /// The texts and buttons of the story view (the page's mode for lessons).
     pub fn story_view(&self) -> StoryView {
         story::story_view(&self.player, &self.library)
     }
@@ -279,12 +280,12 @@ impl Lab {
         self.player.reader.results()
     }
 
-    /// The state of the task, while the learner is in it.
+    /// The state of the lesson's task (its exercise), or `None` if the user is not working on it.
     pub fn task(&self) -> Option<TaskView> {
         task::view(&self.player)
     }
 
-    /// What the learner has done in the exercise so far. Returns `None` outside an exercise, and while the author's solution is
+    /// What the user has done in the exercise so far. Returns `None` outside an exercise, and while the author's solution is
     /// shown.
     pub fn attempt(&self) -> Option<Attempt> {
         let run = &self.player.run;
@@ -294,7 +295,7 @@ impl Lab {
             .attempt(&run.branch().timeline, run.at())
     }
 
-    // The stage.
+    // The animated picture.
 
     /// The data for drawing the current group of steps in the animated picture, or `None` in a view without that picture.
     pub fn shot(&self) -> Option<Arc<Shot>> {
@@ -311,7 +312,8 @@ impl Lab {
         self.player.staging()?.timer().motion_ms()
     }
 
-    /// How many milliseconds of the current move's display time, [`crate::MoveProgress::hold_ms`], have passed.
+    /// For how many milliseconds the current move (an animated group of steps) has been shown, out of
+    /// [`crate::MoveProgress::hold_ms`].
     pub fn held_ms(&self) -> u32 {
         self.player.staging().map_or(0, |it| it.timer().held_ms())
     }
@@ -358,7 +360,8 @@ impl Lab {
 
     // Panels.
 
-    /// The state, history and operations of an object, such as a server or a message; `None` if it does not exist now.
+    /// Describes an object such as a server or a message: its state, its history, and the actions that the user can take on it.
+    /// `None` if it does not exist at the current step.
     pub fn explain(&mut self, target: &Target) -> Option<Inspection> {
         self.inspector.explain(source(&self.player), target)
     }
@@ -398,14 +401,14 @@ impl Lab {
         self.compared.indices(&self.player.run)
     }
 
-    /// The first step of the shown branch that differs from the one it is compared with.
+    /// While two branches of the run are being compared, the first step in which they differ.
     pub fn differs_from(&self) -> Option<u64> {
         self.compared.first_difference(&self.player.run)
     }
 
-    /// The tiles of a branch's space-time diagram that cover the columns `cells`. Tiles are built in slices, so while the result
-    /// is incomplete, the caller should ask again in the next frame. `differs_from` is the first step in which the branch differs
-    /// from the one that it is compared with.
+    /// The tiles (fixed-width sections) of a branch's space-time diagram that cover the range `cells` of its time axis. Each call
+    /// does a limited amount of work, so while the result is incomplete, the caller should ask again in the next frame. If two
+    /// branches are being compared, `differs_from` is the first step in which they differ.
     pub fn space_time(
         &mut self,
         number: usize,
@@ -519,7 +522,7 @@ impl Lab {
 
     // Links, files and figures.
 
-    /// The most descriptive anchor for the current position: a chapter, a crash or a commit, or else the step number.
+    /// The most descriptive name for the current position: a chapter, a crash or a commit, or else the step number.
     pub fn anchor(&self) -> Anchor {
         links::anchor(&self.player)
     }
@@ -530,13 +533,14 @@ impl Lab {
     }
 
     /// The URL fragment of a link to a lesson's first chapter, or to step 0 of any other script. It is empty if the lesson opens
-    /// there by default. It is also empty for a teacher's lesson, because such a link always opens the unchanged lesson.
+    /// there by default. It is also empty for a lesson from a teacher's file, because a link to that always opens the unchanged
+    /// lesson.
     pub fn fragment_from_beginning(&self) -> String {
         links::fragment_from_beginning(&self.player)
     }
 
-    /// The anchors of a link's starting position and of all later chapters, including those that an unanswered question still
-    /// hides. The link starts at the beginning of the run if `is_beginning` is set, and otherwise at the current position.
+    /// The names of a link's starting position and of all later chapters, including chapters that are hidden until a question is
+    /// answered. The link starts at the beginning of the run if `is_beginning` is set, and otherwise at the current position.
     pub fn moments_from(&self, is_beginning: bool) -> Vec<String> {
         links::moments_from(&self.player, &self.library, is_beginning)
     }
@@ -551,7 +555,7 @@ impl Lab {
         saved_run::saved_in_any_case(&self.player)
     }
 
-    /// The lesson's Markdown files for the editor to copy, or `None` if the reader is on a branch of their own.
+    /// The lesson's Markdown files for the editor to copy, or `None` if the user has left the lesson's scripted run.
     pub fn files_to_copy(&self) -> Option<&LessonFiles> {
         editor::files_to_copy(&self.player.run)
     }
@@ -561,7 +565,7 @@ impl Lab {
         editor::as_lesson(&self.player.run, &self.player.reader, lang)
     }
 
-    /// The moment that the editor's preview shows; none in a branch of the reader's own.
+    /// The moment that the editor's preview shows, or `None` if the user has left the lesson's scripted run.
     pub fn previewed(&self) -> Option<editor::Moment> {
         editor::Moment::of(self.story_view(), self.player.run.at())
     }
@@ -583,8 +587,8 @@ impl Lab {
         Storyboard::of(self).moves_since(name)
     }
 
-    /// All chapters for a printed handout, each as it looks before its question is answered. For a branch that the reader has
-    /// made, the handout has only the current position.
+    /// All chapters for a printed handout, each as it looks before its question is answered. If the user has left the lesson's
+    /// scripted run, the handout has only the current position.
     pub fn handout(&self) -> Vec<HandoutPart> {
         Storyboard::of(self).handout()
     }

@@ -36,7 +36,8 @@ pub(super) struct Assembly {
     explained: Explained,
     /// The ids that the author wrote. Generated ids must avoid them.
     reserved: BTreeSet<String>,
-    /// The chapters that questions refer to, with the referring lines. They can be resolved only after all chapters are added.
+    /// The chapter ids that questions refer to, each with the line of the reference. They can be resolved only after all chapters
+    /// are added.
     named_chapters: Vec<(u32, String)>,
     /// The chapter that was added last.
     previous: Option<String>,
@@ -172,7 +173,8 @@ impl Assembly {
                 self.problems.warn(*line, no_chapter(id, &self.lesson));
             }
         }
-        // If `explained-at` names a chapter that does not exist, show the reply at once, or it would never appear.
+        // If a question's `explained-at` setting names a chapter that does not exist, show the feedback right after the answer,
+        // or it would never appear.
         for question in &mut self.guide.questions {
             if !self.lesson.chapters.contains_key(&question.then) {
                 question.then.clear();
@@ -260,7 +262,8 @@ impl Assembly {
                 // the lesson's size.
                 (chapter.prose, chapter.caption) = Default::default();
             }
-            // Add a `beat` at the end of the chapter, unless the author has written one in order to place script lines after it.
+            // End the chapter with a `beat` (the command at which it pauses), unless the author has already written one so that
+            // script lines can follow the pause.
             if !section
                 .script
                 .lines
@@ -305,7 +308,7 @@ impl Assembly {
             let reply = |it: &outline::QuestionOutline| {
                 [&it.answers[at].reply[..], &it.explanation].concat()
             };
-            // The reader sees only one reply, so each reply explains its own glossary terms.
+            // The user sees the feedback for only one answer, so the feedback of each answer explains its glossary terms afresh.
             let reply = Prose::new(self.both(pair, reply), &mut self.explained.clone());
             answers.push(Choice {
                 text: self.text(pair, |it| it.answers[at].text.clone()),

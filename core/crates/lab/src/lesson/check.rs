@@ -46,7 +46,8 @@ struct Failures {
 }
 
 impl Lesson {
-    /// The script with its `zab check` lines. Positions in it are those of the Markdown file.
+    /// Parses the lesson's script, including the code blocks tagged `zab check`. Line numbers in the result refer to the Markdown
+    /// file.
     ///
     /// # Errors
     /// Never for a lesson that [`Self::read`] has accepted.
@@ -128,8 +129,8 @@ fn check(source: &LessonSource, other_seeds: u64, mut steps: u64, problems: &mut
     true
 }
 
-/// Inserts the claims of each answer into the script, just before the `beat` of the chapter at which they are checked. Returns
-/// that script, and a map from each inserted line to its answer.
+/// Inserts the `expect` assertions of each answer into the script, just before the `beat` line (the pause) of the chapter at
+/// which they are checked. Returns that script, and a map from each inserted line to its answer.
 fn with_claims(source: &LessonSource) -> (Script, BTreeMap<u32, &AnswerClaims>) {
     let (mut script, mut answers) = (Script::default(), BTreeMap::new());
     for line in source.script.lines.iter().chain(&source.checks.lines) {

@@ -1,7 +1,8 @@
-//! What guides the reader through a lesson: its questions, the names in its picture, and the challenge at its end.
+//! The parts of a lesson that guide the user: its questions, the display names in its animated picture, and the final challenge.
 //!
-//! A lesson with a `write` block follows that write in every view. A lesson without one asks its questions only in the story view
-//! (the page's mode for lessons), see [`crate::Lab::ask_questions`].
+//! A lesson can name a client write to track, in a code block tagged `write`. That write is then tracked in every view. A lesson
+//! without such a block asks its questions only in the story view (the page's mode for lessons); see
+//! [`crate::Lab::ask_questions`].
 
 use super::Prose;
 use crate::tools::Tool;
@@ -10,8 +11,8 @@ use zablab_view::followed::Follow;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Guide {
-    /// The writes that the lesson follows, the main one first. Their client is shown as "you". The list is empty if the lesson
-    /// only has questions.
+    /// The client writes that the lesson tracks, the main one first. Their client is shown as "you". The list is empty if the
+    /// lesson only has questions.
     pub(crate) writes: Vec<Write>,
     /// The questions, in the order of their chapters.
     pub(crate) questions: Vec<Question>,
@@ -54,20 +55,21 @@ pub(crate) struct Write {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Question {
-    /// The beat (the id of the chapter) at which the question is asked.
+    /// The id of the chapter at which the question is asked.
     pub at: String,
     /// The text of the question.
     pub stem: Text,
     /// A hint on where to look.
     pub hint: Text,
-    /// The id of the chapter at which the run reveals the answer and the reply is shown. Empty means at once.
+    /// The id of the chapter at which the run reveals the right answer and the feedback is shown. Empty means right after
+    /// answering.
     pub then: String,
     /// Hides which servers have the write until the question is answered, because that would reveal the answer.
     pub quiet: bool,
     /// The possible answers, of which exactly one is right.
     pub answers: Vec<Choice>,
-    /// Whether `head` merely repeats the right answer. If so, and a wrong answer was chosen, the explanation of that answer is
-    /// shown before `head`, so that it is not read as explaining the right one.
+    /// Whether the summary in `head` merely repeats the right answer. If so, the feedback for a wrong answer is shown above the
+    /// summary, because below it the feedback would seem to explain the right answer.
     pub head_is_answer: bool,
     /// A one-line summary of the correct outcome, shown whichever answer was chosen.
     pub head: Text,

@@ -107,8 +107,8 @@ fn question_flaws(lesson: &Lesson, question: &Question) -> Vec<String> {
 }
 
 fn text_flaws<'a>(texts: impl IntoIterator<Item = &'a Text>) -> Vec<String> {
-    /// The maximum number of words that a text may have without a translation. A name may be the same in both languages, but a sentence may
-    /// not.
+    /// The maximum number of words in a text whose Chinese version has no Chinese characters. That is fine for a name, but a
+    /// longer text is a sentence whose translation is missing.
     const SHARED_WORDS_MAX: usize = 3;
     let flaw = |text: &Text| {
         let (words, characters) = (text.en.split_whitespace().count(), characters(&text.zh));

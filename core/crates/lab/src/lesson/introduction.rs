@@ -12,7 +12,7 @@ pub(crate) struct Introduction {
     pub(crate) title: String,
     pub(crate) lang: Lang,
     pub(crate) text: Vec<Node>,
-    /// The file has commands, so it is a lesson and neither a unit nor a translation.
+    /// The file has script commands, so it is a lesson, and not a list of lessons or a translation.
     pub(crate) has_script: bool,
 }
 

@@ -11,7 +11,8 @@ const DEPTH_MAX: usize = 12;
 pub(super) enum Block {
     /// A heading with its level, counted from 1, and its text.
     Heading(usize, String),
-    /// A `zab`, `lesson`, `task` or `write` block: its info string in lower case, and its text.
+    /// A fenced code block tagged `zab` (script), or `lesson`, `task` or `write` (settings): its info string in lower case, and
+    /// its text.
     Fence(String, String),
     Answers(Vec<AnswerItem>),
     Prose(Node),
@@ -118,7 +119,7 @@ fn raw_text(nodes: Vec<Node>) -> String {
     }
 }
 
-/// Returns the info string of a fence if the block is a directive and not code to display.
+/// Returns the info string of a fenced code block that holds script or settings. Returns `None` for code that is only displayed.
 fn our_fence(tag: &Tag) -> Option<String> {
     let Tag::CodeBlock(CodeBlockKind::Fenced(info)) = tag else {
         return None;

@@ -53,7 +53,7 @@ pub const LESSON_BYTES_MAX: usize = 256 * 1024;
 pub struct LessonFiles {
     /// `NAME.md`, with the script.
     pub lesson: String,
-    /// `NAME.zh.md`, with the same words in the other language.
+    /// `NAME.zh.md`, the translation of the lesson's text.
     pub translation: Option<String>,
 }
 
@@ -74,7 +74,7 @@ pub struct Lesson {
     /// The lesson's English texts in lower case. The picture shows epochs, snapshots and files only if the texts mention them.
     pub(crate) wording: String,
     pub(crate) beside: Option<OtherRules>,
-    /// The id of a bundled lesson with the same chapters and without the defect.
+    /// If the lesson shows a ZooKeeper bug, the id of the bundled lesson that has the same chapters with the bug fixed.
     pub(crate) corrected: Option<String>,
     pub(crate) guide: Option<Guide>,
     pub(crate) task: Option<Arc<Task>>,
@@ -89,9 +89,10 @@ pub struct Beat {
     pub caption: Text,
     /// The chapter's text with its formatting.
     pub prose: Prose,
-    /// Whether the steps before this chapter wait for a button press after each animation, instead of playing automatically.
+    /// Whether playback on the way to this chapter waits for a button press after each animation, instead of running
+    /// automatically.
     pub goes_by_moves: bool,
-    /// The label of the story view's main button at this chapter. Empty means "Continue".
+    /// The label of the main button at this chapter. Empty means "Continue".
     pub next: Text,
     /// What to highlight: names for [`zablab_view::Target::named`], separated by spaces.
     pub spotlight: String,
@@ -100,7 +101,7 @@ pub struct Beat {
 /// The settings for a second run of the same script, which is shown beside the first for comparison.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct OtherRules {
-    /// The settings of `ensemble` that differ.
+    /// The options of the script's `ensemble` line that differ in the second run.
     pub(crate) rules: String,
     /// The names of the first run and of the second.
     pub(crate) names: [Text; 2],
@@ -112,7 +113,8 @@ struct LessonSource {
     files: LessonFiles,
     lang: Option<Lang>,
     script: script::Script,
-    /// The lines of `zab check` blocks.
+    /// The script lines from code blocks tagged `zab check`. They check the lesson, and are left out of the script that is
+    /// played.
     checks: script::Script,
     claims: Vec<check::AnswerClaims>,
     task_lines: task_block::TaskLines,
@@ -128,8 +130,8 @@ impl Lesson {
         assemble::lesson(files)
     }
 
-    /// Reads a bundled lesson. If it has no question, no `write` block and no exercise, the reader may act freely in it, as in a
-    /// plain script.
+    /// Parses a bundled lesson. If it has no question, no client write to track and no exercise, the user may act freely in it,
+    /// as in a plain script.
     pub(crate) fn read_bundled(
         id: &str,
         [lesson, translation]: [&str; 2],
@@ -155,7 +157,7 @@ impl Lesson {
         &self.title
     }
 
-    /// The lesson's `zab` blocks joined into one script, with a `beat` for each chapter.
+    /// The lesson's code blocks tagged `zab`, joined into one script. A `beat` line marks where each chapter pauses.
     pub fn script(&self) -> &str {
         &self.script
     }

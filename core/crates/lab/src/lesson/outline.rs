@@ -14,7 +14,8 @@ pub(super) struct Outline {
     /// reader sees anything.
     pub(super) top: Section,
     pub(super) sections: Vec<Section>,
-    /// The lines of `zab check` blocks.
+    /// The script lines from code blocks tagged `zab check`. They check the lesson, and are left out of the script that is
+    /// played.
     pub(super) checks: Script,
 }
 
@@ -29,11 +30,12 @@ pub(super) struct Section {
     pub(super) script: Script,
     pub(super) prose: Vec<Node>,
     pub(super) questions: Vec<QuestionOutline>,
-    /// The settings of the section's `task` block, if it has one.
+    /// The settings of the exercise, if the section has a code block tagged `task`.
     pub(super) task: Option<Settings>,
-    /// The lines of the section's `zab solution` blocks.
+    /// The script that solves the exercise, from the section's code blocks tagged `zab solution`.
     pub(super) solution: Script,
-    /// The section's `write` blocks with their line numbers. Only the section before the first chapter has any.
+    /// The client writes that the lesson tracks, each as the line number and settings of a code block tagged `write`. Only the
+    /// section before the first chapter has any.
     pub(super) writes: Vec<(u32, Settings)>,
 }
 
@@ -43,7 +45,7 @@ pub(super) struct QuestionOutline {
     pub(super) stem: String,
     pub(super) settings: Settings,
     pub(super) answers: Vec<AnswerItem>,
-    /// The text below the answers. It may give the answer away, so it is shown with the reply.
+    /// The text below the answers. It may give the answer away, so it is shown only with the feedback.
     pub(super) explanation: Vec<Node>,
 }
 
@@ -75,7 +77,8 @@ impl Outline {
         let title = yaml.iter().find_map(|it| it.strip_prefix("title:"));
         let title = title.unwrap_or_default().trim().trim_matches(['"', '\'']);
         title.clone_into(&mut self.top.heading);
-        // Other lesson settings, such as `format` and `name`, are ignored here, because site generators give them other meanings.
+        // Other keys, such as `format` and `name`, are ignored even though they are lesson settings too, because site generators
+        // give them different meanings.
         let is_ours = |it: &str| ["lang:", "minutes:"].iter().any(|key| it.starts_with(key));
         let ours: Vec<&str> = yaml
             .iter()
@@ -171,7 +174,8 @@ impl Section {
         let is_next_to_answer = question.explanation.is_empty();
         match (question.answers.last_mut(), node) {
             (None, node) => self.prose.push(node),
-            // A reply that the author did not indent lies outside the Markdown list, but still belongs to the last answer.
+            // A block quote with an answer's feedback lies outside the Markdown list if the author did not indent it. It still
+            // belongs to the last answer.
             (Some(answer), Node::Element(Element::Quote, reply))
                 if answer.reply.is_empty() && is_next_to_answer =>
             {
@@ -196,7 +200,7 @@ fn answers_follow(blocks: &[(u32, Block)]) -> Vec<bool> {
     all
 }
 
-/// Splits a trailing `{#id}` off a heading. Other braces stay in the heading, as in `Quorum {S1, S2}`.
+/// Splits a trailing `{#id}` off a heading. Braces without `#` stay in the heading, as in `Quorum {S1, S2}`.
 fn split_id(heading: &str) -> (String, Option<String>) {
     let found = heading.strip_suffix('}').and_then(|it| it.rsplit_once('{'));
     match found.and_then(|(words, id)| Some((words, id.trim().strip_prefix('#')?))) {

@@ -4,7 +4,8 @@ use std::fmt;
 
 use zablab_store::base::{Order, Text};
 
-/// The maximum number of problems that are reported. A file with more is probably not a lesson, which the first problems already make clear.
+/// The maximum number of problems that are reported. A file with more is probably not a lesson at all, and the first problems
+/// already show that.
 const PROBLEMS_MAX: usize = 100;
 
 /// An error or a warning.
@@ -37,8 +38,7 @@ impl Problems {
     }
 
     fn add(&mut self, line: u32, is_error: bool, what: Text) {
-        // Errors have a higher limit than warnings, so that an error, which keeps the lesson from opening, is never dropped for
-        // warnings.
+        // Errors get twice the limit of warnings, so that warnings cannot crowd out the error that keeps the lesson from opening.
         if self.all.len() < PROBLEMS_MAX * (1 + usize::from(is_error)) {
             self.all.push(Problem {
                 in_translation: self.in_translation,

@@ -7,7 +7,7 @@ use crate::glossary::TERMS;
 use zablab_store::base::Text;
 use zablab_view::Lang;
 
-/// The formatted text of a chapter or a reply, in both languages.
+/// The formatted text of a chapter or of the feedback to an answer, in both languages.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Prose(Option<[Arc<[Node]>; 2]>);
 
@@ -93,8 +93,8 @@ impl Prose {
         }
     }
 
-    /// Returns the passages to which the length limits apply: the running text and the takeaway. Tables and code blocks are
-    /// exempt, because readers only look things up in them.
+    /// Returns the passages to which the length limits apply: the running text, and the paragraph with the main point. Tables and
+    /// code blocks are exempt, because readers only look things up in them.
     #[cfg(feature = "embedded")]
     pub(super) fn passages(&self) -> Vec<Text> {
         let running = self.words_of(|it| {

@@ -18,7 +18,7 @@ impl Script {
         self.lines.extend((fence + 1..).zip(lines));
     }
 
-    /// Whether the script has a command before its first `beat`.
+    /// Whether the script has a command before its first `beat` line (where a chapter pauses).
     pub(super) fn has_commands(&self) -> bool {
         let lines = self.lines.iter().map(|(_, text)| text.trim_start());
         let mut lines = lines.take_while(|it| beat_of(it).is_none());
@@ -69,7 +69,7 @@ impl Script {
     }
 }
 
-/// The name in a `beat` line.
+/// Returns `NAME` if the line is `beat NAME`, which marks where a chapter pauses.
 pub(crate) fn beat_of(line: &str) -> Option<&str> {
     let mut words = line.split('#').next()?.split_whitespace();
     words.next().filter(|it| it.eq_ignore_ascii_case("beat"))?;

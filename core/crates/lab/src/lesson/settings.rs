@@ -1,10 +1,10 @@
-//! The `key: value` lines of `lesson`, `task` and `write` blocks.
+//! Parses a lesson's settings: the `key: value` lines in Markdown code blocks tagged `lesson`, `task` or `write`.
 
 use super::problem::Problems;
 use zablab_script::scenario::error::nearest;
 use zablab_store::base::Text;
 
-/// Where a block stands, which decides the keys that it may have.
+/// Where a block of settings is in the lesson, which decides the keys that it may have.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum SettingScope {
     Top,

@@ -1,4 +1,4 @@
-//! Reads the `task` block of a lesson, which defines its exercise, and checks that its task can be solved.
+//! Parses a lesson's exercise from the Markdown code block tagged `task`, and checks that the exercise can be solved.
 
 use std::sync::Arc;
 
@@ -22,8 +22,8 @@ use crate::tools::Tool;
 /// The maximum number of hints and goals that fit on the page. Any further goals are merged into the last one.
 const HINTS_MAX: usize = 8;
 const GOALS_MAX: usize = 6;
-/// If the author has written no `offer` setting for a client, its menu lists at most this many of the requests that the client
-/// sends in the lesson's script.
+/// The maximum number of requests that a client's menu takes from the lesson's script. They are used if the author has listed
+/// none for that client in an `offer` setting.
 const REQUESTS_MAX: usize = 4;
 
 /// The lines of the Markdown file at which problems with a task's goal and solution are reported.
@@ -241,7 +241,8 @@ fn read_offers(keys: &Settings, task: &Task, problems: &mut Problems) -> Vec<Com
     offers
 }
 
-/// Fills the menu of each client that has no `offer` setting with the requests that it sends in the rest of the lesson's script.
+/// Fills the menus of clients for which the author has listed no requests (no `offer` setting). Each gets the requests that it
+/// sends in the rest of the lesson's script.
 fn add_requests(task: &mut Task, actions: &[Action]) {
     let written = task.offers.len();
     for action in actions {
@@ -309,8 +310,8 @@ pub(super) fn check(lesson: &Lesson, problems: &mut Problems) -> bool {
     true
 }
 
-/// Returns the solution's requests that concern a znode of the goals but are in no menu, so that a learner could not send them.
-/// For any other znode, the menu's default request is good enough.
+/// Returns the requests that the solution needs but that a student could not send, because they are in no menu. Only requests to
+/// a znode named in the goals count. For the remaining znodes, the menu's default request is good enough.
 fn requests_without_offer(task: &Task) -> Vec<String> {
     let claims = task.goals.iter().flat_map(|it| &it.claims);
     let goals: Vec<String> = claims.map(print::claim).collect();

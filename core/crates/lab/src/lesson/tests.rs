@@ -8,7 +8,7 @@ use crate::{Action, Given, Lab};
 use zablab_view::Lang;
 
 const EXAMPLE: &str = include_str!("../../../../../static/examples/two-disks.md");
-/// A title and a set-up, on lines 1 to 6.
+/// The first six lines of a lesson: a title, and a script that starts an ensemble and connects a client.
 const TOP: &str = "# T\n```zab\nuntil quiet\nclient a server=3\nuntil quiet\n```\n";
 
 fn try_read(lesson: &str, translation: Option<&str>) -> Result<Lesson, Vec<Problem>> {

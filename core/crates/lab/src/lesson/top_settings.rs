@@ -1,4 +1,5 @@
-//! The settings of a lesson that say how it is listed and what its picture shows: names, writes and a second run.
+//! Parses the lesson-wide settings: how the lesson is listed, display names, the writes to track, and a second run for
+//! comparison.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -96,7 +97,8 @@ impl Assembly {
             None => {}
         }
         for (id, name) in self.named(pair, "name") {
-            // Any other name is taken to be a backup. It need not occur in the script, because a backup policy generates names.
+            // A name that is neither a znode path nor a client is taken to be a backup. It need not occur in the script, because
+            // a backup policy generates names.
             let list = match &*id {
                 id if id.starts_with('/') => &mut self.guide.znodes,
                 id if clients.contains(id) => &mut self.guide.people,

@@ -21,15 +21,16 @@ pub(super) fn language(outline: &Outline, problems: &mut Problems) -> Lang {
     let words: String = sections
         .map(|it| it.heading.clone() + &plain(&it.prose))
         .collect();
-    // One Chinese character in six is enough, because Chinese lessons contain many English terms and Chinese words are short.
+    // The text counts as Chinese if more than one character in six is. The bar is low because Chinese lessons contain many
+    // English terms, and Chinese words are short.
     match words.chars().filter(|it| is_chinese(*it)).count() * 6 > words.chars().count() {
         true => Lang::Zh,
         false => Lang::En,
     }
 }
 
-/// Parses a translation. One whose structure does not match is not used at all, because its texts would be attached to the
-/// wrong answers.
+/// Parses a translation. If its structure does not match the lesson's, it is not used at all, because its texts would be attached
+/// to the wrong answers.
 pub(super) fn read_translation(
     text: &str,
     outline: &Outline,

@@ -107,7 +107,7 @@ impl Clock {
         self.plan = Some(Playback::start(&moment.world, frame, seen));
     }
 
-    /// Advances presentation time, at most up to the next step. Returns `None` if there is no schedule.
+    /// Advances the playback clock by `time_us`, at most up to the next step. Returns `None` if there is no schedule.
     pub(crate) fn pass(&mut self, run: &Run, time_us: u64) -> Option<Pass> {
         Some(
             self.plan
@@ -121,8 +121,8 @@ impl Clock {
         self.plan.iter_mut().for_each(Playback::shown);
     }
 
-    /// The playback speed, in thousandths of the normal one. It exceeds the selected speed when a long way to a chapter is sped
-    /// up.
+    /// The playback speed, in thousandths of the normal one. It exceeds the selected speed when playback is sped up to reach a
+    /// distant chapter.
     pub(crate) fn pace(&self) -> u64 {
         let haste = self.plan.as_ref().map_or(1_000, Playback::haste);
         self.speed.per_mille() * haste / 1_000

@@ -1,7 +1,7 @@
 //! The positions of messages in flight during playback.
 //!
-//! A message moves at constant speed in presentation time, from the step that sent it to the step in which it arrives. Until its
-//! arrival is planned, the flight is assumed to take 600 ms.
+//! A message moves at constant speed in presentation time (the playback clock, not simulated time), from the step that sent it to
+//! the step in which it arrives. Until its arrival is planned, the flight is assumed to take 600 ms.
 //!
 //! If the plan changes the arrival time of a message that is already in flight, the message continues from where it is at a
 //! different speed. The front end therefore has to query positions only when the plan changes.
@@ -76,7 +76,8 @@ pub(super) fn journeys(frame: &Frame) -> impl Iterator<Item = Journey> {
     })
 }
 
-/// The linear path of one message in presentation time. Changing its arrival time shifts `leaves_us`, which can become negative.
+/// The path of one message, as a linear function of the playback clock. Changing its arrival time shifts `leaves_us`, which can
+/// become negative.
 #[derive(Clone, Copy, Debug)]
 struct Line {
     sent_us: u64,
@@ -158,7 +159,7 @@ impl Line {
     }
 }
 
-/// Presentation time fits into an `i64`, which holds 292,000 years.
+/// Converts a time on the playback clock to an `i64`, which is enough for 292,000 years.
 fn signed(us: u64) -> i64 {
     i64::try_from(us).unwrap_or(i64::MAX / 4)
 }

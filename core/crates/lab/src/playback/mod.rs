@@ -6,9 +6,9 @@
 //! ```text
 //!   a message       600 ms from the step that sent it to the step in which it arrives
 //!   an fsync        400 ms from the step that asked for it
-//!   a piece         300 ms until the next of that backup; what is copied at once, 600 ms
-//!   anything else   80 ms after the step before, background traffic 20 ms, a crowd of messages less
-//!   silence         what it lasted, at most 600 ms
+//!   a backup        300 ms for each piece, or 600 ms if it is copied in one step
+//!   anything else   80 ms after the previous step, or less with many messages in flight; background traffic 20 ms
+//!   silence         its simulated duration, at most 600 ms
 //! ```
 //! Concurrent events overlap, because a step waits only for its own cause and for the previous step. So two steps are never
 //! more than 600 ms apart, and a message always gets its 600 ms.
@@ -143,7 +143,7 @@ impl Playback {
     /// Advances presentation time, at most up to the next step. If that step is due, the caller shows it, confirms with
     /// [`Playback::shown`], and calls again with the returned remainder of the time.
     pub fn pass(&mut self, time_us: u64, recording: &Recording) -> Pass {
-        // The front end has animated the messages up to this time.
+        // The second argument is the time up to which the front end has already animated the messages.
         self.look_ahead(recording, self.now_us + time_us);
         let Some(next_us) = self.plan.front().copied() else {
             return Pass::Nothing;
@@ -234,7 +234,7 @@ impl Playback {
         self.flights.lose(id, self.rests_us);
     }
 
-    /// Animates a transfer in pieces. Each piece arrives when the next one of that backup leaves.
+    /// Animates a backup that is transferred in pieces. Each piece arrives when the next piece of the same backup leaves.
     fn carry(&mut self, event: &VaultEvent, step: &Step, at_us: u64, seen_us: u64) {
         let leaves = match event {
             VaultEvent::Copying { .. } | VaultEvent::Declared(_) | VaultEvent::Staged { .. } => {

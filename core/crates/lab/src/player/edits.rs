@@ -78,8 +78,8 @@ impl Player {
         Ok(())
     }
 
-    /// Adds a finished branch, such as a what-if branch, and shows it at step `shown`. `message` builds the notice from the new
-    /// branch and the name of the previous one.
+    /// Adds a branch that has already been simulated, such as a replay with one past event changed, and shows it at step `shown`.
+    /// `message` builds the notice from the new branch and the name of the branch shown before.
     pub(crate) fn adopt(
         &mut self,
         mut branch: BranchState,

@@ -38,7 +38,7 @@ pub(crate) struct Player {
     pub(crate) breakpoints: Breakpoints,
     pub(crate) status: Status,
     staging: Option<Staging>,
-    /// Whether the stage (the animated picture) is wanted outside the story view, which always has one.
+    /// Whether the stage (the animated picture) is wanted in all views. The story view (the mode for lessons) always has it.
     wants_stage: bool,
 }
 
@@ -61,7 +61,8 @@ impl Player {
         player
     }
 
-    /// Seeks to the position after `steps` steps and builds its frame. Playback and the stage are not affected.
+    /// Seeks to the position after `steps` steps and builds the data to display there. Playback and the animated picture are not
+    /// affected.
     pub(crate) fn show(&mut self, steps: u64) {
         let (before, focus) = (self.run.at(), self.reader.focus(&self.run, steps));
         self.screen.show(&mut self.run, steps, focus);
@@ -72,7 +73,8 @@ impl Player {
             .follow(&self.run, Instant(self.screen.frame().now_us));
     }
 
-    /// Goes to a step, at most to the end of the branch. Running playback continues from there, but pauses if the stage is shown.
+    /// Goes to a step, at most to the end of the branch. Running playback continues from there, but pauses if the animated
+    /// picture is shown.
     pub(crate) fn jump(&mut self, steps: u64) {
         self.clock.forget_plan();
         self.show(steps.min(self.run.branch().timeline.len()));
@@ -159,7 +161,8 @@ impl Player {
         self.beside.read_lesson(lesson);
     }
 
-    /// Truncates the lesson's branch at its first unanswered question, or restores the whole branch if there is none.
+    /// Hides the steps of the lesson's scripted run that come after its first unanswered question. If there is no such question,
+    /// all steps become visible again.
     pub(crate) fn cut_at_question(&mut self) {
         if let Some(main) = self.reader.visible_branch(&self.run) {
             self.run.swap_branch(0, main);

@@ -10,7 +10,7 @@ use crate::reader::{Given, ReaderPlace};
 use crate::staging::{StageInput, Staging};
 
 impl Player {
-    /// The state of the stage, or `None` in a view without one.
+    /// The state of the stage (the animated picture), or `None` in a view without one.
     pub(crate) const fn staging(&self) -> Option<&Staging> {
         self.staging.as_ref()
     }
@@ -19,7 +19,7 @@ impl Player {
         self.staging.as_mut()
     }
 
-    /// The state of the stage, or `None` if it is out of date because the run has jumped to another step.
+    /// The state of the stage (the animated picture), or `None` if it is out of date because the run has jumped to another step.
     pub(crate) fn current_staging(&self) -> Option<&Staging> {
         self.staging().filter(|it| !it.is_stale())
     }
@@ -28,7 +28,8 @@ impl Player {
         self.staging = None;
     }
 
-    /// Sets whether the stage is shown outside the story view. Returns true if that changes what is shown.
+    /// Sets whether the stage (the animated picture) is shown in all views, and not only in the mode for lessons. Returns true if
+    /// that changes what is shown.
     pub(crate) const fn want_stage(&mut self, wanted: bool) -> bool {
         std::mem::replace(&mut self.wants_stage, wanted) != wanted && !self.reader.is_story()
     }
@@ -43,7 +44,7 @@ impl Player {
             .map_or(Position::after(self.run.at()), Staging::position)
     }
 
-    /// The step at which the stage's current playback will end. It is also set while that playback is paused.
+    /// The step at which the current sequence of animations will end. It is also set while playback is paused.
     pub(crate) fn end_of_way(&self) -> Option<u64> {
         self.current_staging()?.end_of_way()
     }
@@ -60,7 +61,7 @@ impl Player {
         }
     }
 
-    /// Whether the reader can click the objects on the stage. Some lessons offer the author's buttons instead.
+    /// Whether the user can click the objects in the animated picture. Some lessons offer the author's buttons instead.
     pub(crate) fn is_interactive(&self) -> bool {
         let (run, reader) = (&self.run, &self.reader);
         let has_buttons = reader
@@ -73,7 +74,7 @@ impl Player {
         }
     }
 
-    /// Shows a position without animation, if the view has a stage.
+    /// Shows a position in the animated picture, without animating the way there. Does nothing if the view has no such picture.
     pub(crate) fn stage_at(&mut self, position: Position) {
         if self.needs_stage() {
             let old = self.staging.take();
@@ -99,8 +100,8 @@ impl Player {
         }
     }
 
-    /// Brings the stage up to date with the run's position. It must be called after anything that may have changed either of
-    /// them.
+    /// Brings the stage (the animated picture) up to date with the run's position. It must be called after anything that may have
+    /// changed either of them.
     pub(crate) fn update_stage(&mut self) {
         if !self.needs_stage() {
             return self.forget_stage();

@@ -119,7 +119,8 @@ pub(super) fn question(level: u8, dice: &mut Dice) -> CaseQuestion {
     }
 }
 
-/// Returns the script, and values of `/x` to ask about: first one that each backup can restore, then those that none can.
+/// Returns the script, and the values of `/x` to ask about. First comes one value per backup, which that backup can restore. The
+/// values that no backup can restore follow.
 fn setup(backups: &[Backup], dice: &mut Dice) -> (ScriptBuilder, Vec<u64>) {
     let mut script = Ensemble::new(dice, 3, "").script;
     script.line("a create /x \"1\"");

@@ -18,7 +18,7 @@ pub(super) fn question(level: u8, dice: &mut Dice) -> CaseQuestion {
             [format!("not committed {zxid}")],
         ),
     ];
-    // The ACKs arrive within this time, and no slow disk finishes.
+    // This is long enough for the ACKs in flight to arrive, but too short for a slow disk to finish its fsync.
     let wait = "run 3ms";
     trial.judge(&ScriptBuilder::default(), wait, &mut answers);
 
@@ -80,7 +80,8 @@ fn setup(level: u8, dice: &mut Dice) -> (ScriptBuilder, ServerId) {
         leader,
         followers,
     } = Ensemble::new(dice, count, &format!("observers={observers}"));
-    // The number of disks that get the proposal in time is a bare quorum or one less. Other cases would be too obvious.
+    // The number of servers that get the proposal on disk in time is exactly a quorum, or one less. Anything else would be too
+    // obvious.
     let disks = u64::from(count / 2) + dice.below(2);
     let quick = match level == 3 && dice.chance(1, 2) {
         true => some_of(dice, &followers, disks),

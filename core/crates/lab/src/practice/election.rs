@@ -120,7 +120,7 @@ fn setup(level: u8, dice: &mut Dice) -> (ScriptBuilder, Vec<ServerId>) {
     (script, starting)
 }
 
-/// Explains why the winner beats the server that the learner chose. If the learner chose the winner, the comparison is with the
+/// Explains why the winner beats the server that the student chose. If the student chose the winner, the comparison is with the
 /// rival that has the highest zxid.
 fn comparison(trial: &CaseRun, winner: ServerId, rivals: &[ServerId], chosen: ServerId) -> Text {
     let votes = rivals.iter().map(|it| trial.first_vote(*it));

@@ -48,11 +48,11 @@ pub struct Case {
 pub struct Answer {
     /// The label of the answer's button.
     pub text: Text,
-    /// The explanation that the learner reads after choosing this answer.
+    /// The explanation that the student reads after choosing this answer.
     pub why: Text,
     /// Whether this answer is what happened in the simulation.
     pub is_right: bool,
-    /// If the answer is a server, that server, so that the learner can click it in the picture.
+    /// If the answer is a server, that server, so that the student can click it in the picture.
     pub server: Option<ServerId>,
     /// Conditions in the script language, such as `role 3 leading`. They all hold at the end of the run only if this answer is
     /// right.
@@ -64,7 +64,8 @@ struct CaseQuestion {
     /// The script up to the question. `outcome` continues it up to the step that reveals the answer.
     setup: String,
     outcome: String,
-    /// The group of lessons that the question counts as. It decides which parts of the protocol are animated message by message.
+    /// The question is displayed like a lesson of this group. That decides which parts of the protocol are animated message by
+    /// message.
     group: Group,
     /// What the picture highlights, in the syntax of a lesson's `show` setting.
     show: String,
@@ -116,7 +117,7 @@ impl Case {
         self.level
     }
 
-    /// What the learner needs to know besides the picture.
+    /// What the student needs to know besides the picture.
     pub const fn situation(&self) -> &Text {
         &self.question.situation
     }
@@ -142,7 +143,7 @@ impl Case {
         right.expect("the answers cover every outcome")
     }
 
-    /// The case as a lesson in both languages. Its first chapter, `question`, asks, and its second, `answer`, shows the outcome.
+    /// The question as a lesson in both languages. It has two chapters: `question` asks it, and `answer` shows the outcome.
     pub fn lesson(&self) -> Lesson {
         let read = Lesson::read(markdown::files(self.kind, &self.question));
         read.expect("generated lessons are tested")

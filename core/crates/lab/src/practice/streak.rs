@@ -1,8 +1,8 @@
-//! Counts a learner's consecutive right answers, which raise the difficulty level.
+//! Counts a student's consecutive right answers, which raise the difficulty level.
 
 use super::LEVELS;
 
-/// How far a learner is with one kind of question.
+/// A student's progress with one kind of practice question.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Streak {
     level: u8,

@@ -10,8 +10,8 @@ use zablab_view::caption::Caption;
 
 /// The number of writes that a leader keeps in memory.
 const COMMIT_LOG: u64 = 4;
-/// The maximum number of writes in a log file. A server that must get a SNAP misses more than this. Otherwise the leader might send a DIFF
-/// from its log on disk, which the learner could not tell from the picture.
+/// The maximum number of writes in a log file. When the answer is to be SNAP, the server misses more writes than this. With
+/// fewer, the leader might send a DIFF from its log on disk, which the student could not tell from the picture.
 const SNAP_COUNT: u64 = 8;
 
 pub(super) fn question(level: u8, dice: &mut Dice) -> CaseQuestion {
@@ -46,8 +46,8 @@ pub(super) fn question(level: u8, dice: &mut Dice) -> CaseQuestion {
         setup: setup.into_text(),
         outcome: wait,
         group: Group::Zab,
-        // The picture collapses runs of log rows, but not a highlighted row. Highlighting the server's last write thus keeps the
-        // logs comparable at that write.
+        // The picture collapses consecutive log rows, but never a highlighted one. Highlighting the server's last write keeps
+        // that row visible, so that the logs can be compared there.
         show: format!("{server}, {end}"),
         hides_counts: false,
         situation: text!(

@@ -117,7 +117,7 @@ impl CaseRun {
         }
     }
 
-    /// Runs `lines` and then `wait`. Afterwards, each answer whose facts all hold is marked as right.
+    /// Runs `lines` and then `wait`. Afterwards, an answer is marked as right if all conditions in its `facts` hold.
     pub(super) fn judge(&mut self, lines: &ScriptBuilder, wait: &str, answers: &mut [Answer]) {
         self.script.0.push_str(&lines.0);
         self.script.line(wait);

@@ -1,4 +1,4 @@
-//! Which writes a lesson is about at a given step.
+//! Finds the client writes that a lesson tracks or highlights at a given step.
 
 use zablab_sim::history::Beat;
 use zablab_sim::world::Command;
@@ -20,8 +20,8 @@ impl Reader {
         }
     }
 
-    /// Returns the write that the lesson follows after `steps` steps. That is its first write, until the run passes the chapter
-    /// that a later write names in `after`.
+    /// Returns the client write that the lesson tracks after `steps` steps. It starts with its first write, and switches to a
+    /// later one once the run passes the chapter in that write's `after` setting.
     fn write_at(&self, run: &Run, steps: u64) -> Option<&Write> {
         let writes = &self.guide.as_ref()?.writes;
         let beats = &run.branch().timeline.recording().beats;
@@ -32,8 +32,8 @@ impl Reader {
         writes.iter().rfind(has_begun).or(writes.first())
     }
 
-    /// The commands that send the lesson's first write, and any directly following writes that have `with` set. `None` if the
-    /// lesson has no `write` block.
+    /// The commands that send the lesson's first tracked write, and the directly following writes that are narrated together with
+    /// it (`with`). `None` if the lesson tracks no write.
     pub(crate) fn write_commands(&self, run: &Run) -> Option<Vec<Command>> {
         let lesson = self.guide.as_ref().filter(|it| it.has_write())?;
         let main = run.branches()[0].whole();
@@ -55,7 +55,8 @@ impl Reader {
     }
 
     /// Returns the zxids that the most recent chapter highlights, the most important one last. Between two chapters, it switches
-    /// to the next chapter's zxids as soon as the last of those exists. The result is empty on a branch that the reader has made.
+    /// to the next chapter's zxids as soon as the last of those exists. The result is empty if the user has left the lesson's
+    /// scripted run.
     fn pointed_at(&self, run: &Run, steps: u64) -> Vec<Zxid> {
         let Some(main) = run.branches().first().filter(|_| run.shown() == 0) else {
             return Vec::new();

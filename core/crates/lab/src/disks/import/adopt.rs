@@ -56,12 +56,13 @@ impl Imports {
         Some((print::program(&Program::of(actions)), images))
     }
 
-    /// Returns every disk that a script may load: those of all branches and undoable edits, and those just imported.
+    /// Returns every disk that a script may load: the disks just imported, and those used by any branch of the run or its undo
+    /// history.
     pub(crate) fn images(&self, run: &Run) -> Images {
         let branches = run.reachable_branches();
         let used = branches.flat_map(|branch| loaded(branch).map(|(_, image)| image));
         let brought = self.restored.values().chain(&self.images);
-        // If names clash, a disk that a branch has loaded wins, and otherwise the one that was imported first.
+        // If two disks have the same name, one that the run already uses wins. Otherwise the one that was imported first wins.
         by_name(brought.rev().chain(used))
     }
 }

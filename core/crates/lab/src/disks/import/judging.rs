@@ -1,4 +1,4 @@
-//! Hashes imported disks and runs ZooKeeper's recovery on them, one disk at a time and in slices.
+//! Hashes imported disks and runs ZooKeeper's recovery on them, a chunk of one disk per call.
 //!
 //! `Digesting` turns the files of a disk into an `Image` with a SHA-256 hash. `Recovering` then yields the verdict on whether a
 //! server could start from that image.

@@ -28,7 +28,7 @@ use self::sorting::{Refused, Sorting};
 use crate::notice::{NoticeKind, Status};
 use crate::work::{Work, WorkKind};
 
-/// The number of bytes that count as one step of work.
+/// Converts a work budget in simulation steps into bytes: hashing or recovering this many bytes counts as one step.
 const BYTES_A_STEP: u64 = 1 << 10;
 
 /// Identifies an import, so that the code that reads its files notices when it has been cancelled.
@@ -66,7 +66,7 @@ pub(crate) struct Imports {
     shown: Option<Arc<ImportView>>,
     /// The files of the disks in `shown`.
     images: Vec<Arc<Image>>,
-    /// The disks that belong to a restored run.
+    /// The disks that were imported in order to restore a saved run.
     restored: Images,
 }
 
@@ -93,7 +93,7 @@ struct IncomingFiles {
     unpacking: Option<(String, Unpacking)>,
 }
 
-/// The result of a finished import that the caller has to run: a script or a saved run that uses the disks.
+/// A script or a saved run that loads the disks of a finished import. The caller has to run it.
 pub(crate) enum Imported {
     /// A script that came with its disks, and notes on what was left out.
     Script(String, Images, Vec<Text>),

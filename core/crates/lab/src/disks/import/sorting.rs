@@ -342,7 +342,7 @@ fn not_loaded(disks: &[Disk], script: &str) -> Option<Text> {
     })
 }
 
-/// Returns the name that scripts use for the disk in this directory. A truncated name ends with a hash of the full path, so
+/// Returns the name that scripts use for the disk in this directory. A shortened name ends with a hash of the full path, so
 /// that two long paths get different names.
 pub(super) fn name_of(path: &str, inside: &str) -> String {
     let path = path.strip_prefix(inside).unwrap_or(path);

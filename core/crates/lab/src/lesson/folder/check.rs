@@ -111,7 +111,8 @@ impl Check {
         }
     }
 
-    /// Checks that each `beat` (named moment) of the script has texts in the TOML file, and that each text has its `beat`.
+    /// Checks that each `beat` (named moment) of the script has texts in the TOML file, and that the TOML file names no other
+    /// `beat`.
     fn chapters(&mut self, entries: &Entries, program: &Program) {
         let beats = beats(program);
         for beat in BTreeSet::from_iter(&beats) {
@@ -233,8 +234,8 @@ impl Check {
         }
     }
 
-    /// Checks the names in the TOML file: its clients, its backups and the chapter in `end.from` must occur in the script, and
-    /// the server buttons in `end.tools` must be known.
+    /// Checks the names in the TOML file. Clients, backups and the chapter in `end.from` must occur in the script, and each entry
+    /// of `end.tools` must be a known kind of button.
     fn names(&mut self, entries: &Entries, lesson: &Guide, program: &Program) {
         let (mut clients, mut backups) = (BTreeSet::new(), BTreeSet::new());
         for command in commands(program) {
@@ -322,7 +323,7 @@ impl Check {
                 lines.extend(claims.lines().map(|claim| (claim.to_owned(), why.clone())));
             }
         }
-        // Maps each line of the combined script to its added claim, or to its line in the author's script.
+        // For each line of the combined script, record which inserted `expect` or which line of the author's script it is.
         let (mut text, mut asked, mut own) = (String::new(), BTreeMap::new(), BTreeMap::new());
         let mut at = 0;
         let mut push = |line: &str| {

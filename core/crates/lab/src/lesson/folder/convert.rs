@@ -34,7 +34,7 @@ pub fn convert_lesson(script: &str, texts: &str) -> Result<LessonFiles, Flaw> {
     })
 }
 
-/// A script, cut at its `beat` lines.
+/// A script, split at its `beat` lines, which mark where the chapters pause.
 #[derive(Default)]
 struct ScriptParts<'a> {
     set_up: Vec<&'a str>,
@@ -59,7 +59,8 @@ impl<'a> ScriptParts<'a> {
         }
         match parts.chapters.last_mut() {
             None => parts.set_up = lines,
-            // Lines after the last `beat` join the last chapter. That `beat` is written out, so the chapter pauses before them.
+            // Lines after the last `beat` (pause marker) join the last chapter. That `beat` is written explicitly, so that the
+            // chapter still pauses before those lines.
             Some((_, last)) if !lines.is_empty() => {
                 last.push(last_beat);
                 last.extend(lines);
@@ -78,7 +79,8 @@ struct Writer<'a> {
 }
 
 impl Writer<'_> {
-    /// Returns the text of a key on one line, without the `{term}` and `[S1]` marks, which Markdown lessons do not need.
+    /// Returns the text of a key on one line, without the brackets around glossary terms (`{term}`) and server names (`[S1]`).
+    /// Markdown lessons do not need them.
     fn text(&self, key: &str) -> String {
         let order = self.lang.pick("en zh", "zh en").split(' ');
         let mut versions = order.filter_map(|lang| self.entries.get(&format!("{key}.{lang}")));

@@ -1,4 +1,4 @@
-//! The writes, questions and names in the TOML file of a lesson folder.
+//! Builds a `Guide` (a lesson's tracked writes, questions and display names) from the TOML file of a lesson folder.
 
 use super::entries::Entries;
 use crate::lesson::Prose;

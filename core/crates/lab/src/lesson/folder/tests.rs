@@ -1,4 +1,4 @@
-//! A converted lesson folder has the same content as the original.
+//! Tests that converting a lesson folder to Markdown preserves its content.
 
 use super::entries::Entries;
 use super::guide::guide;

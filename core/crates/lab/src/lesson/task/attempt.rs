@@ -1,9 +1,8 @@
-//! What a learner did in a task (a lesson's exercise), as script lines that continue from the task's start. In this example,
-//! `step 2` lets two events of the engine pass:
+//! What a student did in a task (a lesson's exercise), as script lines that continue from the task's start. For example:
 //!
 //! ```text
 //!   a create /orders/3 "paid"
-//!   step 2                       two events of the engine pass
+//!   step 2                       simulates two events
 //!   crash 3 power
 //!   step 61
 //! ```
@@ -22,7 +21,8 @@ use zablab_store::base::{ClientId, Text};
 /// How many steps are searched for the arrival of a request at its server. A slower request is left in flight.
 const ARRIVAL_STEPS: u64 = 16;
 
-/// The commands of an attempt and the waits between them. A [`Judge`](super::judge::Judge) determines their result.
+/// A student's attempt at an exercise: the commands and the waits between them. A [`Judge`](super::judge::Judge) determines the
+/// result.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Attempt {
     /// The script lines, each trimmed and ending in a line feed.
@@ -48,7 +48,7 @@ impl Attempt {
         })
     }
 
-    /// Whether the learner has done nothing, and has not let any time pass.
+    /// Whether the student has done nothing, and has not let any time pass.
     pub const fn is_empty(&self) -> bool {
         self.lines.is_empty()
     }
@@ -75,7 +75,7 @@ pub(crate) fn actions(timeline: &Timeline, steps: Range<u64>) -> Vec<Action> {
         if recorded.at_step > done {
             actions.push(Action::Step(recorded.at_step - done));
         }
-        // A script can advance the clock between two events, which a learner cannot do. Such a command needs an explicit `at`.
+        // A script can advance the clock between two events, which a student cannot do. Such a command needs an explicit `at`.
         let before = recorded.at_step.checked_sub(1);
         let before = before.and_then(|it| timeline.index(it));
         if before.is_none_or(|it| it.at < recorded.at) {

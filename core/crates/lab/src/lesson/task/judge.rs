@@ -1,4 +1,4 @@
-//! Replays a learner's attempt at a task (a lesson's exercise) from its start, enforces the rules, and checks the goals after
+//! Replays a student's attempt at a task (a lesson's exercise) from its start, enforces the rules, and checks the goals after
 //! every step.
 
 use std::sync::Arc;
@@ -23,7 +23,7 @@ pub const ATTEMPT_STEPS_MAX: u64 = 20_000;
 /// How many simulated seconds to wait for a goal to come true by itself. This covers the longest session timeout, 40 seconds.
 const WAIT_S: u64 = 60;
 
-/// The run of a lesson at the start of its task. It can judge any number of attempts.
+/// A lesson's run, simulated up to the start of its task (its exercise). It can replay and judge any number of attempts.
 #[derive(Clone, Debug)]
 pub struct Judge {
     runner: Runner,
@@ -134,8 +134,8 @@ impl Judge {
         if let Progress::Failed(error) = first.advance(u64::MAX) {
             return Err(error.problem.text());
         }
-        // The learner's branch starts at the time of the last step before the exercise, but the script may have advanced the
-        // clock beyond that. The recorded commands end at the right time, so they are replayed instead of the script.
+        // A student's attempt starts at the time of the last step before the exercise, but the script may have advanced the clock
+        // beyond that. The recorded commands end at the right time, so they are replayed instead of the script.
         let program = recorded(first.timeline());
         options.steps_max = first.timeline().len() + ATTEMPT_STEPS_MAX;
         let ensemble = Program::of([Action::Ensemble(program.config())]);
@@ -200,7 +200,7 @@ impl Judge {
         ))
     }
 
-    /// Whether the goals come true even if the learner does nothing but wait.
+    /// Whether the goals come true even if the student does nothing but wait.
     pub(crate) fn is_solved_by_waiting(&self) -> bool {
         self.play(Vec::new(), true).goals.solved_at.is_some()
     }
@@ -262,7 +262,7 @@ impl Judge {
 }
 
 impl Task {
-    /// Returns why a learner who has used `faults` faults may not give this command.
+    /// Returns why this command is refused, if it is. `faults` is the number of faults that the student has injected so far.
     pub(crate) fn refusal(&self, command: &Command, faults: u32) -> Option<Text> {
         if !self.allowed.permits(command) {
             return Some(not_allowed(&print::command(command)));

@@ -1,7 +1,8 @@
 //! A task is a lesson's exercise: a goal to reach with a few allowed commands and a budget of faults.
 //!
-//! A `Judge` holds the lesson's run at the start of its [`Task`]. The learner's branch, a hand-in and the author's solution are
-//! each turned into a list of script actions. The judge replays that list, and checks the goals after every step.
+//! A `Judge` holds the lesson's run at the start of its [`Task`]. The student's attempt on the page, a handed-in file and the
+//! author's solution are each turned into a list of script actions. The judge replays that list, and checks the goals after every
+//! step.
 //!
 //! The page, `lesson check` and the grader share that one replay, so they cannot disagree.
 
@@ -42,7 +43,7 @@ pub struct Task {
     pub(crate) varies: bool,
 }
 
-/// One item in the learner's checklist of goals.
+/// One item in the student's checklist of goals.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Goal {
     pub(crate) label: Text,
@@ -55,12 +56,12 @@ impl Task {
         &self.title
     }
 
-    /// The most faults that the learner may use, if there is a limit.
+    /// The most faults that the student may use, if there is a limit.
     pub const fn faults_max(&self) -> Option<u32> {
         self.faults_max
     }
 
-    /// Whether the lesson has a `zab solution` block.
+    /// Whether the lesson includes a solution (a code block tagged `zab solution`).
     pub fn has_solution(&self) -> bool {
         !self.solution.trim().is_empty()
     }

@@ -53,8 +53,8 @@ impl Allowed {
         self.0.is_some() && self.has(verb)
     }
 
-    /// Whether the task allows a command. Repairs are always allowed. So is creating a client, because its requests are subject
-    /// to the same rules as those of the other clients.
+    /// Whether the task allows a command. Repairs are always allowed. Creating a client is too, because each request of that
+    /// client is checked like any other.
     pub(crate) fn permits(&self, command: &Command) -> bool {
         let verb = verb(command);
         match command {
@@ -111,7 +111,8 @@ fn is_repair(command: &Command) -> bool {
     command.class() == CommandClass::Repair
 }
 
-/// Does a command count against a task's budget? Repairs, requests of clients, backups and restores are free.
+/// Whether a command counts against the number of faults that an exercise allows. Repairs, client requests, backups and restores
+/// do not.
 pub fn is_fault(command: &Command) -> bool {
     command.class().is_fault()
 }

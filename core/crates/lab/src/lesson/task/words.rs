@@ -1,4 +1,4 @@
-//! Short labels for the goals of a task (a lesson's exercise) and for the learner's actions. A goal or action without a label
+//! Short labels for the goals of a task (a lesson's exercise) and for the student's actions. A goal or action without a label
 //! here is shown as its script line.
 
 use zablab_script::scenario::ast::{Claim, Fact, On, ReplyOutcome, Target};
@@ -113,7 +113,7 @@ pub(crate) fn with_backup_names(text: &Text, guide: &Guide) -> Text {
     Text::new(rename(Lang::En), rename(Lang::Zh))
 }
 
-/// Like [`action`], but also names who sent a request if the lesson has several people.
+/// Like [`action`], but also names the sender of a request if the lesson has several named clients.
 pub(crate) fn past_action(command: &Command, guide: &Guide) -> Text {
     let what = with_backup_names(&action(command, guide), guide);
     match command.client().and_then(|it| person(it, guide)) {
