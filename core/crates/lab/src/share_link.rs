@@ -3,8 +3,8 @@
 //! ```text
 //!   #at=137&digest=9f2c01ab&run=zablab+1~ensemble+servers=3+seed=7~at+1.256s%2B2~crash+2+power
 //! ```
-//! A space is written as `+`, a line end as `~`, and anything else that a URL cannot hold as `%XX`. The digest is that of the
-//! run at the step, so that the reader can be warned if another version of the rules runs the script differently. All of this
+//! A space is written as `+`, a line end as `~`, and anything else that a URL cannot hold as `%XX`. The digest covers the
+//! run up to step `at`, so that the user can be warned if another version of ZabLab runs the script differently. All of this
 //! is in the fragment, which is never sent to a server. A link without a digest may use any [`crate::Anchor`], as in
 //! `#at=beat:start&run=…`.
 
@@ -16,20 +16,20 @@ pub const LINK_MAX: usize = 2_000;
 /// A run as a link carries it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Shared {
-    /// The scenario that the run started from.
+    /// The id of the bundled lesson that the run started from, if any.
     pub scenario: Option<String>,
     /// The script of the whole run.
     pub script: String,
     /// The step to show.
     pub at: u64,
-    /// The upper 32 bits of the run's digest at that step.
+    /// The upper 32 bits of the hash of the run up to step `at`. It detects a replay that diverges.
     pub digest: u32,
 }
 
 /// The moment that a link leads to.
 #[derive(Clone, Debug)]
 pub(crate) enum Arrival {
-    /// A number of steps, and the digest expected there.
+    /// A number of steps, and the hash that the run is expected to have after them.
     Step(u64, u32),
     /// The text of a [`crate::Anchor`].
     Named(String),
@@ -120,7 +120,7 @@ pub(crate) fn decoded(text: &str) -> Option<String> {
         .filter(|script| script.len() <= SCRIPT_BYTES_MAX)
 }
 
-/// The script and the moment that the fragment of a lesson's link names; `None` if it names neither.
+/// Decodes the URL fragment of a link to a lesson into a script and a moment to show. Returns `None` if it contains neither.
 pub(crate) fn read_lesson_link(
     fragment: &str,
     own_script: &str,

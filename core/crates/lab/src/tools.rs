@@ -1,8 +1,8 @@
 //! The buttons with which a reader acts on each server while experimenting freely: one button for each tool that the lesson
 //! offers.
 //!
-//! A lesson's `task` block names the tools by their verbs, as in `allow: crash, partition`. If a button's fault is already in
-//! effect, the button undoes it instead. A button is hidden where it makes no sense.
+//! The lesson's exercise chooses the tools by their script commands, as in `allow: crash, partition`. If a button's fault is
+//! already in effect, the button undoes it instead. A button is hidden where it makes no sense.
 
 use zablab_sim::world::Command;
 use zablab_store::base::{ServerId, Text};
@@ -40,7 +40,7 @@ impl Tool {
         Self::Wipe,
     ];
 
-    /// The tool's name in a lesson folder and in the page.
+    /// The tool's name, as used in the page and in lessons of the older, folder-based format.
     pub const fn word(self) -> &'static str {
         match self {
             Self::Power => "power",
@@ -51,7 +51,7 @@ impl Tool {
         }
     }
 
-    /// The script verb that enables this tool in a task's `allow` setting.
+    /// The script command, such as `crash`, that enables this tool when an exercise lists it in its `allow` setting.
     pub(crate) const fn verb(self) -> &'static str {
         match self {
             Self::Power => "crash",
@@ -62,8 +62,8 @@ impl Tool {
         }
     }
 
-    /// Returns the tools for these verbs. If any verb has no button, the result is empty, because the reader then needs the
-    /// stage's menus.
+    /// Returns the tools for these script commands, such as `crash`. If any command has no button, the result is empty, because
+    /// the reader then has to use the menus in the picture.
     pub(crate) fn for_verbs(verbs: &[String]) -> Vec<Self> {
         let verbs = verbs.iter().map(|it| it.to_lowercase());
         let verbs = verbs.filter(|it| !matches!(&**it, "restart" | "heal"));

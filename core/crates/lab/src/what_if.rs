@@ -3,13 +3,13 @@
 //! For example, to show what happens if an ACK is lost, a new branch forks just before that message is sent, and begins with a
 //! command such as `lose 2 1 ack 1.7`. The later commands of the original branch are then repeated on the new one.
 //!
-//! A replayed command keeps its simulated time. Among the events at that same time it keeps its position, or comes last if there
-//! are now fewer. Commands that have become impossible are skipped and reported to the user. The branch is simulated a limited
-//! number of steps at a time, up to the time at which the old one ends.
+//! A replayed command keeps its simulated time. If it came after n events at that same time, it again comes after n of them, or
+//! after all if there are now fewer. Commands that have become impossible are skipped and reported to the user. The branch is
+//! simulated a limited number of steps at a time, up to the time at which the old one ends.
 //!
 //! The result is an ordinary branch, which its script describes completely.
 //!
-//! Later beats (named moments) and notes are not copied, because they describe the other run.
+//! The script's later `beat` (named moment) and `note` lines are not copied, because they describe the original run.
 
 use std::collections::VecDeque;
 use std::sync::Arc;
@@ -49,12 +49,12 @@ pub(crate) struct WhatIfReplay {
 #[derive(Clone, Debug)]
 struct Later {
     at: Instant,
-    /// The number of events of that instant that come before the command.
+    /// How many events at the same simulated time come before the command.
     after: u64,
     command: Arc<Command>,
 }
 
-/// The step after which a what-if branch leaves the old one, and its first command.
+/// The start of a what-if branch: the step after which it forks from the original branch, and the command that makes the change.
 pub(crate) struct Fork {
     pub(crate) after: u64,
     pub(crate) command: Option<Command>,
@@ -112,8 +112,8 @@ impl Fork {
         })
     }
 
-    /// Returns a pattern that matches exactly this message if it is set just before the message is sent, and a name such as
-    /// `ACK S2→S1 e1·7`.
+    /// Returns a pattern that selects exactly this message, provided that the fault using it is armed just before the message is
+    /// sent. Also returns a name for the message, such as `ACK S2→S1 e1·7`.
     fn match_of(branch: &BranchState, trace: &MessageTrace) -> (PacketMatch, String) {
         let world = branch.timeline.world();
         let message = &trace.message;
@@ -229,7 +229,7 @@ impl WhatIfReplay {
         }
     }
 
-    /// Remembers the step in which the changed message is sent, which is the one to show.
+    /// Remembers the step that sends the message to be lost or delayed. That step is shown when the what-if branch is finished.
     fn notice_message(&mut self) {
         let Some(step) = self.branch.timeline.last() else {
             return;
@@ -255,7 +255,7 @@ fn later(branch: &BranchState, steps: u64) -> impl Iterator<Item = Later> + '_ {
     })
 }
 
-/// Counts the events from instant `at` up to step `end`. Commands do not count.
+/// Counts the events from the simulated time `at` up to step `end`. Commands do not count.
 fn events_between(branch: &BranchState, at: Instant, end: u64) -> u64 {
     let first = branch.timeline.briefs().first_at(at);
     let brief = |step: &u64| branch.timeline.index(*step);

@@ -20,9 +20,9 @@ pub enum WorkKind {
     Script,
     /// A saved run is being replayed.
     Restore,
-    /// The run is being simulated further, to find the next step at which stepping stops.
+    /// The run is being simulated further, to find where a press of the step button should stop.
     Search,
-    /// A what-if branch is being made, and `line` of `lines` later commands have been replayed.
+    /// The run is being replayed with one event changed (a what-if branch). `line` of the user's `lines` later commands are done.
     Branch,
     /// The files of an import are being read.
     Read,

@@ -13,7 +13,7 @@ use crate::run::Run;
 pub(crate) struct ReaderPlace<'a> {
     pub(crate) run: &'a Run,
     pub(crate) reader: &'a Reader,
-    /// Whether the steps that lead to a chapter, or to another stopping point, are still being animated.
+    /// Whether the picture is still animating the steps that lead to the current position.
     pub(crate) is_on_the_way: bool,
 }
 
@@ -24,8 +24,8 @@ impl<'a> ReaderPlace<'a> {
         beats.filter(move |it| it.at_step == self.run.at())
     }
 
-    /// How many chapters that stop at the current step come after the one that is shown. Outside the lesson's own branch this is
-    /// zero, because the last of them is shown at once.
+    /// Counts the chapters that are located at the current step and that the reader has yet to click through. It is zero once the
+    /// reader has forked the lesson's run, because the last of those chapters is then shown at once.
     pub(crate) fn chapters_ahead(self) -> usize {
         let reached = self.reader.progress.chapters_turned + 1;
         match self.run.shows_authors_branch() && !self.is_on_the_way {

@@ -1,6 +1,7 @@
 //! Whether the reader is in the lesson's task (its exercise), and whether their attempt solves it.
 //!
-//! An attempt is a branch that forks from the lesson at the task's start, so it is saved and restored like any other branch.
+//! An attempt is a branch (an alternative history of the run) that forks from the lesson at the task's start, so it is saved and
+//! restored like any other branch.
 
 use zablab_sim::world::Command;
 
@@ -10,7 +11,7 @@ use crate::run::Run;
 use crate::task::{Judge, Session};
 
 impl Reader {
-    /// The number of steps before the task, if the shown branch is an attempt at it.
+    /// If the reader is attempting the lesson's exercise, returns the step at which the exercise starts.
     pub(crate) fn task_start(&self, run: &Run) -> Option<u64> {
         let task = run.lesson()?.task().filter(|_| self.is_story)?;
         let (main, branch) = (&run.branches()[0], run.branch());

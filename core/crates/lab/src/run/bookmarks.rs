@@ -1,7 +1,7 @@
 //! Bookmarks: positions in a run that a reader wants to find again.
 //!
-//! A bookmark belongs to the branch on which it was set, and is visible on every branch that shares that step. Undo does not
-//! remove it, and it does not change the run.
+//! A bookmark belongs to the branch (one history of the run) on which it was set, and is visible on every branch that shares the
+//! bookmarked step. Bookmarks do not affect the simulation, and undo does not remove them.
 
 use zablab_store::base::{Order, Text};
 
@@ -40,7 +40,7 @@ impl Run {
         list
     }
 
-    /// The shown branch and its ancestors, each with the last step that it shares with the shown one.
+    /// The names of the shown branch and of its ancestors, each with the last step that it has in common with the shown branch.
     fn ancestors(&self) -> Vec<(String, u64)> {
         let mut reach = vec![(self.branch().name.clone(), u64::MAX)];
         let (mut line, mut to) = (self.branch(), u64::MAX);

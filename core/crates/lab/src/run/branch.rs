@@ -1,5 +1,5 @@
-//! A branch is one of the alternative histories of a run. It has a timeline of steps, an index of them, and the source of its
-//! script.
+//! A branch: one of the alternative histories of a run. It holds a timeline of simulation steps, an index of those steps, and the
+//! text of the script that produced them.
 
 use std::sync::Arc;
 
@@ -28,7 +28,8 @@ pub(crate) struct BranchState {
     pub(crate) source: Option<Arc<str>>,
     /// The whole branch, if this one has been truncated at an unanswered question.
     pub(crate) rest: Option<Arc<BranchState>>,
-    /// The steps after this one were only simulated ahead to find a place to stop. An edit may overwrite them without forking.
+    /// The position after which the steps are provisional: they were simulated only to find where playback should pause. A new
+    /// command may overwrite them without forking the branch.
     pub(crate) foreseen: Option<u64>,
 }
 
@@ -107,7 +108,8 @@ impl BranchState {
         self.script_with_places().0
     }
 
-    /// Returns the script, and pairs of a step and the script line that has been executed by then, in step order.
+    /// Returns the script's text, and a list of `(step, line)` pairs in step order. Each pair says that the script line has been
+    /// executed by that step.
     pub(crate) fn script_with_places(&self) -> (String, Vec<(u64, u32)>) {
         match &self.source {
             Some(source) => (source.to_string(), self.index.lines().to_vec()),
@@ -122,7 +124,7 @@ impl BranchState {
         let mut beats = recording.beats.iter().map(|beat| beat.at_step);
         let mut notes = recording.notes.iter().map(|note| note.at_step);
         let mut places = Vec::new();
-        // The first line is `zablab 1`.
+        // Line 1 of a printed script is the version header, `zablab 1`.
         let mut line = 2;
         for action in program.actions() {
             let done = match action {
@@ -142,7 +144,8 @@ impl BranchState {
         self.rest.as_deref().unwrap_or(self)
     }
 
-    /// This branch up to the chapter of a question, with the whole branch kept in `rest`.
+    /// Returns a copy that ends after `steps` steps, at the chapter named `beat`, where a question is asked. The copy keeps the
+    /// whole branch in `rest`.
     pub(crate) fn up_to_question(self: &Arc<Self>, steps: u64, beat: &str) -> Self {
         let text = self.source.as_deref().unwrap_or_default();
         let end = text.find(&format!("beat {beat}\n"));
@@ -167,8 +170,9 @@ impl BranchState {
         self.index.traces.agrees_with(&run.index.traces, steps)
     }
 
-    /// Simulates this branch until it has caught up with `steps` steps of `run`. While both are identical, that means the same
-    /// number of steps. Once they differ, it means the same simulated time.
+    /// Simulates this branch until it has caught up with the first `steps` steps of `run`. If the two are identical so far, it
+    /// stops after the same number of steps. Otherwise it stops at the simulated time `at`, by default the time of that step in
+    /// `run`.
     pub(crate) fn keep_up_with(&mut self, run: &Self, steps: u64, at: Option<Instant>) {
         let at = at.unwrap_or_else(|| run.time_after(steps));
         loop {

@@ -39,7 +39,7 @@ pub(crate) struct BranchIndex {
     pub(crate) coverage: Coverage,
     /// The decisions that changed the role of a server.
     decisions: Vec<(u64, (ServerId, Decision))>,
-    /// The lines of the source script, each with the step at which it has been executed.
+    /// Pairs of a step and the number of the script line that has been executed by that step.
     lines: Vec<(u64, u32)>,
     /// The number of steps so far.
     steps: u64,
@@ -95,7 +95,7 @@ impl BranchIndex {
         self.take_decisions(step);
     }
 
-    /// Records which invariants have been checked once the script has ended, because some checks run only then.
+    /// Call this when the script has ended. Some invariants are checked only then, and this records that they were.
     pub(crate) fn close(&mut self, timeline: &Timeline) {
         self.note_invariants(timeline.monitor(), timeline.len());
     }
@@ -114,7 +114,8 @@ impl BranchIndex {
         }
     }
 
-    /// Returns the last role decisions of a server in the first `steps` steps, each with its step, oldest first.
+    /// Returns the last few decisions that changed the role of server `of` within the first `steps` steps, each with its step,
+    /// oldest first.
     pub(crate) fn decisions(&self, of: ServerId, steps: u64) -> Vec<(u64, ServerId, Decision)> {
         let newest = self.decisions.up_to(steps).iter().rev();
         let theirs = newest.filter(|(_, (server, _))| *server == of).take(TURNS);
@@ -156,7 +157,7 @@ impl BranchIndex {
         }
     }
 
-    /// Each line of the branch's script with the step at which it has been executed; see
+    /// Pairs of a step and the number of the script line that has been executed by that step; see
     /// [`super::BranchState::script_with_places`].
     pub(crate) fn lines(&self) -> &[(u64, u32)] {
         &self.lines

@@ -18,7 +18,7 @@ pub struct EventLine {
     pub who: String,
     /// What happened.
     pub text: Text,
-    /// The number of further captions of this step.
+    /// How many captions (sentences that describe the step) there are besides the one in `text`.
     pub more: u32,
     /// How the state of the acting server changed, such as `following → looking`.
     pub change: Text,
@@ -30,7 +30,7 @@ pub(crate) fn events(timeline: &Timeline, steps: Range<u64>) -> Vec<EventLine> {
     steps.map(|step| event(&step, timeline.world())).collect()
 }
 
-/// Returns the line of a step. If the step has several captions, the most important one is used.
+/// Returns the event list's line for a step. If several captions describe the step, the line shows the most important one.
 pub(crate) fn event(step: &Step, world: &World) -> EventLine {
     let said = caption::captions(step, world);
     EventLine {

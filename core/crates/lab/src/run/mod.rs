@@ -136,12 +136,13 @@ impl Run {
         Arc::make_mut(&mut self.branches[self.shown])
     }
 
-    /// The shown branch as it is now, so that [`Self::swap_branch`] can put it back after a search.
+    /// Returns a shared handle to the shown branch as it is now. [`Self::swap_branch`] can use it to discard steps simulated
+    /// later.
     pub(crate) fn keep_branch(&self) -> Arc<BranchState> {
         Arc::clone(&self.branches[self.shown])
     }
 
-    /// Replaces the branch at `index` with a longer or shorter form of itself. This does not count as an edit.
+    /// Replaces the branch at `index` with a longer or shorter version of the same history. This does not count as an edit.
     pub(crate) fn swap_branch(&mut self, index: usize, branch: Arc<BranchState>) {
         self.branches[index] = branch;
     }
@@ -155,7 +156,7 @@ impl Run {
         self.history.branches().chain(&self.branches)
     }
 
-    /// A name that no reachable branch has.
+    /// Returns a branch name that is unused, even among the branches that an undo or a redo could bring back.
     pub(crate) fn free_branch_name(&self) -> String {
         let number = |branch: &Arc<BranchState>| branch.name.strip_prefix('b')?.parse::<u32>().ok();
         let last = self.reachable_branches().filter_map(number).max();
@@ -248,12 +249,14 @@ impl Run {
         Some((last.at_step, &last.command))
     }
 
-    /// The files of the lesson, unless it is a bundled one.
+    /// The source files of a lesson that the user has loaded. `None` for a lesson that ships with ZabLab, or if there is no
+    /// lesson.
     pub(crate) fn teachers_files(&self) -> Option<&LessonFiles> {
         Some(self.lesson().filter(|it| !it.is_bundled())?.files())
     }
 
-    /// Whether the lesson's own branch is shown, as opposed to one that the reader has made.
+    /// Whether the shown history is the one that the lesson's script produces, as opposed to one that the reader has forked or
+    /// changed.
     pub(crate) fn shows_authors_branch(&self) -> bool {
         self.lesson.is_some() && self.branch().source.is_some()
     }

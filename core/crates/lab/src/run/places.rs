@@ -6,7 +6,8 @@ use super::BranchState;
 use crate::anchor::{Anchor, syntax_help};
 
 impl BranchState {
-    /// The step that an anchor names, or why this branch has none.
+    /// Returns the step of the moment that `anchor` names, such as `crash:S1`, or a message that says why this branch has no such
+    /// moment.
     pub(crate) fn find(&self, anchor: &Anchor) -> Result<u64, Text> {
         let len = self.timeline.len();
         match anchor {
@@ -65,7 +66,7 @@ impl BranchState {
         )
     }
 
-    /// Parses an anchor and finds its step.
+    /// Parses the name of a moment, such as `crash:S1` or `3.2s`, and returns its step.
     pub(crate) fn place_of(&self, text: &str) -> Result<u64, Text> {
         match Anchor::parse(text) {
             Some(anchor) => self.find(&anchor),

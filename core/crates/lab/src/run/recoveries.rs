@@ -1,8 +1,9 @@
 //! Records how each server recovered, so that a synchronization by the leader can be compared with a restore by an operator.
 //!
 //! A recovery begins when a process starts, and ends when it serves clients. Even a recovery that fetched only a few transactions
-//! is listed, so that bytes and time can be compared. If a server's files were restored while no server was serving, the end of
-//! its recovery also counts as the end of an outage, even if no write was lost.
+//! is listed, so that bytes and time can be compared. If an operator restored a server's files while the whole ensemble was out
+//! of service, the moment at which that server serves again is also recorded as the end of an outage, whether or not a write was
+//! lost.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;

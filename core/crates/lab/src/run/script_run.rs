@@ -11,7 +11,7 @@ use super::{BranchIndex, BranchState};
 use crate::notice::{Notice, NoticeKind};
 use crate::work::{Work, WorkKind};
 
-/// A script that runs in slices.
+/// A script in progress. It runs in slices of a few steps each, so that the page stays responsive.
 #[derive(Clone, Debug)]
 pub(crate) struct ScriptRun {
     runner: Runner,
@@ -21,7 +21,7 @@ pub(crate) struct ScriptRun {
     note: Option<Box<Notice>>,
 }
 
-/// The result of one slice.
+/// The result of running a script for a limited number of steps.
 #[allow(
     clippy::large_enum_variant,
     reason = "it is returned once a slice and never stored"

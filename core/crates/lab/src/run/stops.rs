@@ -12,16 +12,17 @@ use crate::unit::Unit;
 /// The run counts as quiet when no server and no write has changed its state for this long. That is longer than the session
 /// timeout of the reader's clients, so that a session expiry still counts as a consequence of the last command.
 const QUIET: Duration = Duration::from_s(12);
-/// The search for a quiet point gives up after this much time. A client recipe, a backup policy or a client that keeps being
-/// refused can keep a run busy forever.
+/// The search for the point at which the run becomes quiet gives up after this much simulated time. A client's recipe (such as a
+/// lock loop), periodic backups or a client that is refused again and again can keep a run busy forever.
 const HORIZON: Duration = Duration::from_s(45);
 const STEPS_MAX: u64 = 4_000;
-/// A message that follows the previous activity within this time still counts as part of it. The time covers the delay of a slow
-/// link, 500 ms.
+/// When searching for the point at which the run becomes quiet, a message that arrives within this time of the previous activity
+/// prolongs that activity. The value exceeds the 500 ms delay of a slow link.
 const ECHO: Duration = Duration::from_ms(600);
 
 impl BranchState {
-    /// Returns the next position after `at` at which stepping by `unit` ends, within the recorded part of the run.
+    /// Returns the position that one forward step of size `unit` reaches from `at`. Only steps that are already simulated are
+    /// searched.
     pub(crate) fn next_stop(&self, unit: Unit, at: u64) -> Option<u64> {
         let beats = || self.timeline.recording().beats.iter().map(|b| b.at_step);
         match unit {
@@ -36,7 +37,7 @@ impl BranchState {
         }
     }
 
-    /// Returns the last position before `at` at which stepping by `unit` ends, or else the start of the run.
+    /// Returns the position that one backward step of size `unit` reaches from `at`, or 0 if there is no earlier stop.
     pub(crate) fn previous_stop(&self, unit: Unit, at: u64) -> u64 {
         let beats = || self.timeline.recording().beats.iter().map(|b| b.at_step);
         let found = match unit {
@@ -78,8 +79,8 @@ impl BranchState {
         briefs.first_at(last.at)..briefs.first_at(Instant(last.at.0 + 1))
     }
 
-    /// Returns the next step that the ensemble or a client notices: a quorum is lost or regained, a server starts serving, or a
-    /// client gets a reply or loses its connection.
+    /// Returns the first step after `at` in which one of these happens: a quorum is lost or regained, a server starts serving, or
+    /// a client gets a reply or loses its connection.
     pub(crate) fn next_news(&self, at: u64) -> Option<u64> {
         let news = |milestone| self.index.milestones.places(milestone, at).next();
         let news = [
@@ -90,7 +91,7 @@ impl BranchState {
         news.into_iter().flatten().min()
     }
 
-    /// Returns the step after which the run is quiet, searching from `at`. A copy of the run is simulated ahead to find that
+    /// Returns the step at which the activity that follows `at` dies down. It simulates a copy of the branch ahead to find that
     /// step.
     pub(crate) fn quiet_after(&self, at: u64) -> Option<u64> {
         let (mut ahead, begin) = (self.clone(), self.time_after(at));
@@ -119,8 +120,8 @@ impl BranchState {
         news.max(ahead.last_new_role(at..end))
     }
 
-    /// Returns the last step in this range at which a server enters a role and phase that is new for it. Later steps are only
-    /// client work, or repetitions of the same attempt.
+    /// Returns the last step in `range` at which a server takes on a combination of role, phase and leader that it has not taken
+    /// on earlier in the range. Later steps only serve clients or repeat an earlier attempt.
     fn last_new_role(&self, range: Range<u64>) -> Option<u64> {
         let place = |it: &Option<Status>| it.map(|it| (it.role, it.phase, it.leader));
         let (mut seen, mut last) = (Vec::new(), None);

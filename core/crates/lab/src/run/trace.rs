@@ -1,5 +1,5 @@
-//! An eight-byte summary of every step. It suffices to find stops, to count messages of one type, and to find where two
-//! branches diverge.
+//! An eight-byte summary of every simulation step. It suffices to find where the step buttons stop, to count messages of one
+//! type, and to find where two histories of a run diverge.
 //!
 //! The digest of a step is a hash of the whole run up to it, so two runs have the same digest at a step only when they were the
 //! same in every step before.
@@ -86,14 +86,14 @@ impl Traces {
         }
     }
 
-    /// Returns the next position after `at` at which stepping by `unit` ends.
+    /// Returns the position that one forward step of size `unit` reaches from `at`.
     pub(crate) fn next(&self, unit: Unit, at: u64) -> Option<u64> {
         let rest = self.steps.get(at as usize..)?;
         let found = rest.iter().position(|trace| trace.size >= unit)?;
         Some(at + found as u64 + 1)
     }
 
-    /// Returns the last position before `at` at which stepping by `unit` ends.
+    /// Returns the position that one backward step of size `unit` reaches from `at`.
     pub(crate) fn previous(&self, unit: Unit, at: u64) -> Option<u64> {
         let before = self.steps.get(..(at as usize).checked_sub(1)?)?;
         let found = before.iter().rposition(|trace| trace.size >= unit)?;

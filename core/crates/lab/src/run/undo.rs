@@ -20,7 +20,8 @@ pub(crate) struct RunState {
     pub(crate) branches: Vec<Arc<BranchState>>,
     pub(crate) shown: usize,
     pub(crate) at: u64,
-    /// Set only when the edit replaced the whole run. Undoing an edit within one run leaves the bookmarks unchanged.
+    /// The bookmarks to restore. `None` unless the edit replaced the whole run, because undoing any other edit leaves the
+    /// bookmarks alone.
     pub(crate) bookmarks: Option<Vec<MarkedStep>>,
 }
 

@@ -1,4 +1,4 @@
-//! The violated properties, with the steps that prove each violation.
+//! Lists the correctness properties that the run has violated, each with the steps that prove the violation.
 
 use std::sync::Arc;
 
@@ -17,9 +17,9 @@ const WITNESSES: usize = 12;
 /// A violated property.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Breach {
-    /// The id of the property, such as `S9`.
+    /// The id of the property, such as `S9` (safety property 9: every later leader has all committed transactions).
     pub property: String,
-    /// The invariant that the property belongs to, if any, such as `I1`.
+    /// The property's id among the six invariants that the page displays, `I1` to `I6`, if it is one of them.
     pub lamp: Option<String>,
     /// What should hold, in a few words.
     pub name: Text,
@@ -27,7 +27,8 @@ pub struct Breach {
     pub title: Text,
     /// A description of the violation.
     pub what: Text,
-    /// The assumption about faults that the run has broken. `None` means that none was broken, so the engine itself has a bug.
+    /// Which of ZooKeeper's assumptions about faults the run has broken. `None` means that the run broke none, so the violation
+    /// is a bug in ZabLab.
     pub why: Option<Text>,
     /// The number of steps after which a disk was damaged, if that is the cause.
     pub cause_at: Option<u64>,
@@ -39,8 +40,9 @@ pub struct Breach {
     pub witness: Vec<EventLine>,
 }
 
-/// The violations at the current step: those of the invariants I1 to I6 first, and then in time order. The steps that prove them
-/// are found by replay, so they are looked up only when the set of violations changes.
+/// The violations at the current step. Violations of the six invariants that the page displays come first, and the rest follow in
+/// time order. The steps that prove a violation are found by replay, so they are looked up only when the set of violations
+/// changes.
 #[derive(Clone, Debug, Default)]
 pub(super) struct BreachCache {
     key: Vec<(Property, StepId)>,

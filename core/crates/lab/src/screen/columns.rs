@@ -1,7 +1,7 @@
-//! Which part of a long log is shown.
+//! Scrolls the table of the servers' logs, which has one column for each transaction.
 //!
-//! The columns follow the newest transaction until the reader scrolls back. They then stay in place at every step, until the
-//! reader returns to the newest.
+//! The table shows the newest transactions until the reader scrolls back. It then keeps showing the same columns as the run
+//! advances, until the reader scrolls to the newest again.
 
 use std::collections::BTreeSet;
 
@@ -12,7 +12,8 @@ use super::Screen;
 use crate::run::Run;
 
 impl Screen {
-    /// Scrolls by this many columns, or back to the newest. The caller redraws afterwards.
+    /// Scrolls the log table by `by` transactions (towards older ones if negative), or to the newest if `by` is `None`. The
+    /// caller redraws afterwards.
     pub(crate) fn scroll_columns(&mut self, run: &Run, by: Option<i32>) {
         self.until = match by {
             None => None,
@@ -30,7 +31,7 @@ impl Screen {
         folded.then(|| zx.into())
     }
 
-    /// Returns the log column `by` places after the newest one that is shown, or `None` if that reaches the end of the log.
+    /// Returns the zxid that comes `by` transactions after the newest one shown, or `None` if that reaches the end of the log.
     fn newer(&mut self, run: &Run, by: usize) -> Option<Zxid> {
         let until = self.until?;
         let branch = run.branch();

@@ -25,7 +25,8 @@ const TEXT_MAX: usize = 100;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct EventFilter {
     pub kind: EventKind,
-    /// Words that must all occur in the step's captions, in either language, or in the name of its actor.
+    /// Words that must all occur in the step's captions (its descriptions, in English or Chinese), or in the name of the server
+    /// or client that acts.
     pub text: String,
 }
 
@@ -44,7 +45,7 @@ pub enum EventKind {
     All,
     /// Every step but background traffic: pings and bookkeeping.
     NoSmallTalk,
-    /// Turning points, which are the notable steps of the timeline.
+    /// Turning points, such as a new leader, a commit or a crash.
     Turning,
     /// A message arrived or was dropped.
     Message,
@@ -203,7 +204,7 @@ impl EventSearch {
         }
     }
 
-    /// Returns the line of a step if it passes the filter.
+    /// Returns the event list's line for a step, if the step passes the filter.
     fn line(&self, step: &Step, world: &World) -> Option<EventLine> {
         if !self.filter.kind.has(step) {
             return None;

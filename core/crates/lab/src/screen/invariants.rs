@@ -1,11 +1,11 @@
-//! Describes the state of the invariants I1 to I6 as an [`InvariantView`] each.
+//! Builds an [`InvariantView`] for each of the six safety invariants that the page displays, such as "one leader per epoch".
 
 use zablab_sim::check::{Verdict, Verdicts};
 use zablab_sim::world::World;
 use zablab_view::frame::{Broken, InvariantView};
 use zablab_view::{breach, guarantee};
 
-/// Builds the view of each invariant. `applied` says which invariants have been checked by the current step.
+/// Builds the view of each invariant. `applied` says which invariants have been checked so far, as of the current step.
 pub(super) fn invariants(
     verdicts: &Verdicts,
     applied: [bool; 6],

@@ -28,7 +28,7 @@ pub use self::event_filter::{EventFilter, EventKind, EventPage};
 /// The length of the list of events.
 const EVENTS: usize = 40;
 
-/// The writes that the frame (the data of the full view at one step) highlights.
+/// The client writes to highlight when the state of the servers, logs and messages is drawn.
 pub(crate) struct Focus {
     /// The write that the lesson currently follows.
     pub(crate) current: Option<Follow>,
@@ -42,7 +42,7 @@ pub(crate) struct Focus {
 pub(crate) struct Screen {
     frame: Arc<Frame>,
     logs: LogIndex,
-    /// The newest log column that is shown, while the reader has scrolled back.
+    /// While the reader has scrolled the log table back, the zxid of the newest transaction that it shows.
     until: Option<Zxid>,
     /// The last steps, oldest first.
     events: VecDeque<EventLine>,
@@ -54,7 +54,7 @@ pub(crate) struct Screen {
 }
 
 impl Screen {
-    /// Seeks to the moment after `steps` steps and makes its frame.
+    /// Seeks to the moment after `steps` steps and builds its frame: the state of servers, logs and messages, ready for display.
     pub(crate) fn show(&mut self, run: &mut Run, steps: u64, focus: Focus) {
         let Focus {
             current,
@@ -87,7 +87,7 @@ impl Screen {
                 Some(follow) => follow.find(&writes),
                 None => pointed_at.last().and_then(followed),
             },
-            // If a chapter highlights exactly two writes and the lesson has no `write` block, those two are shown side by side.
+            // If the lesson as a whole tracks no write and the chapter highlights exactly two, those two are shown side by side.
             named: match (named.is_empty(), pointed_at.len()) {
                 (true, 2) => pointed_at.iter().map(followed).collect(),
                 _ => named.iter().map(|follow| follow.find(&writes)).collect(),
@@ -126,7 +126,8 @@ impl Screen {
         run.world().map(ledger).unwrap_or_default()
     }
 
-    /// The violated properties. The list is empty while a question is unanswered, because a violation could reveal the answer.
+    /// The violated correctness properties. The list is empty while a question of the lesson is unanswered, because a violation
+    /// could reveal the answer.
     pub(crate) fn breaches(&self, run: &Run) -> Arc<[Breach]> {
         match run.branch().rest {
             Some(_) => Arc::default(),
@@ -134,8 +135,8 @@ impl Screen {
         }
     }
 
-    /// The invariants I1 to I6. While a question is unanswered, a violated one is reported as not yet checked, to hide the
-    /// answer.
+    /// The state of the six safety invariants that the page displays. While a question of the lesson is unanswered, a violated
+    /// invariant is reported as not yet checked, so that it does not reveal the answer.
     pub(crate) fn invariants(&self, run: &Run) -> Vec<InvariantView> {
         let mut all = self.frame.lamps.clone();
         if run.branch().rest.is_some() {
@@ -190,7 +191,7 @@ impl Screen {
         }
     }
 
-    /// Searches one more chunk of the run for the filter. True while there is more to search.
+    /// Searches one more chunk of the run for events that pass the filter. Returns true while there is more to search.
     pub(crate) fn search_events(&mut self, run: &Run, status: &mut Status) -> bool {
         let timeline = &run.branch().timeline;
         let Some(search) = self

@@ -1,11 +1,12 @@
-//! The words of one lesson, and how much a match counts in each of its fields.
+//! The search index's entry for one lesson: its words, field by field, and the score of a match in each field.
 
 use super::query::Form;
 use super::words::plain;
 use crate::gallery::{Card, Group};
 use zablab_store::base::Text;
 
-/// The weights of a match in the lesson's title, in its `term` setting, in its `words` setting and in its first paragraph.
+/// The weights of a match in the lesson's title, in the textbook terms below the title, in the author's extra search words, and
+/// in the first paragraph.
 const WEIGHTS: [u32; 4] = [14, 18, 14, 6];
 /// Each match in the chapters has weight one, up to this many matches.
 const MENTIONS_MAX: usize = 8;
@@ -13,8 +14,8 @@ const MENTIONS_MAX: usize = 8;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct LessonWords {
     pub(super) id: String,
-    /// A factor of the lesson's score. Course lessons get a higher one, because they explain a subject, while a lesson about a
-    /// defect only touches on it.
+    /// A multiplier for the lesson's score. It is higher for the lessons of the course, which explain a subject, than for lessons
+    /// about a ZooKeeper defect, which only touch on it.
     pub(super) preference: u32,
     /// The normalized text of each field, in the order of [`WEIGHTS`].
     fields: [String; 4],

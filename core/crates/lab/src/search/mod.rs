@@ -1,8 +1,8 @@
 //! The search of the lessons, in both languages at once.
 //!
-//! The [`Index`] holds the words of each lesson, field by field, read from `all.txt`. A query is split into terms: its words, its
-//! pairs of Chinese characters, and their synonyms. The result, [`Found`], has the matching lessons, the unknown words and the
-//! matching glossary entries.
+//! The [`Index`] holds the words of each lesson, field by field, read from `all.txt`, the file that holds all bundled lessons. A
+//! query is split into terms: its words, its pairs of Chinese characters, and their synonyms. The result, [`Found`], has the
+//! matching lessons, the unknown words and the matching glossary entries.
 //!
 //! The bundled lessons are few, so a search reads all of their words. That is quicker to set up than an inverted index,
 //! and it finds the beginning of a word as easily as a whole one.
@@ -26,7 +26,7 @@ pub use one_card::Search;
 use query::{Form, PartSet, Query};
 use zablab_store::base::Order;
 
-/// The words of the listed lessons.
+/// The search index: the words of every lesson that the lesson list shows.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Index {
     /// The lessons in the order of the gallery, which breaks ties between equal scores.
@@ -73,7 +73,8 @@ impl Index {
         }
     }
 
-    /// An index without the texts of the chapters, for the time until they have been fetched.
+    /// Builds an index from the lessons' titles and summaries alone. It is used until the texts of the chapters have been
+    /// fetched.
     pub fn from_cards(cards: &[Card]) -> Self {
         let listed = cards.iter().filter(|card| card.is_listed());
         Self {

@@ -14,15 +14,16 @@ const CHARACTERS_MAX: usize = 120;
 pub(super) const TERMS_MAX: usize = 40;
 const GLOSSARY_MAX: usize = 3;
 
-/// The weights of a match: of the typed word, of a synonym, and of a longer word that starts with the last typed one.
+/// The weights of three kinds of match: the word as typed, a synonym, and a completion of the query's last word.
 const TYPED: u32 = 5;
 const SYNONYM: u32 = 3;
 const UNFINISHED: u32 = 2;
 /// The weight of a word that nearly every lesson is about.
 const COMMON: u32 = 1;
 
-/// A bit set of the parts of a query, used to count how much of it a lesson matches. A Latin word has two bits and a Chinese
-/// character has one. Chinese is searched as overlapping pairs, and the bits keep a shared character from counting twice.
+/// A bit set that records how much of a query a lesson matches. Each word in Latin letters is assigned two bits, and each Chinese
+/// character one. Chinese is searched as overlapping pairs of characters, and using a set keeps a character that is in two pairs
+/// from counting twice.
 pub(super) type PartSet = u64;
 
 #[derive(Debug, Default)]
@@ -45,7 +46,8 @@ pub(super) struct QueryTerm {
 pub(super) struct Form {
     /// The string to search for. Unless it is Chinese, it begins with a space, so that "old" does not match inside "holder".
     needle: String,
-    /// Whether the needle's last word must equal the stem of the word that is found. If false, a prefix of that word is enough.
+    /// If true, the needle's last word must equal the stem of a word in the lesson. If false, it need only be a prefix of that
+    /// word.
     is_whole: bool,
     pub(super) weight: u32,
 }
@@ -189,7 +191,8 @@ impl<'a> Query<'a> {
         }
     }
 
-    /// Allocates a bit for a new part. Returns 0 if all are taken.
+    /// Allocates a bit of the [`PartSet`] for the byte range `place` of the query. Returns 0 if the query has too many parts or
+    /// terms.
     fn part(&mut self, place: Range<usize>) -> PartSet {
         if self.terms.len() >= TERMS_MAX || self.parts.len() >= PartSet::BITS as usize {
             return 0;
@@ -207,8 +210,8 @@ impl<'a> Query<'a> {
         }
     }
 
-    /// Returns the glossary entries whose term occurs in the query, longest term first, and the parts of the query that they
-    /// cover.
+    /// Returns the glossary entries whose term occurs in the query, longest term first. Also returns the parts of the query that
+    /// those terms cover.
     pub(super) fn glossary(&self) -> (Vec<&'static glossary::Term>, PartSet) {
         let typed = words::plain(self.text);
         let (mut named, mut explained) = (Vec::new(), 0);

@@ -92,7 +92,8 @@ pub(super) fn known_at(text: &str) -> Option<&'static str> {
     here.max_by_key(|it| it.len())
 }
 
-/// Finds the first line of [`SYNONYMS`] with a word that matches `is_it`, and returns the words that the lessons use for it.
+/// Finds the first line of [`SYNONYMS`] that has a word for which `is_it` is true. Returns that line's words before the `;`,
+/// which are the ones that the lessons use.
 pub(super) fn of(is_it: impl Fn(&str) -> bool) -> impl Iterator<Item = &'static str> {
     let line = SYNONYMS.lines().find(|it| it.split([',', ';']).any(&is_it));
     let said = line.and_then(|it| it.split(';').next());

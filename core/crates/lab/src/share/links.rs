@@ -1,4 +1,4 @@
-//! The parts of a link to the moment that is shown.
+//! Computes what a link to the current moment contains: the script, the position, and a hash to verify the replay.
 
 use std::sync::Arc;
 
@@ -11,7 +11,7 @@ use crate::run::Run;
 use crate::share_link::{Shared, encoded};
 use crate::story;
 
-/// The branch and the moment that are shown, for a link.
+/// Returns what a link to the current moment carries: the script of the shown history, the step, and the hash expected there.
 pub(crate) fn shared(player: &Player) -> Shared {
     Shared {
         scenario: player.run.lesson().and_then(|it| it.id.clone()),
@@ -21,8 +21,9 @@ pub(crate) fn shared(player: &Player) -> Shared {
     }
 }
 
-/// The URL fragment of a link to a scenario's first chapter, or to step 0 of any other script. It is empty if the scenario opens
-/// there by default. It is also empty for a teacher's lesson, because such a link always opens the unchanged lesson.
+/// Returns the URL fragment of a link to the beginning: a lesson's first chapter, or step 0 of a plain script. It is empty if the
+/// lesson is unchanged and opens there by default. It is also empty for a lesson loaded from a teacher's file, because a link to
+/// its beginning always opens the unchanged lesson.
 pub(crate) fn fragment_from_beginning(player: &Player) -> String {
     if player.run.teachers_files().is_some() {
         return String::new();
@@ -43,8 +44,8 @@ pub(crate) fn fragment_from_beginning(player: &Player) -> String {
     }
 }
 
-/// The anchors (values for a link's `at`) of the link's starting position and of all later chapters, including those that an
-/// unanswered question still hides.
+/// Lists the moments to which a link can point, as values for its `at` parameter: the current position (or the beginning, with
+/// `is_beginning`) and all later chapters. Chapters that an unanswered question still hides are included.
 pub(crate) fn moments_from(player: &Player, library: &Library, is_beginning: bool) -> Vec<String> {
     let branch = match is_beginning && player.run.teachers_files().is_some() {
         true => &player.run.branches()[0],
@@ -64,7 +65,8 @@ pub(crate) fn moments_from(player: &Player, library: &Library, is_beginning: boo
     all.map(|it| it.to_string()).collect()
 }
 
-/// Returns the best anchor for the current position: a chapter, crash or commit if there is one, or else the step.
+/// Returns the name that a link uses for the current position: a chapter, crash or commit if there is one, or else the step
+/// number.
 pub(crate) fn anchor(player: &Player) -> Anchor {
     let (branch, at) = (player.run.branch(), player.run.at());
     if let part @ 1.. = player.position().part {
@@ -92,7 +94,8 @@ pub(crate) fn anchor(player: &Player) -> Anchor {
     }
 }
 
-/// The upper 32 bits of the world's digest at the current step, with which a link detects that its replay went differently.
+/// The upper 32 bits of the simulation's hash at the current step. A link carries them so that a replay that diverges is
+/// detected.
 pub(crate) fn digest(run: &Run) -> u32 {
     run.world().map_or(0, |world| (world.digest() >> 32) as u32)
 }

@@ -5,16 +5,16 @@
 //!
 //! ```text
 //! zablab-run 1
-//! scenario leader-power-loss        absent for a script of one's own
-//! lesson 40                         or a teacher's lesson: this many lines of its file follow
+//! scenario leader-power-loss        the id of the lesson, if it ships with ZabLab
+//! lesson 40                         for a teacher's lesson instead: this many lines of its file follow
 //! translation 22                    likewise, if it has one
 //! shown 1 235                       branch and step
-//! turned 1                          how many chapters of that step the reader has left behind, if any
-//! answer power-loss 1               a question by its chapter, and the answer from 0 or `skipped`
+//! turned 1                          how many chapters at that step the reader has clicked past, if any
+//! answer power-loss 1               a question's chapter, and the index of the chosen answer or `skipped`
 //! break commit                      a breakpoint, see [`crate::Condition`]
 //! bookmark main 44 the vote         branch, step, and name if it has one
-//! branch b2 199 2 main own          name, where it left another one, lines of its script, which one; whether the reader made it
-//! S3 loses power                    what started it, in English
+//! branch b2 199 2 main own          name, step of the fork, lines of its script, parent, `own` if the reader made it
+//! S3 loses power                    the action that created the branch, in English
 //! S3 断电                           and in Chinese
 //! …the script
 //! ```
@@ -53,7 +53,7 @@ pub(crate) struct SavedBranch {
     title: Text,
     from: u64,
     parent: Option<String>,
-    /// The reader made the branch, so its script is a recording and not an author's text.
+    /// Whether the reader made the branch. If so, its script was generated from the reader's commands, not written by an author.
     is_own: bool,
     pub(crate) script: String,
 }

@@ -1,10 +1,12 @@
-//! The stage (the animated picture) shows a run move by move. This module knows which move is shown and how far its animation is.
+//! Tracks what the stage (the animated picture of a run) is showing, and how far the animation has got.
 //!
-//! A move is a group of similar steps, animated under a one-line caption. `story` derives from the lesson what is highlighted,
-//! named and folded. `turns` puts the moves of the run, and of any side-by-side run, into one sequence. `timer` times the
-//! animation of one move and the reading of its caption.
+//! The stage plays a run as a sequence of moves. A move is a group of similar simulation steps, animated under a one-line
+//! caption. The submodule `story` derives from the lesson what is highlighted, named and hidden. `turns` merges the moves of the
+//! run, and of a second run shown for comparison, into one sequence. `timer` times the animation of one move and the reading of
+//! its caption.
 //!
-//! The run itself stands at the step of the move's [`Position`], so panels, links and faults work as in every other view.
+//! The run's own position is kept at the step of the move's [`Position`], so panels, links and faults work as in every other
+//! view.
 
 mod story;
 mod timer;
@@ -24,15 +26,15 @@ use crate::run::Run;
 
 pub(crate) use self::timer::{AFTER_MOTION_MS, reading_ms};
 
-/// A move's caption counts as already read if a similar one occurred within this many preceding moves.
+/// The caption of a move (one animation) counts as already read if a similar caption appeared within this many preceding moves.
 const REMEMBERED: usize = 200;
 
 /// The reader's position among the moves (the animated groups of steps).
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct MoveProgress {
-    /// The number of moves since the first chapter.
+    /// The number of moves (animations) since the first chapter.
     pub count: usize,
-    /// How many of the moves that lead to the next chapter have been shown. It is zero at a chapter.
+    /// How many of the moves (animations) that lead to the next chapter have been shown. It is zero at a chapter.
     pub done: usize,
     /// The total number of moves from the previous chapter to the next.
     pub of: usize,
@@ -46,11 +48,13 @@ pub struct MoveProgress {
 pub(crate) struct StageInput<'a> {
     pub(crate) run: &'a Run,
     pub(crate) reader: &'a Reader,
-    /// The side-by-side run. It is mutable because it is simulated ahead as far as the moves require.
+    /// The second run that is shown for comparison. It is mutable because it is simulated on demand, as far as the animations
+    /// require.
     pub(crate) beside: &'a mut SideBySide,
 }
 
-/// The moves of the current branch, and which of them is shown. This exists only while a view shows the stage.
+/// The moves (animated groups of steps) of the current branch, and which of them is shown. This exists only while the page shows
+/// the animated picture.
 #[derive(Clone, Debug)]
 pub(crate) struct Staging {
     turns: Arc<Turns>,
@@ -65,8 +69,8 @@ pub(crate) struct Staging {
 }
 
 impl Staging {
-    /// Creates a stage that shows a position without animation. If no move ends at that position, the move that contains it is
-    /// split. The moves of `old` are reused if they are still valid.
+    /// Creates the animated picture, standing still at `position`. If no move (animated group of steps) ends there, the move that
+    /// contains `position` is split in two. The moves of `old` are reused if they are still valid.
     pub(crate) fn at(input: &mut StageInput, old: Option<Self>, position: Position) -> Self {
         let (turns, at) = Turns::around(input, old.map(|it| it.turns), position);
         Self {
@@ -97,8 +101,8 @@ impl Staging {
         self.turns.all[self.at].position
     }
 
-    /// Whether a move's caption is shown instead of a chapter's text. This includes the last move before a chapter, until its
-    /// reading time is over.
+    /// Whether the picture is between two chapters, so that the caption of an animation is shown instead of a chapter's text.
+    /// This stays true after the last animation before a chapter, until the time for reading its caption is over.
     pub(crate) fn is_on_the_way(&self) -> bool {
         self.way_end.is_some() || !self.turns.is_stop(self.at)
     }
@@ -174,12 +178,13 @@ impl Staging {
         self.at.checked_sub(1)
     }
 
-    /// The index of the next move, or `None` at the end of the range of steps for which moves have been prepared.
+    /// The index of the next move (animation). Moves are built for a limited range of steps at a time, and this is `None` at the
+    /// end of that range.
     pub(crate) fn next_move(&self) -> Option<usize> {
         Some(self.at + 1).filter(|it| *it < self.turns.all.len())
     }
 
-    /// Whether the run has earlier steps than the range for which moves have been prepared.
+    /// Whether the run has steps before the range for which animations are currently built.
     pub(crate) fn continues_earlier(&self) -> bool {
         self.turns.continues_earlier
     }
@@ -189,8 +194,8 @@ impl Staging {
         Some((self.at + 1, self.way_end.filter(|end| *end > self.at)?))
     }
 
-    /// Splits the moves so that one of them ends at step `end`. Returns the indices of the first and the last move from the
-    /// current position to that step, or `None` if there are none.
+    /// Prepares playback up to step `end`, by splitting the moves (animated groups of steps) so that one of them ends there.
+    /// Returns the indices of the first and the last move to play, or `None` if there is nothing to play.
     pub(crate) fn prepare_way(
         &mut self,
         input: &mut StageInput,
@@ -217,7 +222,8 @@ impl Staging {
         (self.timer, self.way_end) = (Timer::default(), None);
     }
 
-    /// Starts showing the move with index `at`. With `skims`, a caption that was shown recently gets no reading time.
+    /// Starts showing the move (animation) with index `at`. If `skims` is set, playback does not wait for the user to read a
+    /// caption that was shown recently.
     pub(crate) fn begin_move(
         &mut self,
         at: usize,

@@ -15,8 +15,8 @@ use crate::lesson::guide::Guide;
 use crate::reader::writes_in_spotlight;
 
 impl StageInput<'_> {
-    /// Returns the stage's settings (what to name, highlight and show) for the timeline of the main run or of the side-by-side
-    /// run.
+    /// Returns what the animated picture should name, highlight and show. `timeline` belongs to the main run or to the run that
+    /// is shown beside it for comparison.
     pub(super) fn stage_story(&self, timeline: &Timeline) -> Story {
         let mut story = Story {
             shows_vault: self.reader.is_sandbox(self.run),
@@ -45,7 +45,8 @@ impl StageInput<'_> {
             let authored = self.reader.chapter(&chapter.name).into_iter();
             let mut questions = self.reader.questions();
             let asked = questions.find(|it| it.at == chapter.name);
-            // The znodes in the previous chapter's question count as mentioned too, because this chapter shows its answer.
+            // The znodes named in the previous chapter's question count as mentioned too, because this chapter shows the answer
+            // to it.
             let stems = [asked, std::mem::replace(&mut asked_before, asked)];
             let paths = authored
                 .flat_map(|it| [&it.spotlight, &it.caption.en])
@@ -66,7 +67,8 @@ impl StageInput<'_> {
         (story.shows_epochs, story.shows_snapshots) =
             (texts.contains("epoch"), texts.contains("snapshot"));
         story.shows_trees = texts.contains(" tree");
-        // Epochs are never hidden beside a second run. One of the two may reach a second epoch, and both must format zxids alike.
+        // The epoch part of zxids is never hidden while two runs are compared. One of them may reach a second epoch, and both
+        // must format zxids alike.
         story.hides_epoch = lesson.is_some()
             && !self.beside.is_shown()
             && !story.shows_epochs
@@ -79,7 +81,8 @@ impl StageInput<'_> {
         let group = if is_of_backups {
             Some(Group::Backup)
         } else {
-            // These two courses have no preset for what is animated in detail. The words in each lesson's texts decide that.
+            // The lesson groups `Zab` and `Persistence` have no preset for which events are animated in detail. For them,
+            // keywords in each lesson's text decide that.
             self.reader
                 .group()
                 .filter(|it| !matches!(it, Group::Zab | Group::Persistence))
@@ -117,7 +120,7 @@ impl StageInput<'_> {
             focus.catch_ups &= words.any(|it| matches!(it, "diff" | "trunc" | "snap"));
             focus.recoveries &= !is_of_backups || texts.contains("replay");
         }
-        // In an exercise, all writes and elections are animated in detail, so that the learner can inject a fault at any point in
+        // In an exercise, all writes and elections are animated in detail, so that the student can inject a fault at any point in
         // them.
         if self.reader.is_in_task(self.run) {
             (focus.writes, focus.elections) = (None, true);
@@ -125,7 +128,7 @@ impl StageInput<'_> {
         story
     }
 
-    /// Returns the items of a chapter's `show` setting, except znode paths.
+    /// Returns what the author highlights in a chapter (the words of its `show` setting), except for znode paths.
     fn things_shown_at(&self, chapter: &Chapter) -> Vec<String> {
         let authored = self.reader.chapter(&chapter.name).into_iter();
         let words = authored.flat_map(|it| it.spotlight.split_whitespace());
@@ -166,8 +169,8 @@ impl StageInput<'_> {
         named.or_else(|| speaks_of_files.then(|| losses.next()?.command.server())?)
     }
 
-    /// Returns the writes that chapters name in `show`. Each is highlighted during the moves that lead to its chapter, and stays
-    /// highlighted until a later chapter names other writes.
+    /// Returns the writes that chapters highlight with their `show` setting. A write is highlighted during the steps that lead to
+    /// its chapter, and stays highlighted until a later chapter names other writes.
     fn pointed_at(&self, timeline: &Timeline) -> Vec<NamedWrite> {
         let (mut writes, mut way_begins): (Vec<NamedWrite>, u64) = (Vec::new(), 0);
         for chapter in &timeline.recording().beats {
@@ -211,8 +214,8 @@ fn paths_in(text: &str) -> Vec<Arc<str>> {
         .collect()
 }
 
-/// Returns the writes of the lesson's `write` blocks, each with the steps during which it is highlighted. The first is
-/// highlighted from the start, until the run passes the chapter that a later write names in `after`.
+/// Returns the client writes that the lesson tracks, each with the range of steps during which it is highlighted. The first write
+/// is highlighted from the start. A later one takes over once the run passes the chapter named in its `after` field.
 fn named(lesson: &Guide, timeline: &Timeline) -> Vec<NamedWrite> {
     let chapters = &timeline.recording().beats;
     let begins = |after: &str| {

@@ -47,7 +47,7 @@ impl Timer {
         self.passed_ms().min(self.hold_ms)
     }
 
-    /// The time until the stage shows something else.
+    /// The time until the picture next needs to change.
     pub(crate) fn wait_us(&self) -> u64 {
         match self.is_moving() {
             true => 0,
@@ -55,8 +55,8 @@ impl Timer {
         }
     }
 
-    /// Advances the timer, and returns true if the move is over. With `holds`, a move lasts until its reading time is over.
-    /// Otherwise it ends with its animation.
+    /// Advances the timer, and returns true if the move (one captioned animation) is over. If `holds` is set, the move lasts
+    /// until the time for reading its caption is over. Otherwise it ends with its animation.
     pub(super) fn pass(&mut self, time_us: u64, holds: bool) -> bool {
         self.passed_us += time_us;
         self.passed_ms() >= if holds { self.hold_ms } else { self.motion_ms }

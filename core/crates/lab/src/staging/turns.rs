@@ -1,5 +1,5 @@
-//! Merges the moves (groups of similar steps) of the main run and of the side-by-side run into one sequence of turns. A turn
-//! animates one move of either run, or one of each.
+//! Merges the animations of the main run and of a second run, shown beside it for comparison, into one sequence of turns. A move
+//! is a group of similar simulation steps that is animated as a unit. A turn animates one move of either run, or one of each.
 //!
 //! Both runs stop at the same chapters. Between two chapters, a move that occurs in both runs is shown in both at once. Where the
 //! runs differ, one stands still while the other moves, and the move that happened earlier comes first.
@@ -16,9 +16,9 @@ use crate::beside::SideBySide;
 use crate::lesson::Lesson;
 use crate::run::Run;
 
-/// The moves of a long run are prepared in stretches of this many steps, so that a key press never waits for the whole run.
+/// The animations of a long run are built for this many steps at a time, so that a key press never waits for the whole run.
 const STRETCH: u64 = 20_000;
-/// How many moves ahead are searched for one that both runs have.
+/// How many moves (animations) ahead to look for one that occurs in both of the compared runs.
 const LOOK_AHEAD: usize = 8;
 
 /// The sequence of animations for one range of steps. Each turn animates the main run, the side-by-side run, or both.
@@ -27,7 +27,7 @@ pub(super) struct Turns {
     source: TurnsKey,
     stage: Stage,
     other: Option<Stage>,
-    /// The steps at which a move must end: the chapters, and any other step at which the reader has paused.
+    /// The steps at which an animation must end: the chapters, and any other step at which the reader has paused.
     stops: Vec<u64>,
     /// All turns. The first one is the start, before any move.
     pub(super) all: Vec<Turn>,
@@ -46,7 +46,7 @@ struct TurnsKey {
     beside: Option<u64>,
 }
 
-/// One move of either run, or one of each, shown at the same time.
+/// One unit of playback when two runs are compared: a move (animated group of steps) of either run, or one of each at once.
 #[derive(Clone, Debug)]
 pub(super) struct Turn {
     /// The number of moves so far in the main run and in the side-by-side run.
@@ -68,8 +68,8 @@ impl TurnsKey {
 }
 
 impl Turns {
-    /// Returns a sequence of turns of which one ends at this position, and the index of that turn. `kept` is reused if it is
-    /// still valid.
+    /// Returns the sequence of turns (units of playback), split so that one turn ends at `position`, and the index of that turn.
+    /// `kept` is reused if it is still valid.
     pub(super) fn around(
         input: &mut StageInput,
         kept: Option<Arc<Self>>,
@@ -80,7 +80,8 @@ impl Turns {
             stretch(input.run, position.steps),
         );
         let mut stops = Vec::new();
-        // When the reader's branch has grown, keep the earlier boundaries, so that moves already seen are not regrouped.
+        // If the reader has added to the run, keep the boundaries between the earlier animations, so that going back shows the
+        // same ones.
         if let Some(kept) = kept
             .as_ref()
             .filter(|it| source.branch > 0 || it.source.branch == 0)
@@ -163,7 +164,8 @@ impl Turns {
         position.part == 0 && self.stops.contains(&position.steps)
     }
 
-    /// Returns what the stages of both runs show in a turn. A run that has no move in this turn gets a still picture.
+    /// Returns what to draw in turn `at`, for the main run and for the run beside it. A run that does not advance in this turn
+    /// gets a still picture.
     pub(super) fn shots(&self, at: usize, overlay: Overlay) -> (Shot, Option<Shot>) {
         let (before, now) = (self.all[at.saturating_sub(1)].moves, self.all[at].moves);
         let shot = |stage: &Stage, before: usize, now: usize, overlay: Overlay| match before == now
@@ -234,7 +236,8 @@ impl Turns {
                 let other_us = others[..last_there]
                     .get(there)
                     .map(|it| it.at.0.saturating_sub(other_begins.0));
-                // The last moves of both runs before a stop are shown in the same turn, so that both arrive together.
+                // Each run's last animation before a chapter or pause is shown in the same turn, so that both runs arrive
+                // together.
                 let (is_last, is_other_last) = (here + 1 == last_here, there + 1 == last_there);
                 let (moves_here, moves_there) = match other_us {
                     None => (true, false),
@@ -269,8 +272,8 @@ impl Turns {
     }
 }
 
-/// Decides for each run whether its next move is shown in this turn. If one run's next move also comes up soon in the other, it
-/// waits, so that both show that move together.
+/// Decides which of the two compared runs play their next move (animation) now. If run A's next move also occurs a little later
+/// in run B, A waits for B to get there, so that both show that move together.
 fn who_moves(own: &[Move], others: &[Move], is_own_earlier: bool) -> (bool, bool) {
     let distance = |it: &Move, ahead: &[Move]| {
         ahead
@@ -293,7 +296,7 @@ fn line(lines: (Option<&Text>, Option<&Text>), names: Option<&[Text; 2]>) -> Tex
         ((None, Some(other)), Some([_, name])) => (name, other),
         ((own, _), _) => return own.cloned().unwrap_or_default(),
     };
-    // For a name such as "As articles tell it: all must agree", the part after the colon is enough.
+    // A run's name can be long, such as "As articles tell it: all must agree". Only the part after the colon is used.
     let name = name.map(|it| {
         it.rsplit([':', '：'])
             .next()

@@ -1,4 +1,4 @@
-//! The result of the reader's most recent backup or restore.
+//! Describes the result of the reader's most recent backup or restore in words.
 
 use zablab_sim::world::vault::{RestoreOrder, VaultOrder};
 use zablab_sim::world::{Command, World};
@@ -9,7 +9,7 @@ use zablab_view::inspect;
 use crate::consequence::Consequence;
 use crate::run::Run;
 
-/// The maximum number of znodes that a sentence names.
+/// The maximum number of znodes that the description lists by name.
 const NAMED: usize = 3;
 
 /// Describes the result of the most recent command if it is a successful backup or restore, and returns `None` otherwise.

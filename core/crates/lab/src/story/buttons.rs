@@ -14,7 +14,7 @@ use crate::tools::{Tool, ToolButton};
 pub(super) fn tool_buttons(player: &Player) -> Vec<ToolButton> {
     let frame = player.screen.frame();
     let chosen = player.reader.guide().map(|lesson| &lesson.tools[..]);
-    // A task shows only the power button, because its other commands are in the menus.
+    // During an exercise, a server gets only the power button. The exercise's other commands are in the menus.
     let tools = chosen
         .filter(|tools| !tools.is_empty() && !player.reader.is_in_task(&player.run))
         .unwrap_or(&[Tool::Power]);

@@ -1,6 +1,6 @@
-//! Summarizes in one line what the reader's own fault or write did to the write that the lesson follows.
+//! Summarizes in one line what the reader's own commands, such as a crash, did to the client write that the lesson tracks.
 //!
-//! The summary is chosen from the state of the simulation, and not written by the lesson's author.
+//! The summary is derived from the state of the simulation. The lesson's author does not write it.
 
 use zablab_sim::world::Command;
 use zablab_view::frame::{ClientOutcome, FollowedView, Frame, OutcomeView, Phase, Power};
@@ -61,7 +61,8 @@ fn read_outcome(player: &Player, frame: &Frame) -> Option<Consequence> {
     })
 }
 
-/// Describes the state after a fault: whether the ensemble serves, followed by the caption of the last move.
+/// Describes the state after the reader has injected a fault: who leads and how many servers serve, followed by the caption of
+/// the last animation.
 fn after_fault(player: &Player, frame: &Frame) -> Option<Consequence> {
     let (_, command) = player
         .run
@@ -96,15 +97,15 @@ fn after_fault(player: &Player, frame: &Frame) -> Option<Consequence> {
     })
 }
 
-/// Whether the state of the tracked write is worth reporting. Where the reader can click the objects in the picture, a safely
-/// committed write is reported only if the last command was a write.
+/// Whether the state of the write that the lesson tracks is worth reporting. If the picture is interactive, a write that is
+/// safely committed is reported only when the reader's last command was a write.
 fn is_news(player: &Player, write: &FollowedView) -> bool {
     let has_written = matches!(player.run.last_command(), Some((_, Command::Invoke { request, .. })) if request.is_write());
     !player.is_interactive() || has_written || write.fate != Fate::Kept
 }
 
-/// Reports that the reader has lost a write for which a client got an OK, which is the challenge of some lessons. The explanation
-/// names the assumption about faults that was broken.
+/// Reports that the reader's commands have made the ensemble lose an acknowledged write, which some lessons challenge the reader
+/// to do. The text names which of ZooKeeper's assumptions about faults was broken.
 fn lost_an_answered_write(player: &Player) -> Option<Consequence> {
     let (writes, mut logs) = (
         player.run.branch().writes(player.run.world()?),

@@ -6,8 +6,9 @@ use zablab_store::base::Text;
 use crate::group::Group;
 use crate::player::Player;
 
-/// Returns the note, or `None` if the run simulates a real release or has a labelled second run beside it. The beginners' course
-/// gets no note either, because its readers have not learned about releases and their defects yet.
+/// Returns the note that the simulation includes ZabLab's bug fixes. There is none if the run simulates a real release, or if a
+/// labelled second run is shown beside it for comparison. The beginners' course gets no note either, because it comes before the
+/// lessons on releases and their defects.
 pub(super) fn corrections_note(player: &Player) -> Option<Text> {
     let is_corrected = player.screen.frame().ensemble.profile == Profile::Zablab.name();
     (is_corrected && !player.beside.is_shown() && player.reader.group() != Some(Group::Start)).then(

@@ -2,7 +2,7 @@
 //! what can be done next.
 //!
 //! The story view works for any run. At a chapter it shows the author's text, between two chapters the caption of the current
-//! move (a group of similar steps), and otherwise the engine's caption of the step.
+//! animation, and otherwise a generated description of the current step.
 
 mod backup_outcome;
 mod buttons;
@@ -31,11 +31,11 @@ pub(crate) use self::consequence::consequence;
 /// A chapter: a named moment of the script.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Chapter {
-    /// The chapter's name in the script. It is empty while the chapter lies behind an unanswered question.
+    /// The chapter's name in the script. It is empty until the reader has answered or skipped all earlier questions.
     pub id: String,
-    /// The chapter's title. It is empty while the chapter lies behind an unanswered question.
+    /// The chapter's title. It is empty until the reader has answered or skipped all earlier questions.
     pub name: Text,
-    /// The chapter's step. It is `None` while the chapter lies behind an unanswered question.
+    /// The chapter's step. It is `None` until the reader has answered or skipped all earlier questions.
     pub step: Option<u64>,
 }
 
@@ -52,18 +52,18 @@ pub struct StoryView {
     pub here: bool,
     /// How far the reader is through the animations that lead to the next chapter.
     pub moves: MoveProgress,
-    /// Whether the current branch was made by the reader, and not loaded from a script.
+    /// Whether the shown history of the run was made by the reader's own commands, as opposed to being loaded from a script.
     pub own: bool,
-    /// The text to show: the chapter's text, or else a caption of the current move or step.
+    /// The text to show: the chapter's text, or else a generated description of the current animation or step.
     pub text: Text,
     /// The text with its formatting, at a chapter of a lesson.
     pub prose: Prose,
-    /// Whether this is the last chapter, with no unanswered question, of a lesson that has a task, belongs to a course, or comes
-    /// from a teacher's file.
+    /// Whether the reader has finished the lesson: this is its last chapter and no question is open. It is set only for a lesson
+    /// that has an exercise, belongs to a course, or comes from a teacher's file.
     pub is_end: bool,
     /// What the main button says; empty for "Continue".
     pub next: Text,
-    /// What the reader can do to servers, in free play.
+    /// The buttons on the servers, such as "Cut power", while the reader is free to experiment.
     pub tool_buttons: Vec<ToolButton>,
     /// Whether the main button sends a write. It does so in a sandbox while a server is serving.
     pub writes: bool,
@@ -71,14 +71,14 @@ pub struct StoryView {
     pub has_hands: bool,
     /// Whether the lesson tracks a particular write. The client of that write is shown as "you".
     pub lesson: bool,
-    /// Whether the reader is free to experiment: on a branch that they have made, or past the last chapter of a run that has no
-    /// questions or writes to guide them.
+    /// Whether the reader is free to experiment. That is so once they have changed the run with a command or a fork of their own,
+    /// and past the last chapter of a run that has no questions and tracks no write.
     pub plays: bool,
-    /// A suggestion of what the reader could try, shown when free play begins.
+    /// A suggestion of what to try, shown when the reader becomes free to experiment.
     pub turn: Option<Text>,
     /// Hints for the lesson's task, shown on request.
     pub hints: Vec<Text>,
-    /// Whether the reader can send the lesson's write: they are free to experiment and have not sent it yet.
+    /// Whether the reader can send the client write that the lesson tracks: they are free to experiment and have not sent it yet.
     pub sends: bool,
     /// How many questions the lesson asks.
     pub questions: usize,
@@ -270,7 +270,7 @@ pub(crate) fn story_view(player: &Player, library: &Library) -> StoryView {
     }
 }
 
-/// The name of the chapter at which the reader's free play starts, or `None` if that is the last chapter.
+/// The title of the chapter to which the run rewinds when the reader starts to experiment, or `None` if that is the last chapter.
 fn play_begins(player: &Player, beats: &[Beat]) -> Option<Text> {
     let (last, before) = beats.split_last()?;
     let from = match &player.reader.guide()?.from {
@@ -287,14 +287,14 @@ fn has_sent(player: &Player) -> bool {
     write.is_some_and(|write| write.answer != zablab_view::frame::ClientOutcome::NotSent)
 }
 
-/// The engine's caption of the current step, shortened to at most two sentences.
+/// The generated description of the current step, shortened to at most two sentences.
 fn said_by_engine(player: &Player) -> Text {
     let said = player.screen.frame().caption.shortened(2);
     Text::joined(said.cloned(), " ", "")
 }
 
-/// Returns the author's caption for the current chapter. There is none between chapters, and none on another branch than the
-/// author's, where the caption might be untrue.
+/// Returns the author's caption for the current chapter. There is none between chapters. There is also none once the reader has
+/// forked the lesson's run, because the caption might no longer be true.
 pub(crate) fn authored_caption(player: &Player) -> Option<ChapterCaption> {
     let beats = &player.run.branch().timeline.recording().beats;
     let at = beats

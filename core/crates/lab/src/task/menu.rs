@@ -1,5 +1,5 @@
-//! The menus within a task (a lesson's exercise). They are the menus of the sandbox, where any action is allowed, reduced to what
-//! the task allows and what is possible, plus some entries that only tasks have.
+//! Builds the menus of servers, clients and other objects during a task (a lesson's exercise). It starts from the unrestricted
+//! menus of the sandbox, keeps the entries that the task allows and that are possible now, and adds some that only tasks have.
 
 use zablab_script::scenario::print;
 use zablab_sim::world::{Command, DiskFault, End, Endpoint, Host, World};
@@ -15,7 +15,7 @@ use crate::lesson::task::{Task, words};
 
 /// A submenu is inlined as long as the menu stays within this many rows.
 const ROWS_MAX: usize = 6;
-/// The verbs of the commands in a server's menu, apart from repairs and disk faults.
+/// The script keywords of the commands in a server's menu, apart from repairs and disk faults.
 const SERVER_VERBS: [&str; 11] = [
     "crash",
     "pause",
@@ -50,8 +50,8 @@ impl Task {
                     || has_offer(|it| it.client().is_some())
             }
             Target::Link(..) => any(&["cut", "slow", "lose"]),
-            // If the author offers specific requests, the generic ones on a znode are left out, because they would write other
-            // values.
+            // If the lesson's author has listed specific client requests for the exercise, a znode gets no generic set and delete
+            // entries, because those would write different values.
             Target::Znode(..) => any(&["set", "delete"]) && !has_offer(|it| it.client().is_some()),
             Target::Vault => any(&["backup", "restore", "vault"]),
             Target::Backup(_) => any(&["backup", "restore", "copy", "admin-restore", "vault"]),
@@ -79,7 +79,7 @@ impl MenuContext<'_> {
                 .extend(leaves(more.take().into_iter().collect()));
         }
         let own = self.own_rows(target);
-        // If the author offers specific requests for a client, they replace the sandbox's generic read and write.
+        // If the lesson's author has listed specific requests for a client, they replace the generic read and write entries.
         if own.iter().any(|it| it.id.starts_with("offer")) {
             general
                 .rows
@@ -94,7 +94,8 @@ impl MenuContext<'_> {
         let (first, last): (Vec<_>, Vec<_>) =
             own.into_iter().partition(|it| it.id.starts_with("offer"));
         let mut rows = self.kept(first.into_iter().chain(general.rows).chain(last));
-        // The "More" submenu mostly holds variants of the usual commands, so it keeps only the verbs that have no entry yet.
+        // The "More" submenu mostly holds variants of the usual commands, so it keeps only the kinds of command that the main
+        // menu lacks.
         let known = self.verbs(&rows);
         let rest = self.kept(leaves(more.into_iter().collect()));
         let is_new = |it: &MenuRow| {
@@ -129,7 +130,8 @@ impl MenuContext<'_> {
     }
 
     fn keep(&self, mut row: MenuRow) -> Option<MenuRow> {
-        // Backup ids are replaced with display names, except in a request, whose data may contain the same word by coincidence.
+        // Backup ids in the label are replaced with display names. Client requests are exempt, because their data may contain the
+        // same word by coincidence.
         if !matches!(
             row.press,
             Press::Does(Operation::Do(Command::Invoke { .. }))
@@ -155,7 +157,7 @@ impl MenuContext<'_> {
             .is_some_and(|it| self.world.host(it).is_up());
         let is_spent = self.task.faults_max.is_some_and(|it| self.faults >= it);
         row.effect = match dry_run(self.world, &commands) {
-            // Wiping a disk and restoring files need a stopped server. They are listed as disabled, so that the learner can
+            // Wiping a disk and restoring files need a stopped server. They are listed as disabled, so that the student can
             // discover them.
             Err(_) if matches!(command, Command::Wipe(_) | Command::Copy { .. }) && is_up => {
                 text!("Stop the server first.", "要先让它停机。")
@@ -175,8 +177,8 @@ impl MenuContext<'_> {
 
     fn is_pointless(&self, command: &Command) -> bool {
         match command {
-            // The learner can step to any point and crash the server there, so a scheduled crash is listed only if the author
-            // offers it.
+            // The student can step to any point and crash the server there, so a scheduled crash is listed only if the lesson's
+            // author has asked for it.
             Command::CrashAt { .. } => !self.task.offers.contains(command),
             Command::Disk { server, fault } => {
                 let disk = &self.world.host(*server).disk;
@@ -259,8 +261,8 @@ impl MenuContext<'_> {
         )
     }
 
-    /// Offers to cut a server off alone, and in larger ensembles together with each other server. Clients stay with their
-    /// server.
+    /// Returns the menu rows that partition server `id` from the rest: alone, or, with more than three servers, together with one
+    /// other server. Clients stay on the side of their server.
     fn partitions(&self, id: ServerId) -> Vec<MenuRow> {
         let split = |servers: &[ServerId]| {
             let clients = self.world.clients().iter();
@@ -289,8 +291,7 @@ impl MenuContext<'_> {
         rows
     }
 
-    /// Returns a partition that separates `apart` from all other servers. Clients that are not in `apart` stay with those
-    /// servers.
+    /// Returns a command that partitions the network in two: the endpoints in `apart`, and all other servers and clients.
     fn partition(&self, apart: Vec<Endpoint>) -> Command {
         let servers = machines::in_service(self.world).map(|it| Endpoint::Server(it.id));
         let others = servers.filter(|it| !apart.contains(it)).collect();
@@ -364,7 +365,7 @@ fn leaves(rows: Vec<MenuRow>) -> Vec<MenuRow> {
     rows.into_iter().flat_map(of).collect()
 }
 
-/// Inlines submenus where they fit. A submenu with an introduction stays a submenu.
+/// Replaces submenus with their rows where those fit into the menu. A submenu that has an introductory text stays a submenu.
 fn opened_out(rows: Vec<MenuRow>) -> Vec<MenuRow> {
     let (mut count, mut all) = (rows.len(), Vec::new());
     for row in rows {

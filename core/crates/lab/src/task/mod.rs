@@ -1,4 +1,4 @@
-//! A learner's session in a task (a lesson's exercise): its menus, and what the page shows of the attempt.
+//! A student's attempt at a task (a lesson's exercise): the menus that the student gets, and what the page shows of the attempt.
 //!
 //! The [`Task`] itself and its [`Judge`] belong to the lesson, because checking a lesson includes solving its task.
 
@@ -18,7 +18,7 @@ pub use session::{ActionView, GoalView, TaskView};
 /// The earlier name of [`AttemptOutcome`], kept for compatibility.
 pub type Outcome = AttemptOutcome;
 
-/// What a learner does in an exercise, apart from giving commands and letting time pass.
+/// What a student does in an exercise, apart from giving commands and letting time pass.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TaskAction {
     /// Goes back to just before the action of this index in [`TaskView::actions`], and forgets what came later.
@@ -27,7 +27,7 @@ pub enum TaskAction {
     Restart,
     /// Replaces the attempt by the author's solution.
     ShowSolution {
-        /// Plays the solution from its start. Without this, the run waits at the start for the learner to step through it.
+        /// Plays the solution from its start. Without this, the run waits at the start for the student to step through it.
         watch: bool,
     },
 }

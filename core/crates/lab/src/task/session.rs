@@ -1,4 +1,4 @@
-//! The state of the learner's current attempt at a task (a lesson's exercise): the result of checking it, and the data that the
+//! The state of the student's current attempt at a task (a lesson's exercise): the result of checking it, and the data that the
 //! page shows.
 
 use std::sync::Arc;
@@ -16,7 +16,7 @@ use crate::lesson::guide::Guide;
 use crate::lesson::task::judge::GoalHistory;
 use crate::lesson::task::{Goal, attempt, words};
 
-/// A task as it stands at the moment shown.
+/// What the page shows of a task (a lesson's exercise) at the current step.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct TaskView {
     /// The task's heading, without the leading word "Task".
@@ -25,17 +25,17 @@ pub struct TaskView {
     pub prose: Prose,
     /// The goals, which must all hold at the same step.
     pub goals: Vec<GoalView>,
-    /// What the learner has done so far.
+    /// What the student has done so far.
     pub actions: Vec<ActionView>,
     /// How many of those actions are faults.
     pub faults: u32,
-    /// The most faults that the learner may use, if there is a limit.
+    /// The most faults that the student may use, if there is a limit.
     pub faults_max: Option<u32>,
     /// Nothing has been done, and no time has passed.
     pub is_at_start: bool,
     /// The last step was a client's request, and it has not reached a server yet.
     pub is_request_waiting: bool,
-    /// Nothing more happens unless the learner acts.
+    /// Nothing more happens unless the student acts.
     pub is_quiet: bool,
     /// All goals have held at one moment, and the run stops there.
     pub is_solved: bool,
@@ -45,7 +45,7 @@ pub struct TaskView {
     pub hints: Vec<Text>,
     /// The lesson has a solution to show.
     pub has_solution: bool,
-    /// Whether `actions` are those of the author's solution instead of the learner's.
+    /// Whether `actions` are those of the author's solution instead of the student's.
     pub shows_solution: bool,
     /// Why this attempt cannot count: it is too long, or it was edited outside of the task.
     pub problem: Option<Text>,
@@ -60,7 +60,7 @@ pub struct GoalView {
     pub holds: bool,
 }
 
-/// One thing that the learner did.
+/// One thing that the student did.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ActionView {
     /// A few words, such as `Cut S2–S3`.
@@ -73,7 +73,7 @@ pub struct ActionView {
 #[derive(Clone, Debug)]
 pub(crate) struct Session {
     judge: Judge,
-    /// The length and digest of the run that `goals` and `problem` are about.
+    /// The number of steps and the hash of the run that was checked last. `goals` and `problem` are the results of that check.
     judged: Option<(u64, u64)>,
     goals: GoalHistory,
     problem: Option<Text>,
@@ -99,8 +99,8 @@ impl Session {
         Arc::ptr_eq(self.judge.task(), task)
     }
 
-    /// Checks the goals over a run and over one further minute of waiting, unless the result is cached. Returns the step at which
-    /// the task is solved.
+    /// Checks the exercise's goals at the steps of `timeline` and during one more simulated minute without commands, unless the
+    /// result is cached. Returns the step at which the exercise is solved.
     pub(crate) fn judge_run(&mut self, timeline: &Timeline) -> Option<u64> {
         let run = Some((timeline.len(), timeline.world().digest()));
         if self.judged != run {
@@ -126,7 +126,7 @@ impl Session {
         commands.filter(|it| is_fault(&it.command)).count() as u32
     }
 
-    /// Returns the learner's commands, each with the number of steps before it. Creating a client in order to send a request
+    /// Returns the student's commands, each with the number of steps before it. Creating a client in order to send a request
     /// counts as part of that request.
     pub(crate) fn actions<'a>(&self, timeline: &'a Timeline, at: u64) -> Vec<(u64, &'a Command)> {
         let (mut actions, mut new_client) = (Vec::new(), None);
@@ -173,7 +173,7 @@ impl Session {
         self.shows_solution = shows;
     }
 
-    /// What the learner has done in the first `at` steps, or `None` while the author's solution is shown.
+    /// What the student has done in the first `at` steps, or `None` while the author's solution is shown.
     pub(crate) fn attempt(&self, timeline: &Timeline, at: u64) -> Option<Attempt> {
         (!self.shows_solution).then(|| Attempt::of(timeline, self.judge.start()..at))
     }

@@ -1,4 +1,4 @@
-//! The faults that the menus of the page offer, and those that random scenarios use.
+//! Tests of which faults the page's menus offer, and which faults randomly generated scenarios use.
 
 use std::collections::BTreeSet;
 
@@ -10,8 +10,8 @@ use zablab_sim::world::command::FAULTS;
 use zablab_store::base::{ClientId, ServerId};
 use zablab_view::Target;
 
-/// The faults that are both in the menus and in random scenarios. A new fault does not join them, because the random
-/// scenario of a seed must stay as it was released.
+/// The faults that are both in the menus and in random scenarios. Do not add new faults here: each seed must keep generating the
+/// same scenario as in released versions.
 const RELEASED: [&str; 25] = [
     "crash",
     "crash at",

@@ -74,7 +74,7 @@ pub(super) fn at_each_beat(id: &str, mut look: impl FnMut(&str, &mut Lab)) {
     }
 }
 
-/// A scenario with all its questions skipped.
+/// Opens a lesson and skips all its questions, so that no chapter is hidden.
 pub(crate) fn unveiled(id: &str) -> Lab {
     let mut lab = Lab::open(Some(id));
     while lab
@@ -106,8 +106,8 @@ fn every_beat_is_told_in_both_languages_and_tells_what_is_there() {
         let authored = scenario.beats();
         let moments = told(id);
         let sandbox = Lab::open(Some(id)).group() == Some(Group::Sandbox);
-        // A lesson that labels its main button needs no `spotlight` (a list of things to highlight), because markup such as
-        // `[S1]` in its texts already points at things.
+        // A lesson with its own labels for the Continue button is not required to have a `spotlight` (a list of things to
+        // highlight). Markup such as `[S1]` in its texts already highlights things.
         let is_lesson = authored.values().any(|beat| !beat.next.is_empty());
         if !sandbox && !(4..=9).contains(&moments.len()) {
             wrong.push(format!("{id}: {} beats", moments.len()));
@@ -248,8 +248,8 @@ fn each_correction_has_a_lesson_beside_the_run_without_it() {
     }
     let all = Switch::ALL.iter().copied();
     let others: Vec<Switch> = all.filter(|switch| !shown.contains(switch)).collect();
-    // No lesson turns these bug fixes off. Each is shown by a pair of scenarios instead: one in an unmodified release, and one
-    // with the fix.
+    // No lesson turns these bug fixes off. Each fix is demonstrated by a pair of lessons instead: one simulates an unmodified
+    // ZooKeeper release, and the other has the fix.
     let pairs = [
         Switch::TruncDropsSnapshots,
         Switch::ReattachChild,

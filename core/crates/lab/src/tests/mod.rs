@@ -50,7 +50,7 @@ fn crash(server: u8, kind: CrashKind) -> Command {
     Command::Crash { server, kind }
 }
 
-/// The frame after each step of a run.
+/// The displayed state (`Frame`) after each step of a run.
 fn frames(lab: &mut Lab) -> Vec<Arc<Frame>> {
     let steps = 0..=lab.transport().total;
     let after = |step| {
@@ -71,7 +71,8 @@ fn finish(lab: &mut Lab) {
     while lab.work(500) {}
 }
 
-/// Plays frames of 16 ms until `steps` more steps are shown, and returns the presentation times between the steps.
+/// Plays in ticks of 16 ms until `steps` more steps are shown. Returns how much playback time passed before each change of step,
+/// in microseconds.
 fn play(lab: &mut Lab, steps: u64) -> Vec<u64> {
     lab.dispatch(Action::Play);
     let (end, mut gaps, mut waited) = (lab.frame().step + steps, Vec::new(), 0);

@@ -1,4 +1,4 @@
-//! The motion of messages between two steps.
+//! Tests of how messages in flight are animated between two simulation steps.
 
 use super::*;
 
@@ -38,7 +38,7 @@ fn places(lab: &Lab) -> Vec<(u64, u32)> {
         .collect()
 }
 
-/// The largest forward and backward movement of any message between two samples, in thousandths.
+/// The largest forward and the largest backward movement of any message between two samples, in thousandths of its path.
 fn went(before: &[(u64, u32)], now: &[(u64, u32)]) -> (u32, u32) {
     let both = before.iter().filter_map(|(id, old)| {
         let (_, new) = now.iter().find(|(other, _)| other == id)?;

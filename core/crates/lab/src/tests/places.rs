@@ -111,7 +111,7 @@ fn bookmarks_are_named_found_kept_and_shared_by_branches() {
         listed,
         [(30, "the vote".to_owned()), (end, format!("step {end}"))]
     );
-    // A branch from step 40 sees the first bookmark, but not the second.
+    // A branch that forks at step 40 shows the first bookmark, but not the second.
     lab.dispatch(Action::Seek(40));
     lab.dispatch(Action::Isolate(ServerId(1)));
     assert_eq!(lab.transport().branch, 1);

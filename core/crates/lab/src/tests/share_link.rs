@@ -189,7 +189,8 @@ fn a_link_that_is_cut_off_after_its_step_says_so_or_shows_the_same_moment() {
         }
         let again = opened(cut, None);
         match again.notice() {
-            // A link that is truncated within a number may still be valid, and then only its digest differs.
+            // A link that is cut off in the middle of a number may still parse. In that case only its digest (the hash that
+            // verifies the replay) is wrong.
             Some(it) => assert!(
                 it.text.en.contains("cut off") || again.frame().step == lab.frame().step,
                 "{cut}: {it:?}"

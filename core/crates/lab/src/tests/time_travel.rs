@@ -1,4 +1,4 @@
-//! Going far back in a run, and violated invariants.
+//! Tests of seeking far back in a run, and of stopping at a violated invariant.
 
 use super::*;
 
@@ -33,7 +33,7 @@ fn back_at_step_50_000_the_frame_is_the_one_that_playing_showed_there() {
     lab.dispatch(Action::Seek(50_000));
     assert_eq!(*lab.frame(), *there);
 
-    // An edit there keeps the old branch.
+    // A command at this earlier step forks a new branch, and the old branch is kept.
     lab.dispatch(Action::Perform(crash(1, CrashKind::Process)));
     let transport = lab.transport();
     assert_eq!((transport.branches.len(), transport.branch), (2, 1));

@@ -2,9 +2,9 @@
 //! must match that server's data, disk and role, which are queried in an independent way.
 //!
 //! A write shown as applied must be in the server's data tree, unless a later write changed the same znode. A write shown as gone
-//! must be absent from the tree, and a stray one (applied here, but discarded by the ensemble) present. A write shown as on disk
-//! must be found by a recovery after a power loss. The number of servers shown as in sync must include all that serve, and none
-//! that is still agreeing on an epoch.
+//! must be absent from the tree. A write shown as stray (applied on this server, but discarded by the ensemble) must be in the
+//! tree. A write shown as on disk must be found by a recovery after a power loss. The count of servers shown as in sync must
+//! include every server that serves clients, and no server that is still agreeing on an epoch.
 
 use std::collections::BTreeMap;
 
@@ -35,7 +35,8 @@ fn touched(body: &TxnBody) -> Vec<(String, bool)> {
     match body {
         TxnBody::Multi(parts) => parts.iter().flat_map(touched).collect(),
         TxnBody::Check { .. } | TxnBody::Error { .. } => Vec::new(),
-        // `/zookeeper/config` shows the list in a server's files, which may come from a vote and not from a transaction.
+        // A reconfig is ignored. `/zookeeper/config` mirrors the member list in the server's files, and a server may have learned
+        // that list from an election vote instead of a transaction.
         TxnBody::Reconfig { .. } => Vec::new(),
         body => body
             .paths()
@@ -62,7 +63,8 @@ fn logged(disk: &impl ReadFiles) -> BTreeMap<Zxid, TxnBody> {
     found
 }
 
-/// Whether the tree reflects this write: it created or last changed the znode, or it deleted the znode and that is absent.
+/// Whether `tree` reflects the write `zxid` to `path`. A deleted znode must be absent. Any other must have been created or last
+/// changed by that write.
 fn shows(tree: &DataTree, path: &str, (zxid, deletes): (Zxid, bool)) -> bool {
     match tree.node(path) {
         Some(node) => !deletes && [node.stat.czxid, node.stat.mzxid].contains(&zxid),
@@ -73,7 +75,7 @@ fn shows(tree: &DataTree, path: &str, (zxid, deletes): (Zxid, bool)) -> bool {
 struct Chapter<'a> {
     world: &'a World,
     frame: &'a Frame,
-    /// The transaction of each log column in the frame, by zxid.
+    /// The transactions that the server table shows, by zxid.
     bodies: BTreeMap<Zxid, TxnBody>,
     wrong: Vec<String>,
 }
@@ -101,8 +103,8 @@ impl Chapter<'_> {
         let (tree, own) = (&peer.db().tree, logged(&host.disk));
         let mut newest = Newest::new();
         for (at, cell) in self.cells(row) {
-            // After a wipe, a zxid can be reused for another write. It then identifies neither, so these znodes cannot be
-            // checked by their zxids.
+            // After a wipe, two different writes can have the same zxid. The znodes that they touch cannot be checked by zxid,
+            // and are skipped.
             let both = (own.get(&at), self.bodies.get(&at));
             let body = match both {
                 (Some(one), Some(other)) if one != other => {
@@ -190,7 +192,7 @@ impl Chapter<'_> {
     }
 }
 
-/// Returns where the picture differs from the data, disks and roles at the moment shown.
+/// Lists the ways in which the picture contradicts the servers' real data, disks and roles at the current step.
 fn untruths(lab: &mut Lab) -> Vec<String> {
     let frame = lab.frame();
     let timeline = &lab.run().branch().timeline;
@@ -240,8 +242,8 @@ fn the_picture_says_what_data_disks_and_roles_say() {
     assert!(wrong.is_empty(), "\n{}", wrong.join("\n"));
 }
 
-/// Returns where three views disagree about a write: the server table, the writes that the lesson tracks, and the table of the
-/// clients' writes (the ledger).
+/// Lists the disagreements about a write between three views: the server table, the writes that the lesson tracks, and the table
+/// of the clients' writes (the ledger).
 fn disagreements(lab: &mut Lab) -> Vec<String> {
     let (frame, ledger) = (lab.frame(), lab.ledger());
     let world = &lab.run().branch().timeline.here().expect("a moment").world;
@@ -354,7 +356,8 @@ fn what_clients_can_read_is_not_called_without_effect() {
 #[test]
 fn half_of_the_voters_are_never_called_a_majority() {
     let mut lab = super::gallery::unveiled("half-elects");
-    // Before the network is cut, three of the four are a majority.
+    // Start at the chapter `one`. Before the network is cut, three of the four voters really are a majority, so earlier steps are
+    // not checked.
     lab.dispatch(Action::SeekBeat("one".to_owned()));
     for step in lab.transport().step..=lab.transport().total {
         lab.dispatch(Action::Seek(step));

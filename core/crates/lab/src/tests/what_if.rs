@@ -1,4 +1,5 @@
-//! What-if branches: one event is changed, and the user's later commands are replayed.
+//! Tests of what-if branches. Such a branch is a copy of the run in which one event is changed and the user's later commands are
+//! replayed.
 
 use super::*;
 use zablab_sim::history::{Arrival, Recorded};

@@ -24,7 +24,7 @@ pub use crate::run::EventLine;
 /// The maximum number of jump targets that [`places`] returns.
 const OFFERED: usize = 24;
 
-/// The state of the controls.
+/// The state of the playback controls and of the timeline slider.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Transport {
     /// The current step.
@@ -37,7 +37,7 @@ pub struct Transport {
     pub speed: Speed,
     /// The unit by which the step buttons move.
     pub unit: Unit,
-    /// The number of other events at the current instant.
+    /// The number of other events that happen at the same simulated time as the current step.
     pub concurrent: u32,
     /// The number of breakpoints that are set.
     pub breakpoints: u32,

@@ -4,7 +4,7 @@
 //! chapters into a corner. So if a range without a chapter holds more than half of the steps, it gets only a fifth of the slider.
 //! If that range comes after the last chapter it gets half, because the reader continues the run there.
 
-/// With fewer chapters than this, no range is shortened, because they have enough room anyway.
+/// With fewer chapters than this, the slider has room for all of them, and no range of steps is compressed.
 const CHAPTERS_MIN: usize = 3;
 
 /// A mapping between steps and positions on a slider of any length.

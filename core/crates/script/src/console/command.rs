@@ -126,7 +126,7 @@ pub enum ConsoleCommand {
     RemoveWatches {
         path: String,
         kind: WatchKind,
-        /// Whether to remove them locally even without a connection.
+        /// Whether to remove the watches in the client even if it has no connection to a server.
         local: bool,
     },
     Set {

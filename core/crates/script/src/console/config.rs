@@ -1,4 +1,4 @@
-//! The part of the ensemble's configuration that a client needs.
+//! Extracts the version and the servers' client addresses from the ensemble's configuration, as `config -c` prints them.
 //!
 //! In ZooKeeper: `ConfigUtils.getClientConfigStr`.
 

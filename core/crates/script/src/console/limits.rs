@@ -1,4 +1,4 @@
-//! The quota commands, each of which sends many requests.
+//! Runs the `zkCli.sh` commands `setquota`, `delquota` and `listquota`, each of which sends many requests.
 //!
 //! Each command is written as if its requests were synchronous. Whenever a reply arrives, the command is run again from the start
 //! with all replies so far, and stops at the first request that has no reply yet. Its only state is therefore the list of replies.

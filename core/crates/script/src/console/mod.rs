@@ -1,5 +1,5 @@
-//! The console of a client: zkCli.sh for the simulated ensemble. A line is parsed into a command, which finds every error that can
-//! be found without a server. The command then becomes a task, which sends requests and prints their results.
+//! The console of a client: zkCli.sh for the simulated ensemble. A line is first parsed into a command. Parsing reports every
+//! error that can be found without a server. The command then becomes a task, which sends requests and prints their results.
 //!
 //! ```text
 //!   line ──▶ words ──▶ options ──▶ ConsoleCommand ──▶ Task ──Ask──▶ Request ─ ─ ▶ the client

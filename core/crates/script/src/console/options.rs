@@ -47,7 +47,7 @@ impl Taken {
         self.value(option).is_some()
     }
 
-    /// The first value of the option; empty for a flag.
+    /// The value given for an option, or the first if it is repeated. It is empty for a flag, and `None` if the option is absent.
     pub fn value(&self, option: &str) -> Option<&str> {
         let mut given = self.options.iter();
         let (_, value) = given.find(|(name, _)| *name == option)?;

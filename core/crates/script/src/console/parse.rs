@@ -72,8 +72,8 @@ fn command(words: Vec<String>, notices: &mut Vec<String>) -> Result<ConsoleComma
     }
 }
 
-/// The four-letter command that the line starts with, if any. `stat` is also a `zkCli.sh` command, so it counts as a four-letter
-/// command only if a number follows, which cannot be a path.
+/// The four-letter command that the line starts with, if any. `stat` is also a `zkCli.sh` command that takes a path, so it counts
+/// as a four-letter command only if a server number follows.
 fn four_letter_word(words: &[String]) -> Option<&'static str> {
     let mut known = FOUR_LETTER_WORDS.into_iter();
     let word = known.find(|word| words[0] == **word)?;

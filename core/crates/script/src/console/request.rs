@@ -1,4 +1,4 @@
-//! Converts console commands to the engine's requests.
+//! Converts parsed `zkCli.sh` commands into the requests that a simulated client sends.
 
 use super::command::ConsoleCommand;
 use zablab_store::model::request::CreateMode;
@@ -6,12 +6,13 @@ use zablab_store::model::watch::WatchMode;
 use zablab_store::model::{Acl, MemberChange, Request, Zxid};
 use zablab_store::tree::path;
 
-/// The request of a command that sends exactly one. Returns `None` for the other commands.
+/// Returns the request to send for `command`. Returns `None` if the command sends no request, or more than one.
 pub fn request(command: &ConsoleCommand) -> Option<Request> {
     Some(match command {
         ConsoleCommand::AddAuth { scheme, auth } => Request::Auth {
             scheme: match (scheme.as_str(), auth) {
-                // Missing credentials must fail, but empty ones would be accepted, so send an invalid scheme.
+                // `addauth digest` without credentials must fail. The server would accept empty credentials, so send an invalid
+                // scheme instead.
                 ("digest", None) => String::new(),
                 _ => scheme.clone(),
             },

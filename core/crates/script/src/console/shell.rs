@@ -17,7 +17,7 @@ use zablab_store::base::{ServerId, Text};
 
 /// The release that the console imitates.
 pub const RELEASE: &str = "3.8.0";
-/// How many lines before the last one `history` shows.
+/// How many earlier lines the `history` command prints in addition to the newest one.
 const HISTORY_SHOWN: usize = 10;
 const NOT_CONNECTED: &str = "Not connected";
 
@@ -204,7 +204,7 @@ fn checked(mut print: Vec<String>, alive: bool) -> Entered {
     }
 }
 
-/// The output for a rejected line. Without a session, the real tool checks only the first word.
+/// Builds the output for a rejected line. Without a session, `zkCli.sh` reports only errors in the line's first word.
 fn refused(error: &ConsoleError, alive: bool) -> Entered {
     let at_the_first_word = matches!(
         error.problem,

@@ -40,7 +40,7 @@ pub struct Task {
     turn: Turn,
 }
 
-/// What a command prints and requests after a reply. It is done when it requests nothing.
+/// What a command does next after a reply: lines to print, and possibly another request. Without a request, the command is done.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub(super) struct Turn {
     /// The lines to print first.

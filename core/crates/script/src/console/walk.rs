@@ -18,7 +18,7 @@ use zablab_store::base::Order;
 use zablab_store::model::{Acl, ErrorCode, Reply, ReplyBody, Request};
 use zablab_store::tree::path::join;
 
-/// What is done at each node.
+/// What `ls -R` or `setAcl -R` does at each znode of the subtree.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Visit {
     /// Its path is printed.
@@ -32,7 +32,7 @@ pub(super) enum Visit {
     },
 }
 
-/// A walk under way.
+/// The state of a running `ls -R` or `setAcl -R`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct Walk {
     watch: bool,
@@ -129,7 +129,7 @@ impl Walk {
     }
 }
 
-/// A delete of a subtree under way.
+/// The state of a running `deleteall`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct DeleteAll {
     /// The znodes, parents before children. They are deleted from the end.

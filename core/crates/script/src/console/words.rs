@@ -11,8 +11,9 @@
 
 /// The words of a line. A line of blanks has none.
 ///
-/// One oddity of `zkCli.sh` is kept: if blanks precede an unclosed quote, the last blank and the quote start a word. This happens
-/// only at the start of the line or after another unclosed quote, because elsewhere the blanks have already been skipped.
+/// One oddity of `zkCli.sh` is kept: an unclosed quote that comes after blanks is not skipped, but begins a word that includes
+/// the last of those blanks. This happens only at the start of the line or after another unclosed quote, because elsewhere the
+/// blanks have already been skipped.
 pub fn words(line: &str) -> Vec<String> {
     let mut words = Vec::new();
     let mut rest = line;

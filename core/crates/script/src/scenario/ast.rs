@@ -39,7 +39,8 @@ pub enum Action {
     Ensemble(Arc<Config>),
     /// A command that is performed now.
     Perform(Arc<Command>),
-    /// A client's write with `version=last`. The request holds [`LAST_VERSION`] as a placeholder until the line runs.
+    /// A client's write with `version=last`, which expects the version that the client last saw for that znode. The request holds
+    /// [`LAST_VERSION`] as a placeholder until the line runs.
     WriteWithLastVersion {
         /// The client whose replies supply the last version.
         client: String,
@@ -73,7 +74,7 @@ pub enum Action {
         /// The directory's name in the script.
         dir: String,
         server: ServerId,
-        /// The expected digest of its bytes. Run files have one.
+        /// The expected SHA-256 of the directory's contents. Scripts that are generated from a run include it.
         sha256: Option<String>,
     },
 }
@@ -89,7 +90,7 @@ pub struct Claim {
 /// A condition that `until` and `expect` can test at a moment of the run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Fact {
-    /// There is an established leader. `None` accepts any server, and `Some(None)` expects no leader.
+    /// `None`: some server is an established leader. `Some(Some(id))`: that server is. `Some(None)`: no server is.
     Leader(Option<Option<ServerId>>),
     /// The role of a server, or `None` if it is down.
     Role(ServerId, Option<Role>),
@@ -109,24 +110,25 @@ pub enum Fact {
     /// The transaction, or the newest write to the znode, is durable on disk in a complete log record or a snapshot.
     /// The server may be down.
     Stored { target: Target, on: On },
-    /// This write is lost although a client was told that it succeeded. `None` means that no such write is lost.
+    /// `Some`: this write is lost although a client was told that it succeeded. `None`: no acknowledged write is lost.
     Lost(Option<Target>),
-    /// Whether one of the invariants `I1` to `I6` holds. Scripts call an invariant a `lamp`.
+    /// Whether one of the six displayed safety invariants, `I1` to `I6`, holds. Scripts call an invariant a `lamp`.
     Lamp {
         name: String,
         /// True to expect that it holds (green), false to expect that it is broken (red).
         green: bool,
     },
-    /// Whether a checked property holds. `name` is its id, such as `S9`.
+    /// Whether a correctness property holds. `name` is its id, such as `S3` (safety property 3: a zxid names only one
+    /// transaction).
     Property {
         name: String,
         /// True when it holds.
         holds: bool,
     },
-    /// How a learner was last brought up to date.
+    /// The mode (DIFF, TRUNC or SNAP) with which a leader last synchronized this server.
     Sync(ServerId, SyncMode),
-    /// A matching message was sent. If the match has a zxid, the whole run counts. Otherwise only messages since the last command
-    /// count.
+    /// A message that matches the pattern was sent. If the pattern names a zxid, the whole run is searched. Otherwise only
+    /// messages since the last command count.
     Sent(PacketMatch),
     /// Like [`Self::Sent`], for a message that its receiver has handled.
     Arrived(PacketMatch),
@@ -219,11 +221,11 @@ pub enum Fact {
     BackupHas(String, FileKind),
     /// The last verification found that the backup can be restored, up to this zxid.
     Verified(String, Option<Zxid>),
-    /// A restore from a backup declared this confirmed write lost. `None` means that no write was declared lost.
+    /// `Some`: a restore from a backup knowingly discarded this acknowledged write. `None`: no restore has discarded one.
     Declared(Option<Zxid>),
-    /// This many confirmed writes are lost, whether or not a restore declared the loss.
+    /// The recovery point (RPO): this many acknowledged writes are lost, whether or not a restore discarded them knowingly.
     Rpo(u64),
-    /// The downtime of the last recovery, during which no write was confirmed, is at most this long.
+    /// The recovery time (RTO): the downtime of the last recovery, during which no write was acknowledged, is at most this long.
     Rto(Duration),
     /// The epochs of a server.
     Epoch {
@@ -240,7 +242,8 @@ pub enum Fact {
         version: Option<Zxid>,
         on: On,
     },
-    /// The pending member list in the files of these servers, or `None` to claim that there is none.
+    /// The member list of a proposed but uncommitted reconfig in the files of these servers, or `None` to claim that there is
+    /// none.
     Pending { list: Option<Ensemble>, on: On },
     /// A server has no leader and serves reads.
     ReadOnly(ServerId),

@@ -1,5 +1,6 @@
-//! Facts that scripts can test but the world does not keep, collected from the steps: who wrote to which znode, how each
-//! learner was last synchronised, which messages were sent, and which clients were refused.
+//! An index of past events that a script's conditions can test, but that the simulation's state does not keep: which transactions
+//! wrote to each znode, how each follower or observer was last synchronised, which messages were sent, and which clients were
+//! refused.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -11,7 +12,7 @@ use zablab_sim::world::step::{Cause, Outcome, Step};
 use zablab_store::base::{ClientId, ServerId, SessionId};
 use zablab_store::model::{Request, TxnBody, Zxid};
 
-/// An index over the steps so far.
+/// An index of the writes, synchronisations, messages and refused clients in the steps so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Book {
     writes: BTreeMap<String, BTreeSet<Zxid>>,
@@ -146,7 +147,7 @@ impl Book {
         self.refusals.contains(&(client, server))
     }
 
-    /// How a learner was last brought up to date.
+    /// How a leader last synchronised this follower or observer.
     pub fn sync_of(&self, learner: ServerId) -> Option<&SyncPlan> {
         self.syncs.get(&learner)
     }

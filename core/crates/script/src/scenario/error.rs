@@ -58,7 +58,7 @@ pub enum Problem {
     NoImage(String),
     /// A data directory differs from the one with which the run was recorded.
     OtherImage(String),
-    /// The world refused the command.
+    /// The simulation refused the command, because it is not possible in the current state.
     Refused(Refusal),
 }
 

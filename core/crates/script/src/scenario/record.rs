@@ -18,7 +18,8 @@ pub fn recorded(timeline: &Timeline) -> Program {
     if timeline.briefs().len() == timeline.len() {
         return Page::written(timeline);
     }
-    // Without the history, the number of events per instant is unknown, so replay the run.
+    // This timeline has not kept all its steps, so the number of events at each simulated time is unknown. Replay the run to get
+    // them.
     let (recording, steps) = (timeline.recording(), timeline.len());
     Page::written(&Timeline::replay(recording, steps, Keep::Everything))
 }
@@ -78,8 +79,8 @@ impl<'a> Page<'a> {
     }
 }
 
-/// The `at` line for the point after the first `steps` steps. Its time is `instant`, or else that of the last step.
-/// Commands do not count as events of an instant.
+/// Builds the `at` line that advances a replay to the point after the first `steps` steps. The line's time is `instant`, or else
+/// the time of the last of those steps. Its count of events at that time leaves out commands.
 fn place(timeline: &Timeline, steps: u64, instant: Option<Instant>) -> Action {
     let last = steps.checked_sub(1).and_then(|last| timeline.index(last));
     let instant = instant.or(last.map(|last| last.at)).unwrap_or_default();

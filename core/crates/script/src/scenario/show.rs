@@ -20,7 +20,7 @@ use zablab_view::text::{Filter, Kind};
 pub struct Show {
     /// The kinds of lines to print.
     pub kinds: Filter,
-    /// The beat at which the output starts. `None` means the start of the run.
+    /// The name of the `beat` (named moment of the script) at which the output starts. `None` means the start of the run.
     pub from: Option<String>,
 }
 

@@ -5,7 +5,7 @@
 //! - Class B (any fault): the run ends without a panic, a second run of its script is the same, and every violation names
 //!   the steps to look at and the assumption that was broken.
 //!
-//! An even seed has a second scenario, in which the members change.
+//! For an even seed, a second scenario is also run and checked, in which the ensemble's membership changes.
 
 use std::panic::{self, UnwindSafe};
 use std::sync::Arc;
@@ -101,7 +101,7 @@ fn check(
     }))
 }
 
-/// What is wrong with a finished run of that class.
+/// Lists the checks that a finished run fails. `class` says which faults its scenario could contain, and so which checks apply.
 pub fn complaints(runner: &Runner, class: Class) -> Vec<String> {
     let world = runner.world();
     let violations = runner.timeline().monitor().verdicts().violations();
@@ -117,7 +117,7 @@ pub fn complaints(runner: &Runner, class: Class) -> Vec<String> {
     }
 }
 
-/// Describes a violation, with the steps that show it and the broken assumption that explains it.
+/// Describes a violation, with the steps that prove it and, as its explanation, the assumption about faults that the run broke.
 fn told(v: &Violation, world: &World) -> String {
     let witness: Vec<String> = v.witness.iter().map(|s| s.0.to_string()).collect();
     let assumption = match &v.assumption {
@@ -131,7 +131,8 @@ fn told(v: &Violation, world: &World) -> String {
     )
 }
 
-/// An error if a violation names no steps that show it, or concerns a safety property and names no broken assumption.
+/// Returns a complaint if a violation lacks its evidence. Every violation must name the steps that prove it. A safety violation
+/// must also name the assumption about faults that the run broke.
 fn unexplained(v: &Violation, world: &World) -> Option<String> {
     if v.witness.is_empty() {
         return Some(format!("no witness: {}", told(v, world)));
@@ -143,7 +144,8 @@ fn unexplained(v: &Violation, world: &World) -> Option<String> {
     None
 }
 
-/// All verdicts, with the cause of each violation removed. Finding a cause takes replays, which the second run skips.
+/// The verdict on each property, with the causes of violations removed so that two runs can be compared. Finding a cause takes
+/// replays, which the second run of a script skips.
 fn findings(runner: &Runner) -> Vec<Verdict> {
     let verdicts = runner.timeline().monitor().properties().into_iter();
     let plain = verdicts.map(|(_, mut verdict)| {

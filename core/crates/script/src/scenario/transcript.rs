@@ -92,7 +92,8 @@ impl Transcript {
         self.write(at, kind, text);
     }
 
-    /// Counts a script line, and returns true if it exceeds the limit of similar lines.
+    /// Counts consecutive script lines that differ only in their data. Returns true if `shown` is past the limit and should not
+    /// be printed.
     fn is_one_more(&mut self, at: Instant, shown: &str) -> bool {
         let start = shown.split('"').next().unwrap_or_default();
         if let Some(alike) = &mut self.alike
@@ -143,7 +144,7 @@ impl Transcript {
     }
 }
 
-/// The number of steps to run between two outputs.
+/// How many steps are simulated before the transcript so far is passed on.
 const SLICE: u64 = 10_000;
 
 /// The maximum number of characters shown of a script line.

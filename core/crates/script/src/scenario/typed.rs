@@ -84,7 +84,7 @@ impl Place {
         matches!(self, Self::Quote { .. }) && is_quote(sign)
     }
 
-    /// The context of `sign`, given that this is the context of the previous character.
+    /// Returns the context of the character `sign`. `self` is the context of the previous character.
     fn after(self, sign: char, escaped: bool) -> Self {
         match self {
             _ if sign == '\n' => Self::Between,

@@ -1,15 +1,14 @@
 //! The assumptions that the protocol relies on, and which of them were broken in this run.
 //!
-//! There are two classes of faults. ZooKeeper promises to survive class A: crashes, network cuts, pauses, slowness,
-//! clock changes, torn unsynced writes and a full disk. Class B breaks an assumption: synced bytes change or vanish, an
-//! fsync lies, or a correction is turned off. After that anything may be lost, so each violation names the assumption
-//! that explains it.
+//! There are two classes of faults. ZooKeeper promises to survive class A: crashes, network cuts, pauses, slowness, clock
+//! changes, torn unsynced writes and a full disk. Class B breaks an assumption: synced bytes change or vanish, an fsync lies, or
+//! a bug fix is turned off. After that anything may be lost, so each violation names the assumption that explains it.
 //!
-//! The monitor sees only one run, so it can only name a suspect. It picks the first that applies: member lists
-//! that allow separate quorums; damage to the affected server's disk that can break the property; an old history that an
-//! operator brought back, for a property about histories; fsync turned off, for a durability property; any damage; or the
-//! corrections that are off, without choosing among them. A lying disk counts as damaged from the first fsync that it
-//! ignores. [`super::blame`] tests the suspect by replay.
+//! The property monitor sees only one run, so it can only guess the cause of a violation. [`super::blame`] tests that guess by
+//! replay. The guess is the first of these that applies: member lists that allow disjoint quorums; damage to the affected
+//! server's disk, if that kind of damage can break the property; old data that an operator restored, if the property is about
+//! histories; `forceSync=no`, if it is about durability; any disk damage; `forceSync=no`; and last, the bug fixes that are off,
+//! without choosing among them. A disk that only pretends to sync counts as damaged from the first fsync that it ignores.
 
 use std::sync::Arc;
 
@@ -36,8 +35,8 @@ pub enum BrokenAssumption {
     Damaged(Damage),
     /// Member lists were edited by hand, so that two leaders could have quorums with no server in common.
     ListsDiffer(Arc<ListsDiffer>),
-    /// The release reads or applies writes differently from the fully fixed profile `zablab`, in a way that no switch for an
-    /// individual bug fix covers.
+    /// The simulated ZooKeeper release reads or applies writes differently from the profile `zablab`, which has all bug fixes.
+    /// The difference is not one of the fixes that can be switched on individually.
     Release(Profile),
     /// The property holds only if all of these causes are removed.
     Several(Vec<Self>),
@@ -62,8 +61,9 @@ pub struct Damage {
 }
 
 impl DamageKind {
-    /// Whether this kind of damage can explain a breach of `property` on the same server. Damage after an fsync cannot
-    /// explain an earlier ACK that was not durable, and an epoch file is either intact or gone.
+    /// Whether this kind of damage can explain a violation of `property` on the same server. For example, damage after an fsync
+    /// cannot explain an ACK that was sent before the data was durable. A corrupted byte cannot explain a decreasing epoch,
+    /// because an epoch file is either intact or gone.
     pub(super) const fn can_break(self, property: Property) -> bool {
         match property {
             Property::S10 | Property::S12 | Property::S20 => matches!(self, Self::Lying),
@@ -84,13 +84,13 @@ pub(super) struct Assumptions {
     damages: Arc<Vec<Damage>>,
     /// Every damaging command, including those that made a disk ignore fsyncs, even if it has not ignored one yet.
     commanded: Arc<Vec<Damage>>,
-    /// The first step in which a server lost power. A power loss breaks no assumption, but a missing fsync has no effect without
-    /// one.
+    /// The first step in which a server lost power. A power loss breaks no assumption, but a missing fsync does no harm until the
+    /// power fails.
     power_lost: Option<StepId>,
     /// The servers whose disks currently ignore fsyncs.
     lying: ServerSet,
     lists_were_edited: bool,
-    /// The first two leaders whose lists allowed separate quorums.
+    /// The first two leaders whose member lists allowed disjoint quorums.
     lists: Option<Arc<ListsDiffer>>,
 }
 
@@ -166,14 +166,15 @@ impl Assumptions {
         self.power_lost.is_some_and(|at| at <= step)
     }
 
-    /// The assumption that most likely explains a breach.
+    /// The broken assumption that most likely explains a violation of `property`.
     pub(super) fn suspect(
         &self,
         property: Property,
         concerned: Option<ServerId>,
     ) -> Option<BrokenAssumption> {
         let unforced = || (!self.force_sync).then_some(BrokenAssumption::ForceSyncOff);
-        // Disjoint quorums make histories diverge, but they cannot make the epoch in a file decrease (S2).
+        // Disjoint quorums make histories diverge, but they cannot violate property S2, which requires that epochs on disk never
+        // decrease.
         let lists = self.lists.clone().filter(|_| property != Property::S2);
         lists
             .map(BrokenAssumption::ListsDiffer)
@@ -195,7 +196,7 @@ impl Assumptions {
         &self.commanded
     }
 
-    /// True if the run has had only faults that ZooKeeper promises to survive (class A), and no correction is off.
+    /// True if the run has had only faults that ZooKeeper promises to survive (class A), and no bug fix is off.
     pub(super) fn all_hold(&self) -> bool {
         self.force_sync
             && self.damages.is_empty()
@@ -213,7 +214,8 @@ impl Assumptions {
         self.damages.iter().all(|d| d.server != server)
     }
 
-    /// Picks the server to blame: the first with a damaged disk, or else the first.
+    /// Picks the server to blame for a violation: the first of `servers` that has a damaged disk, or else simply the first of
+    /// them.
     pub(super) fn likeliest(&self, servers: &[ServerId]) -> Option<ServerId> {
         let damaged = servers.iter().find(|s| !self.disk_is_intact(**s));
         damaged.or(servers.first()).copied()
@@ -233,8 +235,8 @@ impl Assumptions {
         newest.cloned().map(BrokenAssumption::Damaged)
     }
 
-    /// The newest damage in which an operator restored old data or set an epoch, if `property` is about histories. Such damage
-    /// can spread to other servers through elections and SNAP.
+    /// The newest case in which an operator restored old data or set an epoch by hand. Such damage can spread to other servers
+    /// through elections and SNAP. Returns `None` unless `property` is about transaction histories.
     fn spread_damage(&self, property: Property) -> Option<BrokenAssumption> {
         let spreads = |d: &&Damage| {
             matches!(

@@ -1,14 +1,14 @@
-//! Finds the cause of a breach (a violated property) by replaying the run with one factor removed.
+//! Finds the cause of a breach (a violated property) by replaying the run with one possible cause removed.
 //!
-//! A factor is named as the cause only if the property holds without it. Disk damage is tried first, because ZooKeeper
-//! promises nothing after it. If only removing all damage helps, the likeliest damage is named. Next come `forceSync`,
-//! the corrections that are off, and the release's other rules. If no single factor is enough, a minimal set is named.
-//! A breach that remains without any of them is a bug in this engine and names no assumption.
+//! A possible cause is blamed only if the property holds without it. Disk damage is tried first, because ZooKeeper promises
+//! nothing after it. If the breach disappears only when all damage is removed, the likeliest damage is blamed. Next come
+//! `forceSync=no`, the bug fixes that are off, and the simulated release's remaining differences from ZabLab's own rules. If
+//! removing a single cause is not enough, a minimal set is blamed. A breach that remains with all of them removed is a bug in
+//! ZabLab, and is reported without a cause.
 //!
-//! Any change can shift the timing, so that a breach disappears by chance. If several corrections each prevent the
-//! breach, the one whose replay matches the original run for longest is therefore named. A change can also avoid a
-//! defect without fixing it, as a SNAP avoids every defect of a DIFF, so the corrections related to the property are
-//! tried first.
+//! Any change can shift the timing, so that a breach disappears by chance. So if several bug fixes each prevent the breach, the
+//! one whose replay matches the original run for longest is chosen. A fix can also avoid a defect without repairing it: one that
+//! leads to a SNAP avoids every defect of a DIFF. So the fixes that are related to the violated property are tried first.
 
 use std::sync::Arc;
 
@@ -19,13 +19,13 @@ use crate::protocol::{Config, Profile, Switch};
 use crate::world::{Command, World};
 use zablab_store::base::ServerId;
 
-/// The budget for finding a cause, measured as the steps up to the breach times the number of possible causes. Above it, the
-/// replays would take too long, and the monitor's first guess is reported untested.
+/// The budget for finding the cause of a violation, measured as the steps up to the violation times the number of possible
+/// causes. Above it, the replays would take too long, and the monitor's first guess is reported untested.
 pub const STEPS_MAX: u64 = 1_000_000;
-/// A replay may take twice the steps up to the breach, plus this many.
+/// A replay may run for twice as many steps as the original run took to violate the property, plus this many.
 const STEPS_BEYOND: u64 = 10_000;
 
-/// One thing that may have caused a breach.
+/// One thing that may have caused the violation of a property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Factor {
     Damage(ServerId, DamageKind),
@@ -41,15 +41,16 @@ pub struct Trial {
     without: Vec<Factor>,
     property: Property,
     steps_max: u64,
-    /// How many of the damaging commands before the breach are still to come. Later ones are skipped, because they
-    /// might break the property again.
+    /// How many of the disk-damaging commands that preceded the original violation this replay has yet to reach. Damaging
+    /// commands after those are skipped, because they might violate the property again.
     damages_left: usize,
     /// The run's digest (a hash of all steps so far) after each step, which shows where two replays diverge.
     digests: Vec<u64>,
     is_broken: bool,
 }
 
-/// A callback that replays the run as the trial specifies. It skips commands that have become impossible.
+/// A callback that replays the run with the configuration and the commands that the [`Trial`] allows. It skips commands that have
+/// become impossible.
 pub type Replay<'a> = &'a dyn Fn(&mut Trial);
 
 impl Trial {
@@ -100,7 +101,7 @@ impl Monitor {
         !self.findings.untested.is_empty()
     }
 
-    /// For each new breach, replaces the suspected cause by the cause that replays confirm.
+    /// For each violation whose cause is still only a guess, replaces the guess by the cause that replays confirm.
     pub fn find_causes(&mut self, config: &Config, replay: Replay<'_>) {
         for property in std::mem::take(&mut self.findings.untested) {
             let verdict = self.verdicts().of(property);
@@ -122,7 +123,8 @@ impl Monitor {
         }
     }
 
-    /// Copies the causes from `original`, the monitor of the run that this one has replayed so far.
+    /// Copies the causes of violations from `original`. This monitor must belong to a replay of the run that `original` has
+    /// watched.
     pub fn adopt_causes(&mut self, original: &Self) {
         self.findings.untested.clear();
         for known in original.verdicts().violations() {
@@ -132,13 +134,13 @@ impl Monitor {
     }
 }
 
-/// The search for the cause of one breach.
+/// The search for the cause of one violation.
 struct Search<'a> {
     violation: &'a Violation,
     config: &'a Config,
     /// The damage that the monitor has recorded.
     known: &'a [Damage],
-    /// The damage that commands did before the breach, oldest first.
+    /// The damage that commands did before the violation, oldest first.
     done: &'a [Damage],
     had_power_loss: bool,
     replay: Replay<'a>,
@@ -149,7 +151,8 @@ impl Search<'_> {
         let suspect = self.violation.assumption.clone();
         let all = self.factors();
         let is_clear = matches!(all[..], [] | [Factor::Damage(..) | Factor::ForceSyncOff]);
-        // A replay without the edited member lists would be an entirely different run, so this suspect cannot be tested.
+        // Member lists that were edited by hand cannot be tested as a cause, because a replay without the edits would be an
+        // entirely different run.
         let is_of_lists = matches!(suspect, Some(BrokenAssumption::ListsDiffer(_)));
         if is_clear || is_of_lists || self.violation.at.0 * all.len() as u64 > STEPS_MAX {
             return suspect;
@@ -167,8 +170,8 @@ impl Search<'_> {
         let is_switch = |it: &&Factor| matches!(it, Factor::SwitchOff(_));
         let switches: Vec<Factor> = all.iter().filter(is_switch).copied().collect();
         let (direct, related, unrelated) = (round(0), round(1), round(3));
-        // Several direct factors, such as two wiped disks, may each be enough to break the property, so that removing one alone
-        // does not help. If removing all of them prevents the breach, the first one is blamed.
+        // Several causes, such as two wiped disks, may each be enough to break the property, so that removing one alone does not
+        // help. If removing all the likeliest causes together prevents the violation, the first of them is blamed.
         let likeliest = || (direct.len() > 1 && self.cures(&direct)).then(|| vec![direct[0]]);
         let cause = self
             .first_cure(&direct)
@@ -203,7 +206,7 @@ impl Search<'_> {
         factors
     }
 
-    /// The round in which a factor is tried alone, starting at 0. Likelier causes come earlier.
+    /// Possible causes are tested in rounds, the likeliest first. Returns the round of `factor`, starting at 0.
     fn round_of(&self, factor: Factor) -> u8 {
         match factor {
             Factor::Damage(_, kind) if kind.can_break(self.violation.property) => 0,
@@ -240,7 +243,7 @@ impl Search<'_> {
         Some(vec![*cure])
     }
 
-    /// Among the candidates whose removal prevents the breach, picks the one whose replay matches the original run for
+    /// Among the candidate causes whose removal prevents the violation, picks the one whose replay matches the original run for
     /// longest.
     fn latest_cure(&self, candidates: &[Factor], unchanged: &Trial) -> Option<Vec<Factor>> {
         let name = self.violation.property.name();
@@ -253,7 +256,7 @@ impl Search<'_> {
         Some(vec![cure])
     }
 
-    /// Finds a minimal set of two or more candidates whose removal prevents the breach.
+    /// Finds a minimal set of two or more candidates whose joint removal prevents the violation.
     fn joint_cure(&self, candidates: &[Factor]) -> Option<Vec<Factor>> {
         if candidates.len() < 2 || !self.cures(candidates) {
             return None;

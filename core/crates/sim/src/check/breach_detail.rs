@@ -1,7 +1,7 @@
 //! Every way in which a property can be broken, with typed details.
 //!
-//! Each variant corresponds to one caption sentence. The ids S1-S20 and L1-L6 are those of the properties listed in [`super`]. A
-//! server *delivers* a transaction when it applies it while serving clients.
+//! Each variant is described to the user by one sentence. The safety properties S1 to S20 and the liveness properties L1 to L6
+//! are listed in [`super`]. A server *delivers* a transaction when it applies it while serving clients.
 
 use std::sync::Arc;
 
@@ -31,7 +31,7 @@ pub enum Difference {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum BreachDetail {
-    /// S1: two servers lead one epoch, or one leads it twice.
+    /// Violates property S1 (one leader per epoch): two servers lead one epoch, or one leads it twice.
     TwoLeaders {
         epoch: Epoch,
         /// The leader that was established first.
@@ -39,7 +39,7 @@ pub enum BreachDetail {
         /// The leader that was established second.
         second: ServerId,
     },
-    /// S2: an epoch file holds a smaller number than before.
+    /// Violates property S2 (epochs never go back): an epoch file holds a smaller number than before.
     EpochFell {
         server: ServerId,
         /// The epoch file whose value decreased.
@@ -47,28 +47,29 @@ pub enum BreachDetail {
         from: Epoch,
         to: Epoch,
     },
-    /// S2: acceptedEpoch is below currentEpoch.
+    /// Violates property S2 (epochs never go back): acceptedEpoch is below currentEpoch.
     AcceptedBelowCurrent {
         server: ServerId,
         accepted: Epoch,
         current: Epoch,
     },
-    /// S2: a server serves with a history of a later epoch than its currentEpoch.
+    /// Violates property S2 (epochs never go back): a server serves with a history of a later epoch than its currentEpoch.
     HistoryAheadOfEpoch {
         server: ServerId,
         /// Last zxid of its log.
         zxid: Zxid,
         current: Epoch,
     },
-    /// S3: two different transactions have the same zxid.
+    /// Violates property S3 (zxids are unique): two different transactions have the same zxid.
     TwoTransactions {
         zxid: Zxid,
         /// Where the second one was seen.
         server: ServerId,
     },
-    /// S4: a server delivered a transaction that no leader proposed.
+    /// Violates property S4 (only proposals are delivered): a server delivered a transaction that no leader proposed.
     NeverProposed { server: ServerId, zxid: Zxid },
-    /// S5: a server delivered a different transaction than another server did at the same position.
+    /// Violates property S5 (all servers deliver the same sequence): a server delivered a different transaction than another
+    /// server did at the same position.
     Diverged {
         server: ServerId,
         /// The transaction that it delivered.
@@ -76,9 +77,11 @@ pub enum BreachDetail {
         /// The transaction that was first delivered at this position, or `None` if the position should be empty.
         instead_of: Option<Zxid>,
     },
-    /// S5: a server serves a state that differs from the committed state at its zxid.
+    /// Violates property S5 (all servers deliver the same sequence): a server serves a state that differs from the committed
+    /// state at its zxid.
     ServesOtherState { server: ServerId, zxid: Zxid },
-    /// S6: a server delivered a transaction but skipped the proposal before it.
+    /// Violates property S6 (a leader's proposals are delivered in order): a server delivered a transaction but skipped the
+    /// proposal before it.
     SkippedProposal {
         server: ServerId,
         /// The transaction that it delivered.
@@ -86,7 +89,7 @@ pub enum BreachDetail {
         /// The earlier proposal that it skipped.
         missing: Zxid,
     },
-    /// S7: a server delivered a transaction after one from a later epoch.
+    /// Violates property S7 (epochs are delivered in order): a server delivered a transaction after one from a later epoch.
     EpochsReversed {
         server: ServerId,
         /// The transaction that it delivered.
@@ -94,20 +97,22 @@ pub enum BreachDetail {
         /// What it had delivered before.
         after: Zxid,
     },
-    /// S8: a leader makes a proposal although it lacks a transaction that was delivered in an earlier epoch.
+    /// Violates property S8 (a leader has all earlier deliveries): a leader makes a proposal although it lacks a transaction that
+    /// was delivered in an earlier epoch.
     LeaderLacks {
         leader: ServerId,
         epoch: Epoch,
         /// The transaction that the leader lacks.
         zxid: Zxid,
     },
-    /// S8: a transaction from an earlier epoch is delivered after a later leader has started.
+    /// Violates property S8 (a leader has all earlier deliveries): a transaction from an earlier epoch is delivered after a later
+    /// leader has started.
     LateDelivery {
         zxid: Zxid,
         /// The later epoch, which began without this transaction.
         epoch: Epoch,
     },
-    /// S9: a new leader's history lacks what was committed.
+    /// Violates property S9 (committed writes survive): a new leader's history lacks what was committed.
     LostAtElection {
         leader: ServerId,
         epoch: Epoch,
@@ -118,7 +123,8 @@ pub enum BreachDetail {
         /// True when a client had been told that one of them succeeded.
         confirmed: bool,
     },
-    /// S9: there is a quorum in which no disk holds a committed transaction, so an election could lose it.
+    /// Violates property S9 (committed writes survive): there is a quorum in which no disk holds a committed transaction, so an
+    /// election could lose it.
     OnTooFewDisks {
         /// The first such transaction.
         zxid: Zxid,
@@ -126,7 +132,7 @@ pub enum BreachDetail {
         /// True when a client had been told that it succeeded.
         confirmed: bool,
     },
-    /// S10: a server acknowledged a transaction before it was durable.
+    /// Violates property S10 (ACK only what is on disk): a server acknowledged a transaction before it was durable.
     AckBeforeDurable {
         server: ServerId,
         /// The transaction that it acknowledged.
@@ -134,7 +140,8 @@ pub enum BreachDetail {
         /// The first transaction that is not durable there.
         pending: Zxid,
     },
-    /// S11: a server acknowledged NEWLEADER although it lacks part of the leader's history.
+    /// Violates property S11 (ACK NEWLEADER only with the leader's history and epoch on disk): a server acknowledged NEWLEADER
+    /// although it lacks part of the leader's history.
     NewLeaderLacks {
         server: ServerId,
         /// The epoch of the new leader.
@@ -142,7 +149,8 @@ pub enum BreachDetail {
         /// The first missing transaction.
         missing: Zxid,
     },
-    /// S11: a server acknowledged NEWLEADER although it holds a transaction that the leader does not have.
+    /// Violates property S11 (ACK NEWLEADER only with the leader's history and epoch on disk): a server acknowledged NEWLEADER
+    /// although it holds a transaction that the leader does not have.
     NewLeaderExtra {
         server: ServerId,
         /// The epoch of the new leader.
@@ -150,7 +158,8 @@ pub enum BreachDetail {
         /// The first transaction that the leader does not have.
         extra: Zxid,
     },
-    /// S11: a server acknowledged NEWLEADER while its currentEpoch file held another epoch.
+    /// Violates property S11 (ACK NEWLEADER only with the leader's history and epoch on disk): a server acknowledged NEWLEADER
+    /// while its currentEpoch file held another epoch.
     NewLeaderEpoch {
         server: ServerId,
         /// The epoch of the new leader.
@@ -158,7 +167,7 @@ pub enum BreachDetail {
         /// The epoch in the currentEpoch file.
         file: Option<Epoch>,
     },
-    /// S12: a leader committed out of order.
+    /// Violates property S12 (commit in order, with a quorum): a leader committed out of order.
     CommitOutOfOrder {
         leader: ServerId,
         /// The transaction that it committed.
@@ -166,14 +175,15 @@ pub enum BreachDetail {
         /// The transaction that was next in order.
         expected: Zxid,
     },
-    /// S12: a leader committed a transaction without a quorum of durable acknowledgements.
+    /// Violates property S12 (commit in order, with a quorum): a leader committed a transaction without a quorum of durable
+    /// acknowledgements.
     CommitWithoutQuorum {
         leader: ServerId,
         zxid: Zxid,
         /// The servers that hold it durably and have acknowledged it.
         durable: Vec<ServerId>,
     },
-    /// S13: the log has a gap.
+    /// Violates property S13 (no gaps on disk): the log has a gap.
     Hole {
         server: ServerId,
         /// The last zxid before the gap.
@@ -181,7 +191,8 @@ pub enum BreachDetail {
         /// The first zxid after the gap.
         next: Zxid,
     },
-    /// S14: the database in memory or on disk differs from the result of replaying its history.
+    /// Violates property S14 (the tree matches the history): the database in memory or on disk differs from the result of
+    /// replaying its history.
     TreeDiffers {
         server: ServerId,
         zxid: Zxid,
@@ -189,7 +200,7 @@ pub enum BreachDetail {
         path: String,
         how: Difference,
     },
-    /// S15: the digest of a tree is not the one in the transaction.
+    /// Violates property S15 (digests match the leader's): the digest of a tree is not the one in the transaction.
     DigestDiffers {
         server: ServerId,
         /// The transaction after which the digests differ.
@@ -199,13 +210,14 @@ pub enum BreachDetail {
         /// The digest of the server's tree.
         actual: i64,
     },
-    /// S16: an ephemeral node still exists although its session is closed.
+    /// Violates property S16 (ephemerals end with their session): an ephemeral node still exists although its session is closed.
     EphemeralOutlives {
         server: ServerId,
         session: SessionId,
         path: String,
     },
-    /// S17: the reply to a request arrived after the reply to a later request.
+    /// Violates property S17 (a session sees its operations in order): the reply to a request arrived after the reply to a later
+    /// request.
     RepliesReordered {
         client: ClientId,
         /// The request that was answered, as an index in the client's history.
@@ -213,7 +225,7 @@ pub enum BreachDetail {
         /// The later request, which was answered first.
         before: u32,
     },
-    /// S17: a session saw an older state than before.
+    /// Violates property S17 (a session sees its operations in order): a session saw an older state than before.
     WentBack {
         client: ClientId,
         /// The highest zxid that the session had seen before.
@@ -221,14 +233,14 @@ pub enum BreachDetail {
         /// The zxid of the state that the session sees now.
         now: Zxid,
     },
-    /// S17: a session does not see its own write.
+    /// Violates property S17 (a session sees its operations in order): a session does not see its own write.
     OwnWriteUnseen {
         client: ClientId,
         write: Zxid,
         /// The zxid of the state that the session sees.
         now: Zxid,
     },
-    /// S20: a tree that an operator restored did not survive a restart.
+    /// Violates property S20 (a restore is faithful): a tree that an operator restored did not survive a restart.
     RestoreUndone {
         server: ServerId,
         /// The last transaction in the restored tree.
@@ -236,8 +248,8 @@ pub enum BreachDetail {
         /// The server's last zxid now.
         now: Zxid,
     },
-    /// S20: a joint restore (of several servers from one backup) gave a server an epoch that was already used, or that differs from
-    /// the epoch that the restore declared.
+    /// Violates property S20 (a restore is faithful): a joint restore (of several servers from one backup) gave a server an epoch
+    /// that was already used, or that differs from the epoch that the restore declared.
     RestoreEpoch {
         server: ServerId,
         /// The epoch that the restore declared.
@@ -245,27 +257,28 @@ pub enum BreachDetail {
         /// The highest epoch used before the restore.
         used: Epoch,
     },
-    /// S18, S19: no single sequential history explains the replies that clients received.
+    /// Violates property S18 (watch events come before the change is seen) or S19 (writes are linearizable): no single sequential
+    /// history explains the replies that clients received.
     Contradiction(Arc<Contradiction>),
-    /// L1: no leader was established within the fault-free period.
+    /// Violates property L1 (a leader is elected): no leader was established within the fault-free period.
     NoLeader,
-    /// L2: a request is not answered.
+    /// Violates property L2 (writes complete): a request is not answered.
     Unanswered {
         client: ClientId,
-        /// Index in its history.
+        /// The index of the request in the client's history.
         entry: u32,
     },
-    /// L3: a connected server lags behind.
+    /// Violates property L3 (commits reach every connected server): a connected server lags behind.
     Behind {
         server: ServerId,
         /// The last zxid that it has delivered.
         has: Zxid,
         committed: Zxid,
     },
-    /// L4: a server repeatedly left its leader and started a new election.
+    /// Violates property L4 (servers stay with their leader): a server repeatedly left its leader and started a new election.
     Flaps { server: ServerId, times: u32 },
-    /// L5: a session without a client is still open.
+    /// Violates property L5 (abandoned sessions expire): a session without a client is still open.
     SessionLingers { session: SessionId },
-    /// L6: a server with an intact disk has not resumed serving.
+    /// Violates property L6 (servers can rejoin): a server with an intact disk has not resumed serving.
     NotBack { server: ServerId },
 }

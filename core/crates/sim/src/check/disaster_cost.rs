@@ -16,7 +16,7 @@ use zablab_store::model::Zxid;
 pub struct DisasterCost {
     /// Confirmed writes that are gone, oldest first.
     pub lost: Vec<Zxid>,
-    /// How many of the lost writes were not declared as lost by a restore.
+    /// How many of the lost writes are not among those that a restore announced it would discard.
     pub undeclared: usize,
     /// How many confirmed writes survived.
     pub left: usize,
@@ -43,8 +43,8 @@ impl DisasterCost {
 }
 
 impl Monitor {
-    /// The cost of losing confirmed writes, or of a joint restore even if it lost nothing. Returns `None` if neither
-    /// happened. Scans every transaction of the run.
+    /// Returns the lost writes and the downtime of the run's disaster. Returns `None` if no acknowledged write was lost and no
+    /// group of servers was restored from a backup. It scans every transaction of the run.
     pub fn disaster_cost(&self) -> Option<DisasterCost> {
         self.disaster_cost_at(u64::MAX, &self.lost(), None)
     }
@@ -81,7 +81,8 @@ impl Monitor {
             .find(|(z, _, lost)| !lost && before(z));
         let turn = restored.or(last_lost).unwrap_or_default();
         let times = || confirmed.iter().map(|(_, at, _)| *at);
-        // Outside a restore, a session's creation or expiry does not count as the first write after the recovery.
+        // The downtime ends with the first write that is confirmed after the recovery. Unless there was a restore, the creation
+        // or expiry of a session does not count as such a write.
         let recovers = |zxid: Zxid| {
             let known = self.transaction(zxid);
             restored.is_some() || known.is_none_or(|it| !it.record.txn.body.is_of_session())

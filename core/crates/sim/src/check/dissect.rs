@@ -1,8 +1,9 @@
-//! Breaks a step down into the events that the properties check.
+//! Breaks a simulation step down into events, such as commits and fsyncs, and runs the checks of the correctness properties on
+//! them.
 //!
 //! The step's cause, its outcomes and the server's status before and after it update the ghost state, which is the monitor's own
-//! record of the run. The properties are checked against that record. The world itself is read only when a check needs the content
-//! of a file (a *survey* of the disk) or a tree.
+//! record of the run. The properties are checked against that record. The simulated servers are read only when a check needs the
+//! content of a file (a *survey* of the disk) or a tree.
 //!
 //! A step is processed in this order: its cause, its outcomes as they happened, and then its overall effect on the
 //! state (loads, disk surveys, digests). A step that affects no property, such as a PING or a timer, costs only a scan
@@ -40,7 +41,7 @@ impl Monitor {
         for outcome in &step.outcomes {
             self.outcome(step, outcome, world, &mut deferred);
         }
-        // At a start, the content of the files is checked before the state that the process builds from them.
+        // When a server starts, its files are checked first, and then the state that it builds from them.
         if deferred.booted
             && let Actor::Server(server) = step.actor
         {
@@ -79,7 +80,8 @@ impl Monitor {
         }
     }
 
-    /// Handles a command that damages a disk. An admin restore changes the disk only later, and is checked then.
+    /// Handles a command that damages a disk. A restore through ZooKeeper's AdminServer writes to the disk only later, and is
+    /// checked then.
     fn commanded(&mut self, command: &Command, step: &Step, deferred: &mut DeferredChecks) {
         self.has_loaded |= matches!(command, Command::Load { .. });
         let Some(server) = self.findings.assumptions.note(step) else {
@@ -95,8 +97,8 @@ impl Monitor {
         deferred.losses = true;
     }
 
-    /// Handles a completed fsync. One that lists no records may have synced anything: data found at start-up, a
-    /// snapshot, an epoch file or the directory. The disk is then read again if that can matter.
+    /// Handles a completed fsync. If `records` is empty, the fsync may have covered something else: data found at start-up, a
+    /// snapshot, an epoch file or the directory. The disk is then read again, if that could affect a check.
     fn synced(&mut self, server: ServerId, records: &[Arc<Record>], deferred: &mut DeferredChecks) {
         let step = self.findings.step;
         if records.is_empty() {
@@ -156,7 +158,8 @@ impl Monitor {
                 if let Some(told) = world.told(*client, *entry) {
                     self.clients
                         .told(&mut self.findings, *client, *entry, &told);
-                    // A reply that was in flight during a joint restore may confirm a write that the restore discarded.
+                    // A reply that was in flight while the servers were restored from a backup may confirm a write that the
+                    // restore discarded.
                     let ghost = &self.ghost;
                     let is_declared =
                         |zxid| ghost.entry(zxid).is_some_and(|it| it.declared.is_some());
@@ -204,7 +207,7 @@ impl Monitor {
         }
     }
 
-    /// Checks a leader's commit. A learner's commit only reflects the leader's decision, so it is ignored.
+    /// Checks a leader's commit. A commit on a follower or observer only reflects the leader's decision, so it is ignored.
     fn commits(&mut self, step: &Step, server: ServerId, zxid: Zxid) {
         let leading = |s: &Option<Status>| s.filter(|s| s.role == Role::Leading);
         // A follower that a reconfiguration names as the next leader commits and becomes leader in the same step. It is not
@@ -277,7 +280,8 @@ impl Monitor {
                 self.ghost.model_mut(server).applied = *zxid;
                 self.ghost.model_mut(server).unproven = true;
             }
-            // A learner that loses its leader before it has written a received SNAP to disk reloads its own older files.
+            // A follower or observer reloads its own older files if it loses its leader before it has written a received SNAP to
+            // disk.
             Decision::Recovered { .. } | Decision::FreshDisk { .. } => {
                 let model = self.ghost.model(server);
                 if model.base < model.replaced {
@@ -380,8 +384,8 @@ impl Monitor {
             .serves(&self.ghost, &mut self.findings, server);
     }
 
-    /// Handles a change of a server's status. It detects that a server became established or began to serve even if it
-    /// did not report that. A server that leaves broadcast stops delivering.
+    /// Handles a change of a server's status. This also catches a server that became an established leader or began to serve
+    /// without reporting it. A server that leaves the broadcast phase stops delivering (applying) transactions.
     fn status<S: Observable>(&mut self, step: &Step, world: &S, deferred: &mut DeferredChecks) {
         let Actor::Server(server) = step.actor else {
             return;
@@ -415,8 +419,8 @@ impl Monitor {
         }
     }
 
-    /// Accepts the history that the first leader of a run found on a loaded disk. The committed sequence starts after
-    /// it.
+    /// Accepts as given the history that the run's first leader found in an imported data directory. The monitor's sequence of
+    /// committed transactions starts after that history.
     fn inherit<S: Observable>(&mut self, server: ServerId, world: &S) {
         let origin = self.ghost.model(server).logged;
         if let Some(database) = world.database(server)

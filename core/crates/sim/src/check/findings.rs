@@ -1,4 +1,4 @@
-//! Collects the results of the checks: the first breach of each property, with its explanation.
+//! Collects the results of the checks: the first violation of each correctness property, with its explanation.
 
 use super::assumption::{Assumptions, BrokenAssumption};
 use super::breach_detail::BreachDetail;
@@ -50,7 +50,7 @@ impl Findings {
         self.verdicts.apply_to(property);
     }
 
-    /// Reports a breach in the current step. `since` lists the earlier steps that contributed to it.
+    /// Reports a violation in the current step. `since` lists the earlier steps that contributed to it.
     pub(super) fn report(
         &mut self,
         property: Property,
@@ -78,7 +78,8 @@ impl Findings {
         self.verdicts.keep(violation);
     }
 
-    /// If a server serves a wrong state and its tree is already known to differ (S14), reuses that breach's assumption.
+    /// If `what` says that a server serves a wrong state, and that server has already violated property S14 (the tree matches the
+    /// history), returns the cause of that earlier violation.
     fn told_by_the_tree(&self, what: &BreachDetail) -> Option<BrokenAssumption> {
         let BreachDetail::ServesOtherState { server, .. } = what else {
             return None;
@@ -91,8 +92,8 @@ impl Findings {
     }
 }
 
-/// Whether a protocol guarantees a property. A leaderless protocol has no epochs or proposals, so only the order of a client's
-/// replies (S17) is checked. `by-timestamp` also promises that all servers apply the same write at each zxid (S3).
+/// Whether a protocol guarantees a property. A leaderless protocol has no epochs or proposals, so it is held only to property S17
+/// (a session sees its operations in order). `by-timestamp` is also held to property S3 (a zxid names only one transaction).
 const fn promises(protocol: Protocol, property: Property) -> bool {
     match protocol {
         Protocol::Zab | Protocol::WaitForAll => true,

@@ -1,4 +1,5 @@
-//! Ghost state: the monitor's record of what has happened in the run. The world never reads it.
+//! Ghost state: the monitor's record of what has happened in the run. It exists only for checking properties, and the simulated
+//! servers never read it.
 //!
 //! Its main parts are:
 //!
@@ -28,8 +29,8 @@ use zablab_store::model::{Ensemble, Epoch, Members, Record, Zxid};
 /// Everything that the monitor knows about one zxid.
 #[derive(Clone, Debug)]
 pub(super) struct LedgerEntry {
-    /// The transaction that the fields about disks, ACKs and the commit refer to. It changes if a leader reuses the zxid; see
-    /// [`LedgerEntry::give_way`].
+    /// The transaction with this zxid. The entry's fields about disks, ACKs and the commit refer to it. It is replaced if a
+    /// leader reuses the zxid; see [`LedgerEntry::give_way`].
     pub record: Arc<Record>,
     /// The first transaction with this zxid, if it has since been replaced.
     given_way: Option<Arc<Record>>,
@@ -107,7 +108,8 @@ pub(super) struct ServerModel {
     pub replaced: Zxid,
     /// The uncommitted transactions in the SNAP that set `replaced`.
     pub received: Vec<Zxid>,
-    /// The zxids around a gap in a log that the server has loaded. Its later snapshots lack the transactions in the gap.
+    /// If the server has loaded a log with a gap, the zxids before and after the gap. The server's later snapshots lack the
+    /// transactions in between.
     pub hole: Option<(Zxid, Zxid)>,
     /// Set to `(zxid, at)` after an operator restored an older tree. The tree ends at `zxid`, but replaces the server's history up
     /// to `at`, so the transactions between the two are undone.
@@ -134,11 +136,11 @@ impl ServerModel {
 pub(super) struct EstablishedLeader {
     pub leader: ServerId,
     pub at: StepId,
-    /// The last transaction of the history it started with.
+    /// The last transaction in the history with which this leader started.
     pub history: Zxid,
-    /// The first committed transaction that this history lacks.
+    /// The first committed transaction that is missing from the leader's starting history.
     pub lacks: Option<Zxid>,
-    /// The transactions of earlier epochs, committed or not, that were known then but are not in this history.
+    /// The transactions of earlier epochs, committed or not, that existed when this leader started but were not in its history.
     pub without: Arc<[Zxid]>,
 }
 
@@ -157,12 +159,12 @@ pub(super) struct Ghost {
     pub ledger: RedBlackTreeMapSync<Zxid, LedgerEntry>,
     pub committed: VectorSync<Arc<Record>>,
     pub open: Ordered<Zxid, ()>,
-    /// The zxid just before the committed sequence: zero, or the last zxid that the run's first leader found on a
-    /// loaded disk.
+    /// The zxid just before the sequence of committed transactions. It is zero, unless the run's first leader started from an
+    /// imported data directory. Then it is the last zxid in that directory.
     pub origin: Zxid,
     pub established: RedBlackTreeMapSync<Epoch, EstablishedLeader>,
-    /// The position in the committed sequence at which a joint restore last dropped all sessions. The digests of
-    /// earlier transactions no longer describe the tree.
+    /// The position in the sequence of committed transactions at which a restore from a backup last dropped all sessions. The
+    /// digests in transactions before that position no longer describe the tree.
     pub sessions_ended: usize,
     models: Vec<ServerModel>,
 }
@@ -286,7 +288,7 @@ impl Ghost {
         true
     }
 
-    /// Last zxid of the first `places` committed transactions.
+    /// The last zxid among the first `places` committed transactions.
     pub(super) fn end_of(&self, places: usize) -> Zxid {
         match places {
             0 => self.origin,
@@ -294,7 +296,8 @@ impl Ghost {
         }
     }
 
-    /// Starts the committed sequence after what the first leader found on a loaded disk.
+    /// Starts the sequence of committed transactions after `origin`, the last zxid that the first leader found in an imported
+    /// data directory.
     pub(super) fn begin_at(&mut self, origin: Zxid) {
         self.origin = origin;
         self.open.retain(|zxid, ()| *zxid > origin);
@@ -318,8 +321,9 @@ impl Ghost {
         self.committed[place].zxid()
     }
 
-    /// True if the server's snapshot at `base` contains the effects of the transaction. A zxid below `base` is not enough: the
-    /// snapshot reflects the history of the leader of its epoch, and that leader may have lacked transactions of earlier epochs.
+    /// True if the server's snapshot at zxid `base` contains the effects of transaction `zxid`. `zxid < base` does not imply
+    /// that: the snapshot reflects the history of the leader of `base`'s epoch, and that leader may have lacked transactions of
+    /// earlier epochs.
     fn covers(&self, server: ServerId, base: Zxid, zxid: Zxid) -> bool {
         let model = self.model(server);
         let hole = |(after, next)| zxid > after && zxid < next && next <= base;
@@ -336,8 +340,8 @@ impl Ghost {
         zxid <= end && (zxid.epoch() == end.epoch() || established().is_none_or(began_with))
     }
 
-    /// True if this leader's history held the transaction when it began to lead. Comparing zxids is not enough,
-    /// because a paused leader of an earlier epoch may still propose smaller ones afterwards.
+    /// True if this leader's history held transaction `zxid` when it began to lead. Comparing zxids is not enough, because a
+    /// paused leader of an earlier epoch may still propose transactions with smaller zxids afterwards.
     pub(super) fn began_with(&self, established: &EstablishedLeader, zxid: Zxid) -> bool {
         let later = |entry: &LedgerEntry| entry.seen > established.at && !entry.inherited;
         zxid <= established.history
@@ -467,7 +471,8 @@ impl Ghost {
         }
     }
 
-    /// After a restart, forgets an admin restore whose snapshot never reached the server's disk.
+    /// After a restart, forgets a restore through ZooKeeper's AdminServer if the restored snapshot never reached the server's
+    /// disk.
     pub(super) fn forget_undoing_without_trace(&mut self, server: ServerId) {
         let model = self.model_mut(server);
         model.undone = model.undone.filter(|(_, at)| *at <= model.base);

@@ -44,7 +44,7 @@ fn every_byte_of_a_backup_is_seen_on_its_way_and_no_other() {
         assert!(cargo.title.zh.contains("b1"), "{cargo:?}");
     }
     let bytes: u64 = all.iter().map(|cargo| cargo.bytes).sum();
-    // The epoch files, one digit each, are copied along with the last piece, and are not counted here.
+    // The transfer sizes leave out the epoch files, which hold one digit each and are copied along with the last transfer.
     let vault = at_end(&script).vault();
     let files = vault.backups[0].files.iter();
     let files = files.filter(|(name, _)| !name.ends_with("Epoch"));
@@ -168,7 +168,7 @@ fn the_ruler_has_each_backup_from_its_begin_to_its_end_and_the_gap_behind_it() {
     let gap = t.gap.expect("the second write is in no backup");
     assert!(whole.to < gap.from && gap.count == 1, "{gap:?}");
     assert_eq!(gap.to, t.total);
-    // Right after the first backup, no write is missing from it, so there is no gap.
+    // Right after the first backup, every write is in a backup, so the timeline marks no gap in backup coverage.
     lab.dispatch(Action::Seek(whole.to));
     assert_eq!(lab.transport().gap, None);
     assert_eq!(lab.transport().covers, t.covers);

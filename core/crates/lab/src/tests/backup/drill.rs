@@ -59,7 +59,8 @@ fn the_worst_trial_loses_what_clients_were_told_and_can_be_kept() {
     let mut lab = at_end(&format!("{OLD_BACKUP}restart 1\n"));
     let view = drilled(&mut lab, files(&[(2, "b1")], false));
     let lost: Vec<_> = view.done.iter().map(|o| (o.variation, o.lost)).collect();
-    // S1 lags, so even without a variation the two outdated servers form a quorum before S3 can update S1.
+    // Server S1 lags and S2 is restored from an old backup. Even in the trial with no extra failure, those two form a quorum
+    // before S3 can update S1.
     assert_eq!(lost[0], (Variation::None, 2), "{lost:?}");
     let at = view
         .done
@@ -106,7 +107,8 @@ fn of_different_backups_the_first_majority_decides_and_every_order_is_tried() {
         view.lines
     );
     let tried: Vec<_> = view.done.iter().map(|o| (o.variation, o.lost)).collect();
-    // Nothing is lost if S3 is among the first to start. Otherwise the writes that only b2 has are lost.
+    // Only server S3 gets the newer backup, b2. Nothing is lost if S3 is among the first to start. Otherwise the writes that only
+    // b2 has are lost.
     let late = |id| Variation::Late(ServerId(id));
     assert_eq!(
         tried,

@@ -1,4 +1,4 @@
-//! The risks that are stated before a restore is tried.
+//! Tests of the warnings about risks that the user is shown before a restore.
 
 use super::drill::files;
 use super::*;

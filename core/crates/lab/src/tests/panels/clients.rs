@@ -1,5 +1,5 @@
-//! What the server table shows of clients and of the external store (a service outside ZooKeeper that lock holders write to),
-//! step by step.
+//! Tests of what the server table shows, step by step, about clients and about the external store (a service outside ZooKeeper
+//! that lock holders write to).
 
 use super::*;
 use zablab_view::frame::{ClientView, ClockView, StoreView};

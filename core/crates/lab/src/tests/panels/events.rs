@@ -1,4 +1,4 @@
-//! The list of events, and what a filter lets through.
+//! Tests of the list of events and of its filter.
 
 use super::*;
 

@@ -1,4 +1,5 @@
-//! Tests the inspector on every kind of target (a server, a message and so on), at several steps of every bundled lesson.
+//! Tests the inspector (the panel that explains a selected object) on every kind of object, such as a server or a message, at
+//! several steps of every bundled lesson.
 
 use super::*;
 use zablab_store::base::ClientId;
@@ -63,7 +64,7 @@ fn value<'a>(found: &'a Inspection, name: &str) -> Option<&'a str> {
     Some(&row.value.en)
 }
 
-/// Asserts that the inspector agrees with the frame.
+/// Asserts that what the inspector says about `target` agrees with the displayed state in `frame`.
 fn agrees(found: &Inspection, target: &Target, frame: &Frame) {
     let yes = |is: bool| Some(if is { "yes" } else { "no" });
     let row = |id: ServerId| {
@@ -300,8 +301,8 @@ fn a_cache_that_grows_step_by_step_is_the_one_that_is_searched_anew() {
         let (slow, fast) = (slow.explain(&target), fast.explain(&target));
         let (slow, fast) = (slow.expect("it is there"), fast.expect("it is there"));
         let near = |found: &Inspection| Inspection {
-            // The search that began at an earlier step has covered more history, so `searched_from` is left out of the
-            // comparison.
+            // `slow` began inspecting at an earlier step and so has searched more of the history. `searched_from` is therefore
+            // left out of the comparison.
             searched_from: 0,
             ..found.clone()
         };

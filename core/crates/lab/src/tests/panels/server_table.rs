@@ -1,5 +1,5 @@
-//! Tests of what the server table shows besides plain log entries: ghosts (entries that were just truncated), damage, the
-//! brackets of snapshots, the progress band of an election, partitions and older columns.
+//! Tests of what the server table shows besides plain log entries: entries that were just truncated ("ghosts"), damage, the range
+//! that a snapshot covers, the progress of an election, partitions, and older transactions when scrolled back.
 
 use super::*;
 use zablab_view::frame::{

@@ -34,7 +34,7 @@ fn columns(tiles: &[Arc<Tile>]) -> Vec<&Column> {
     tiles.iter().flat_map(|tile| &tile.columns).collect()
 }
 
-/// An upper bound on the DOM elements that the page draws for a window.
+/// An upper bound on the number of DOM elements that the page needs to draw this part of the diagram.
 fn elements(window: &SpaceTime) -> usize {
     let lanes = window.lanes.len();
     let of = |tile: &Tile| {

@@ -138,7 +138,8 @@ fn what_another_belief_loses_zookeeper_had_not_promised() {
     assert!(gone(&lab.frame()) && gone(&there), "it was on no disk");
 }
 
-/// For each server, the zxid counter that the write tracked by the lesson has there, and whether another write has displaced it.
+/// For each server, returns the zxid counter of the lesson's tracked write on that server, and whether another write has
+/// displaced it.
 fn own_places(frame: &Frame) -> Vec<(Option<u32>, bool)> {
     let write = frame.followed.as_ref().expect("there is a write");
     let places = write.places.iter();

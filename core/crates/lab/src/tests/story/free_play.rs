@@ -1,11 +1,12 @@
-//! What readers can do in a run of their own, and what the page says about it.
+//! Tests of free play, in which the reader experiments with a lesson's run: the buttons on offer, and the outcomes that the page
+//! reports.
 
 use super::*;
 use crate::lesson::{Lesson, LessonFiles};
 use crate::{Given, Tool};
 
-/// Opens a bundled lesson in free play, where the reader experiments with the run. The lesson's task is replaced by one without a
-/// goal, which starts at the chapter `from` and allows the verbs in `allow`.
+/// Opens a bundled lesson and enters free play, where the reader experiments with the run. The lesson's exercise is replaced by
+/// one that has no goal, starts at the chapter `from`, and allows the script commands named in `allow`.
 fn free(id: &str, from: &str, allow: &str) -> Lab {
     let bundled = Library::default().lesson(id).expect("it is bundled");
     let (chapters, _) = (bundled.files().lesson.split_once("## Task")).expect("it has a task");

@@ -1,4 +1,4 @@
-//! A lesson from its first chapter to its last, and the reader's own actions.
+//! Tests of going through a lesson from its first chapter to its last, and of the reader's own experiments with its run.
 
 use super::*;
 use crate::Given;
@@ -10,7 +10,7 @@ fn lesson() -> Lab {
     Lab::open(Some("leader-dies"))
 }
 
-/// Goes on to the chapter of that number; the question on the way is answered.
+/// Advances to the chapter with this number, and answers any question on the way.
 fn at_chapter(lab: &mut Lab, number: usize) {
     while lab.story_view().number < number {
         if lab.is_asking() {
@@ -117,7 +117,7 @@ fn who_goes_to_a_later_moment_has_skipped_the_question() {
     assert!(!lab.is_asking() && lab.story_view().question.is_none());
 }
 
-/// A run of the reader's own: the write is sent, and a server is switched off after this much presentation time.
+/// Plays as a reader who experiments: sends the lesson's write, and cuts the power of `server` after `after_us` of playback time.
 fn broken(after_us: u64, server: u8) -> Lab {
     let mut lab = lesson();
     at_chapter(&mut lab, 6);
@@ -142,7 +142,7 @@ fn a_fault_of_the_readers_own_is_told_with_what_it_did() {
     let lost = broken(300_000, 3);
     assert_eq!(consequence(&lost), "The write is lost.");
     assert!(followed(&lost).is_gone);
-    // The reader's own branch has not changed the lesson's branch.
+    // The reader's experiment ran on a fork, so the lesson's original run is unchanged.
     let mut lab = lost;
     lab.dispatch(Action::BackToLesson);
     let told = lab.story_view();
@@ -171,7 +171,8 @@ fn next_always_moves_or_says_that_nothing_will_happen() {
     let total = lab.transport().total;
     lab.dispatch(NEXT);
     assert_eq!(lab.transport().total, total, "no heartbeat was added");
-    // Steps that were only simulated ahead do not count as the past, so another fault continues this branch.
+    // The steps after the current one were simulated only to find where to pause. Another command overwrites them instead of
+    // forking a new branch.
     lab.dispatch(Action::TryOut {
         command: Command::Restart(ServerId(3)),
         watch: false,
@@ -204,7 +205,7 @@ fn the_way_to_a_chapter_is_short_and_can_be_cut_short() {
     assert_eq!((lab.is_playing(), lab.story_view().number), (false, 6));
 }
 
-/// Returns the heading of the highlighted write's row on the stage.
+/// Returns the heading of the highlighted write's row in the animated picture.
 fn told_about(lab: &Lab) -> String {
     let mut story = lab.clone();
     story.ask_questions(true);

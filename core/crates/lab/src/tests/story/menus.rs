@@ -1,4 +1,4 @@
-//! Tests of the menus on the stage (the animated picture of a run), and of what their entries do.
+//! Tests of the menus of servers, clients and other objects in the animated picture, and of what their entries do.
 
 use super::*;
 use zablab_view::inspect::{Menu, Press};

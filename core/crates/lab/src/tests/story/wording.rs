@@ -1,4 +1,5 @@
-//! Checks that the lessons use the standard terms, and point out behaviour that only ZabLab has.
+//! Checks that the lessons use the standard terms, and that they warn the reader of behaviour that ZabLab has and ZooKeeper does
+//! not.
 
 use super::gallery::unveiled;
 use super::*;
@@ -117,8 +118,8 @@ fn a_lesson_with_a_command_that_zookeeper_lacks_says_so_and_shows_the_real_proce
             continue;
         }
         lessons += 1;
-        // A chapter at which a question is explained shows the reply instead of its own text, so that text does not count as
-        // seen.
+        // At the chapter that explains a question's answer, the page shows that explanation instead of the chapter's text. So the
+        // reader may never see that text, and it does not count.
         let questions = lesson.guide.iter().flat_map(|it| &it.questions);
         let replaced: Vec<&String> = questions.map(|it| &it.then).collect();
         let seen = lesson

@@ -1,4 +1,5 @@
-//! What the views say of writes that are not simply committed: never sent, overruled, lost, or on a majority without a leader.
+//! Tests of how the page describes a write that is not simply committed: one that is never sent, overruled, lost, or logged by a
+//! majority that has no leader.
 
 use super::gallery::{at_each_beat, unveiled};
 use super::*;

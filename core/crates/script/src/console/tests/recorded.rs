@@ -1,8 +1,8 @@
 //! Replays a recorded `zkCli.sh` session, and checks that the console prints the same output for every line.
 //!
-//! The real `zkCli.sh` talked to a single server. So does this test, with a fresh tree for each `@server`, so that zxids, versions
-//! and sequence suffixes are the same. Dates and session ids are not compared. Neither are watch events, because `zkCli.sh` prints
-//! them from a separate thread, at unpredictable places in the output.
+//! The real `zkCli.sh` talked to a single server. So does this test, with a fresh tree at each `@server` line of the recording,
+//! so that zxids, versions and sequence suffixes are the same. Dates and session ids are not compared. Neither are watch events,
+//! because `zkCli.sh` prints them from a separate thread, at unpredictable places in the output.
 
 use super::server::{Client, Server};
 use crate::console::wording::watched;
@@ -10,7 +10,7 @@ use zablab_store::model::ErrorCode;
 
 const RECORDED: &str = include_str!("../../../../../../tests/console/zkcli-3.8.0.txt");
 
-/// The lines for which the console or its server differs on purpose, as section, line and reason.
+/// The input lines for which ZabLab's output deliberately differs from the recording, each as (section, line, reason).
 const DIFFERENT: [(&str, &str, &str); 11] = [
     ("Words", "\"", NO_WORDS),
     ("Quotes", " ", NO_WORDS),
@@ -104,7 +104,8 @@ impl Stage {
         }
     }
 
-    /// Enters a line. The recording script entered `printwatches` after each line to find the end of its output, so this does too.
+    /// Enters a line, followed by `printwatches`. The script that made the recording did the same, to find the end of each line's
+    /// output.
     fn enter(&mut self, entry: &Entry<'_>) -> Vec<String> {
         let (_, client) = self.clients.last_mut().expect("a client");
         let printed = self.server.enter(client, entry.line);

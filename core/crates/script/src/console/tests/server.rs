@@ -1,4 +1,4 @@
-//! A minimal single server for console tests. It handles the requests in the recording.
+//! A minimal single server for console tests. It handles the kinds of request that occur in the recorded `zkCli.sh` session.
 
 use crate::console::{Entered, Next, Run, Shell, Task};
 use zablab_store::base::{ConnId, SessionId};

@@ -1,4 +1,4 @@
-//! Tests of tasks whose requests fail partway, and of replies that a task did not ask for.
+//! Tests of console commands whose requests fail partway, and of replies that a command did not ask for.
 
 use super::server::{Client, Server};
 use crate::console::{Entered, Next, Run, Shell, Task, parse};

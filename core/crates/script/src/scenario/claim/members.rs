@@ -7,8 +7,8 @@ use zablab_sim::protocol::Membership;
 use zablab_sim::world::Host;
 
 impl Scene<'_> {
-    /// Whether `on` selects at least one server, and `holds` is true for the member lists in each one's files. A server that is
-    /// named explicitly may be down.
+    /// Whether `on` selects at least one server, and `holds` is true for the member lists that each selected server has on disk.
+    /// A server that `on` names explicitly is checked even if it is down.
     pub(super) fn all_lists(&self, on: &On, holds: impl Fn(&Membership) -> bool) -> bool {
         let hosts = self.hosts(on);
         let at = |host: &&Host| !host.is_spare && holds(&host.member_files.membership);

@@ -1,7 +1,7 @@
 //! Evaluates claims, which are the conditions after `until` and `expect`, and describes the actual state when one fails.
 //!
-//! A claim is evaluated on the current world, the monitor and the run's [`Book`], never on text. `until` evaluates its
-//! claim after every step, so cheap checks come first.
+//! A claim is evaluated on the simulation's current state, the property monitor and the index of past events ([`Book`]), never on
+//! printed output. `until` evaluates its claim after every step, so cheap checks come first.
 
 mod clients;
 mod members;
@@ -343,7 +343,7 @@ impl Scene<'_> {
             || snapshot.is_some_and(|end| zxid <= end && self.monitor.leads_to(zxid, end))
     }
 
-    /// The zxid that `target` names or, for a path, that of the newest write to it, committed or not.
+    /// The zxid that `target` names. If `target` is a path, the zxid of the newest write to that znode, committed or not.
     fn newest_known(&self, target: &Target) -> Option<Zxid> {
         match target {
             Target::Zxid(zxid) => Some(*zxid),
@@ -528,7 +528,7 @@ impl Scene<'_> {
             let Some(peer) = &host.process else {
                 continue;
             };
-            // Without a leader, compare each server with itself.
+            // Under a protocol that has no leader, compare each server with itself instead.
             let lead = lead.filter(|_| has_leader).unwrap_or_else(|| peer.status());
             if let Some(why) = unquiet_server(host, peer, &lead) {
                 return Some(why);

@@ -83,13 +83,14 @@ impl Scene<'_> {
         }
     }
 
-    /// The number of confirmed writes that are lost, whether or not a restore declared the loss.
+    /// The recovery point (RPO): the number of acknowledged writes that are lost, whether or not a restore discarded them
+    /// knowingly.
     pub(super) fn rpo(&self) -> u64 {
         let toll = self.monitor.disaster_cost();
         toll.map_or(0, |toll| toll.lost.len() as u64)
     }
 
-    /// How long no write was confirmed around the last recovery.
+    /// The recovery time (RTO): for how long no write was acknowledged around the last recovery.
     pub(super) fn rto(&self) -> Option<Duration> {
         self.monitor.disaster_cost()?.rto()
     }

@@ -1,4 +1,4 @@
-//! The faults of a random scenario.
+//! Chooses and performs the faults and repairs of a randomly generated scenario.
 
 use super::super::ast::Action;
 use super::super::error::ScriptError;
@@ -38,8 +38,8 @@ impl Player {
         }
     }
 
-    /// Whether the scenario may damage disks. Only class B does, and not when it edits member lists by hand, so that those edits
-    /// are its only fault that ZooKeeper need not survive.
+    /// Whether the scenario may damage disks. That needs class B, which allows faults that ZooKeeper does not promise to survive.
+    /// It is ruled out if the scenario edits member lists by hand, so that a violation there can be blamed on those edits.
     fn damages_disks(&self) -> bool {
         self.class == Class::B && self.reconfigurer.is_none()
     }
@@ -188,8 +188,8 @@ impl Player {
         self.perform(Command::Late { packet, by })
     }
 
-    /// The packet types that a random `lose` or `late` fault may match. The two types of a reconfiguration are left out unless
-    /// the scenario changes its members.
+    /// The packet types that a random `lose` or `late` fault may match. The last two in `Packet::WORDS` occur only in a
+    /// reconfiguration, so they are left out unless the scenario changes the membership.
     fn packet_words(&self) -> &'static [&'static str] {
         let unused = if self.reconfigurer.is_some() { 0 } else { 2 };
         &Packet::WORDS[..Packet::WORDS.len() - unused]

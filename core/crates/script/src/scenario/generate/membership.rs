@@ -1,7 +1,9 @@
-//! The operator of a random scenario who adds machines and changes the member list by `reconfig`, in the midst of the faults.
+//! Generates the membership changes of a random scenario: a simulated operator adds machines and runs `reconfig` while faults are
+//! happening.
 //!
-//! In class A the operator follows the rules of ZooKeeper's manual. A machine joins only once. It starts with the present
-//! members and itself, and only after the list has a version. In class B the operator also writes any list by hand.
+//! In class A (only faults that ZooKeeper promises to survive), the operator follows ZooKeeper's manual. A machine joins only
+//! once. Its initial member list holds the present members and itself, and it is started only after the ensemble's list has a
+//! version. In class B (any fault), the operator also writes arbitrary lists into the servers' files by hand.
 
 use std::sync::Arc;
 
@@ -20,8 +22,8 @@ const SPARE: u8 = 3;
 /// The maximum number of times that the operator looks for servers that cannot recover by themselves, once per second.
 const REPAIRS_MAX: u32 = 20;
 
-/// The state of the simulated operator who changes the membership: its own RNG, and the machines that run but were never asked to
-/// join.
+/// The state of the simulated operator who changes the membership: a separate RNG, and the machines that are running but for
+/// which no `reconfig` has been requested yet.
 pub(super) struct Reconfigurer {
     dice: Dice,
     joiners: Vec<ServerId>,
@@ -124,7 +126,7 @@ impl Player {
         (0..faults).try_for_each(|_| self.fault())
     }
 
-    /// If a server is in read-only mode, a client that accepts this connects to it.
+    /// If a server is in read-only mode, connects a client that allows read-only servers to it.
     fn read_without_leader(&mut self) -> Result<(), ScriptError> {
         let is_read_only = |it: &Host| it.process.as_ref().is_some_and(Peer::is_read_only);
         let Some(&server) = self.servers(is_read_only).first() else {
@@ -187,9 +189,9 @@ impl Player {
         })
     }
 
-    /// Starts every server that can start, and does what only an operator can do for the others. A server that has left the
-    /// list stays down once it has stopped. A `reconfig` that is still on its way may need a stopped server, so the operator
-    /// waits for its outcome.
+    /// Restarts the stopped servers, and rewrites the member list of any server that cannot rejoin with its own. A server that
+    /// has been removed from the ensemble stays down once it has stopped. This repeats while a `reconfig` is pending, because its
+    /// outcome may make a stopped server a member.
     pub(super) fn start_all_members(&mut self) -> Result<(), ScriptError> {
         let mut retired = Vec::new();
         for _ in 0..REPAIRS_MAX {
@@ -220,8 +222,9 @@ impl Player {
         requests.any(|it| it.request.is_reconfig() && matches!(it.outcome, RequestOutcome::Pending))
     }
 
-    /// Starts a stopped server, first giving it a member list that includes it if its own does not. Returns false and leaves it
-    /// down if it is in neither its own list, the active one nor a newer pending one.
+    /// Starts a stopped server. If the member list in its files does not include the server itself, that list is replaced first.
+    /// Returns false and leaves the server down if no list includes it: not its own, not the ensemble's active one, and no newer
+    /// pending one.
     fn start_if_needed(&mut self, server: ServerId) -> Result<bool, ScriptError> {
         let world = self.world();
         if !world.host(server).ensemble().contains(server) {
@@ -250,8 +253,8 @@ impl Player {
         self.perform(Command::EditMembers { server, members })
     }
 
-    /// True if a server runs with an outdated list whose voters are gone, so that it may never learn the new one
-    /// (ZOOKEEPER-2865).
+    /// True if a server runs with an outdated member list and too few of that list's voters are up for a quorum. Such a server
+    /// may never learn the new list (ZOOKEEPER-2865).
     fn is_stranded(&self, host: &Host) -> bool {
         let (running, own) = (self.servers(Host::is_up), &host.member_files.membership);
         host.is_up()

@@ -1,7 +1,7 @@
-//! Random scenarios from a seed.
+//! Generates a random script of client requests and faults from a seed.
 //!
-//! The generator runs the script while it writes it. It looks at the world, chooses the next line, and executes it
-//! through a [`Runner`]. So every line is valid when it runs, even after a crash trap has fired, and the finished
+//! The generator runs the script while it writes it. It looks at the world, chooses the next line, and executes it through a
+//! [`Runner`]. So every line is valid when it runs, even after a crash that was scheduled earlier has happened, and the finished
 //! script reproduces the run.
 //!
 //! ```text
@@ -68,8 +68,8 @@ pub fn play(seed: u64, class: Class) -> (Runner, Option<ScriptError>) {
     Player::new(seed, class).run()
 }
 
-/// Like [`play`] for class A, with an operator who adds machines and changes the member list. The operator has its own RNG
-/// stream, so the scenarios of [`play`] do not depend on it.
+/// Like [`play`] with `Class::A` (only faults that ZooKeeper must survive), plus a simulated operator who adds machines and
+/// changes the member list. The operator has a separate RNG stream, so it does not affect the scenarios of [`play`].
 pub fn play_with_reconfigurations(seed: u64) -> (Runner, Option<ScriptError>) {
     play_with_operator(seed, Class::A)
 }
@@ -98,7 +98,7 @@ struct Player {
     runner: Runner,
     /// Links that are slow.
     slowed: Vec<(Endpoint, Endpoint)>,
-    /// Servers that may die at a crash point.
+    /// Servers with a scheduled crash, which happens when the server reaches a chosen point in the protocol.
     trapped: Vec<ServerId>,
     /// The number of `lose` and `late` faults that were set up. Each waits for a matching packet.
     packet_traps: u32,
@@ -108,7 +108,7 @@ struct Player {
     clients: u32,
     /// The number of backups taken so far.
     backups: u32,
-    /// The RNG of the backup operator, if this seed has one.
+    /// The RNG of the simulated operator who takes and restores backups, if this seed's scenario has one.
     operator: Option<Dice>,
     reconfigurer: Option<Reconfigurer>,
     /// Records the order of the writes, if the caller needs it.

@@ -1,8 +1,10 @@
-//! The backup operator of a random scenario: backups, policies, log shipping, joint restores and faults of the vault.
+//! Generates the backup commands of a random scenario: backups, backup policies, log shipping, restores of all servers together,
+//! and faults of the vault (the backup storage).
 //!
-//! One seed in three has an operator. It has its own RNG stream, so changing it does not affect the other seeds. Under
-//! class A its orders are harmless, because a backup only reads and a joint restore declares its losses. Class B also
-//! flips bits in backups and deletes them. Unverified copies are in [`super::vault`].
+//! One seed in three has a simulated operator who gives these commands. The operator has a separate RNG stream, so changing this
+//! code does not affect the other seeds. In class A (only faults that ZooKeeper must survive) the commands cannot violate a
+//! property: a backup only reads, and a restore of all servers declares which writes it discards. Class B (any fault) also flips
+//! bits in backups and deletes them. Unverified restores of a single server are in [`super::vault`].
 
 use std::sync::Arc;
 
@@ -59,7 +61,7 @@ impl Player {
         Ok(())
     }
 
-    /// Whether the world would accept the command now.
+    /// Whether the simulation would accept the command now. It is tried on a copy.
     pub(super) fn is_possible(&self, command: &Arc<Command>) -> bool {
         self.world().clone().perform(command).is_ok()
     }
@@ -108,7 +110,7 @@ impl Player {
         Some(self.take(Some(parent), CopyOrder::SnapshotFirst))
     }
 
-    /// An incremental backup is usually taken from the same server as its parent.
+    /// Builds the command to take a backup. An incremental backup is usually taken from the same server as its parent.
     fn take(&mut self, parent: Option<Arc<str>>, order: CopyOrder) -> VaultOrder {
         let source = self.source_of(parent.as_ref());
         VaultOrder::Take(TakeOrder {

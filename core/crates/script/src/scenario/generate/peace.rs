@@ -1,4 +1,4 @@
-//! The end of a random scenario, which repairs all faults and then expects the ensemble to work.
+//! Generates the end of a random scenario: it repairs all faults and then expects the ensemble to work.
 
 use std::sync::Arc;
 
@@ -18,7 +18,8 @@ use zablab_store::model::{Acl, ErrorCode, Request};
 /// most a minute. ZooKeeper: `FastLeaderElection.maxNotificationInterval`.
 const QUIET_AFTER: u64 = 90;
 
-/// The maximum number of restarts per server, needed because a server with a damaged disk may never start again.
+/// The maximum number of restarts per server. Without a limit, a server whose damaged disk never lets it start would be retried
+/// forever.
 const STARTS_MAX: u32 = 20;
 
 impl Player {
@@ -65,11 +66,11 @@ impl Player {
             self.perform(Command::Resume(*server))?;
         }
         if waits || !paused.is_empty() {
-            // An event that was deferred during the pause may still stop a resumed server, such as a snapshot that found the disk
-            // full.
+            // A resumed server may still exit because of an event that the pause deferred, such as a snapshot write to a full
+            // disk. Give that time to happen.
             self.play(Action::Run(Duration::from_s(1)))?;
         }
-        // Crashing a server clears the crash points that are still armed on it.
+        // A server may still have a scheduled crash that has not triggered. Crashing the server now clears it.
         for server in std::mem::take(&mut self.trapped) {
             if self.world().host(server).is_up() {
                 let kind = CrashKind::Process;
@@ -82,7 +83,7 @@ impl Player {
         }
     }
 
-    /// Starts all stopped servers, and again if they exit by themselves.
+    /// Starts all stopped servers, and restarts any that then exit by themselves.
     fn start_everybody(&mut self) -> Result<(), ScriptError> {
         for _ in 0..STARTS_MAX {
             let down = self.servers(|h| !h.is_up());

@@ -1,8 +1,9 @@
-//! Random client programs against five servers, to judge the histories of the clients.
+//! Generates scenarios in which clients run random workloads against five servers, so that the clients' histories of requests and
+//! replies can be checked for consistency.
 //!
-//! Each of three to six clients has its own mix of requests, timeout and server list. They work on a few shared znodes,
-//! so their requests conflict. The faults are of class A. At the end all faults are repaired, the expectations of class
-//! A are checked, and one client per server reads back every znode that may exist.
+//! Each of three to six clients has its own mix of requests, timeout and server list. They work on a few shared znodes, so their
+//! requests conflict. Only faults that ZooKeeper promises to survive are used. At the end all faults are repaired, the ensemble
+//! is expected to work again, and one client per server reads back every znode that may exist.
 //!
 //! ```text
 //!   5 servers ─► clients ─► { their requests, faults, a little time } × 15..30 ─► repairs ─► read back

@@ -1,4 +1,5 @@
-//! The configuration of a random scenario. Its limits are small, so that short runs reach them.
+//! Generates the ensemble's configuration for a random scenario. Its thresholds are set low, so that even a short run reaches
+//! them.
 
 use super::Class;
 use zablab_sim::protocol::{Profile, Switch};

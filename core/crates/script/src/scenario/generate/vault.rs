@@ -1,4 +1,4 @@
-//! Cold and hot backups in a random scenario, and their unverified restore to a single server.
+//! Generates cold and hot backups for a random scenario, and restores of them to a single server without verifying them first.
 
 use std::sync::Arc;
 

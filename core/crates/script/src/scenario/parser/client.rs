@@ -1,4 +1,4 @@
-//! Lines about clients: `client a server=2` and `a create /p "data"`.
+//! Parses the script lines about clients, such as `client a server=2` and `a create /p "data"`.
 
 use std::sync::Arc;
 

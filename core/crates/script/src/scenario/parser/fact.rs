@@ -51,7 +51,7 @@ pub const FACTS: [&str; 36] = [
     "read-only",
 ];
 
-/// The names of the invariants.
+/// The ids of the six safety invariants that the page displays, as a script writes them.
 pub const INVARIANTS: [&str; 6] = ["I1", "I2", "I3", "I4", "I5", "I6"];
 
 /// Parses `until leader within=60s`.
@@ -251,7 +251,8 @@ fn invariant(args: &mut Args) -> Result<Fact, ScriptError> {
     })
 }
 
-/// `property S9 true`; also the liveness properties `L1` to `L6`.
+/// Parses a claim about a correctness property, such as `property S3 true`. The id is that of a safety property (`S1`, `S2`, …)
+/// or of a liveness property (`L1` to `L6`).
 fn property(args: &mut Args) -> Result<Fact, ScriptError> {
     let piece = args.word(sentence!("a property, like S9", "性质，如 S9"))?;
     if Property::from_name(&piece.text).is_none() {

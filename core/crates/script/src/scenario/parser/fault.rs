@@ -1,4 +1,4 @@
-//! Lines about faults and operators: crashes, links, disks, clocks, snapshots.
+//! Parses the script lines for faults and operator actions: crashes, links, disks, clocks and snapshots.
 
 use std::collections::BTreeSet;
 

@@ -21,7 +21,7 @@ pub(super) struct Source {
 }
 
 impl Source {
-    /// Its arguments after `skip` tokens.
+    /// Returns the line's arguments, which are its tokens after the first `skip`.
     pub(super) fn args(mut self, skip: usize) -> Result<Args, ScriptError> {
         self.fill_in_round();
         Args::new(self.line, self.tokens, skip, self.end)

@@ -29,8 +29,8 @@ pub fn command(verb: &str, args: &mut Args, scope: &mut Scope) -> Result<Command
     }
 }
 
-/// Parses `add 4 members=1,2,3,4`. The run is enlarged to include that machine and all others in the list, if `spare=` has not
-/// declared them.
+/// Parses `add 4 members=1,2,3,4`. Any machine named here that the `ensemble` line has not declared is added to the simulation as
+/// a spare.
 fn add(args: &mut Args, scope: &mut Scope) -> Result<Command, ScriptError> {
     let server = scope.declare_machine(&args.word(expected::SERVER)?)?;
     let list = args.option("members").map(|it| declaring_list(&it, scope));
@@ -212,7 +212,7 @@ fn any_id(piece: &Piece) -> Result<ServerId, ScriptError> {
 }
 
 impl Scope {
-    /// Parses a server's number, and makes the run large enough to have that machine.
+    /// Parses a server's number, and raises the number of simulated machines if needed to include it.
     fn declare_machine(&mut self, piece: &Piece) -> Result<ServerId, ScriptError> {
         let id = any_id(piece)?;
         self.last_machine = self.last_machine.max(id);

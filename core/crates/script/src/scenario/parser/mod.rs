@@ -145,7 +145,8 @@ struct Scope {
     clock_ms: i64,
     clients: BTreeSet<String>,
     backups: BTreeSet<String>,
-    /// The names of backup policies and log shipping jobs. Their backups are named after them, with a number appended.
+    /// The names of the backup policies and log shipping jobs. A backup that one of them takes gets that name with a number
+    /// appended.
     rules: BTreeSet<String>,
 }
 

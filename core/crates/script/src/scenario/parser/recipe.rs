@@ -11,7 +11,7 @@ use zablab_sim::world::recipe::{Recipe, RecipeState};
 /// The maximum number of items that a queue recipe puts or takes.
 const ITEMS_MAX: u64 = 1_000;
 
-/// `recipe lock /lock hold=5s`, without its first word.
+/// Parses the command that starts a client's recipe: what follows `recipe` in `a recipe lock /lock hold=5s`.
 pub fn begin(client: String, args: &mut Args) -> Result<Command, ScriptError> {
     let what = sentence!("the name of a recipe", "典型用法名（recipe）");
     let name = args.keyword(what)?;
@@ -78,7 +78,7 @@ fn number(
     Ok(n.map(|n| n as u32))
 }
 
-/// `recipe a holding count=2 data="x"`, without its first word.
+/// Parses a condition on the state of a client's recipe: what follows `recipe` in `recipe a holding count=2 data="x"`.
 pub fn standing(args: &mut Args, scope: &Scope) -> Result<Fact, ScriptError> {
     let client = scope.client(&args.word(expected::CLIENT)?)?;
     let what = sentence!("a state, like holding", "状态，如 holding");
@@ -98,7 +98,8 @@ pub fn standing(args: &mut Args, scope: &Scope) -> Result<Fact, ScriptError> {
     })
 }
 
-/// `store accepted=3 refused=1 by=a` or `store in-order yes`, without its first word.
+/// Parses a condition on the external store (a service outside ZooKeeper that lock holders write to): what follows `store` in
+/// `store accepted=3 refused=1 by=a` or `store in-order yes`.
 pub fn store(args: &mut Args, scope: &Scope) -> Result<Fact, ScriptError> {
     if args.take("in-order") {
         let yes = value::yes_no(&args.word(expected::YES_NO)?)?;

@@ -1,4 +1,4 @@
-//! `ensemble`: the configuration of a run.
+//! Parses a script's `ensemble` line into the configuration of the run.
 
 use std::collections::BTreeMap;
 
@@ -203,7 +203,7 @@ fn protocol(args: &mut Args) -> Result<Protocol, ScriptError> {
     Ok(found.transpose()?.unwrap_or_default())
 }
 
-/// Parses `profile=3.8.0 off=switch,switch on=switch`.
+/// Parses `profile=3.8.0 off=switch,switch on=switch`: which release to simulate, and which bug fixes to turn off or on.
 fn profile(args: &mut Args) -> Result<(Profile, Switches), ScriptError> {
     let words = Profile::ALL.map(|p| (p.name(), p));
     let found = args.option("profile");

@@ -1,4 +1,5 @@
-//! Suggestions for an unknown verb. People often use another tool's word for it, which a spelling check would not find.
+//! Suggests script commands for an unknown word. People often type the word that another tool uses for the same command, and a
+//! spelling check would not find that.
 
 use super::super::error::{Phrase, Problem, ScriptError, nearest};
 use super::args::Piece;
@@ -70,8 +71,8 @@ pub const OF_CLIENTS: Synonyms = &[
     (&["setacl"], &["acl"]),
 ];
 
-/// The error for a word that is not in `words`. It suggests synonyms, or else the nearest spelling, or else lists all
-/// words.
+/// Builds the error for a word that is not in `words`. The error suggests the word's synonyms. Failing that, it suggests the most
+/// similar spelling, and failing that, it lists all of `words`.
 pub fn unknown<'a>(
     found: &Piece,
     what: Phrase,

@@ -1,4 +1,4 @@
-//! Values as scripts write them: durations, sizes, zxids, dates, ids, data, access control lists.
+//! Parses the values in a script: durations, sizes, zxids, dates, ids, data and access control lists.
 
 use super::super::error::{Phrase, ScriptError};
 use super::args::Piece;
@@ -41,7 +41,7 @@ pub fn number(piece: &Piece, what: impl Into<Text>, lo: u64, hi: u64) -> Result<
     }
 }
 
-/// A whole number of type `i32`, as versions are.
+/// Parses a znode version, which is an `i32`.
 pub fn version(piece: &Piece) -> Result<i32, ScriptError> {
     let error = || {
         piece.expected(sentence!(

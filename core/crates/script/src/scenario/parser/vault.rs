@@ -51,7 +51,8 @@ pub fn action(verb: &str, args: &mut Args, scope: &mut Scope) -> Result<Action, 
     Ok(Action::Perform(Arc::new(command)))
 }
 
-/// `restore b1 to=1,2,3 until=1.60`, `before=2026-01-01T00:00:09Z sessions=drop epoch=7`.
+/// Parses the options of a restore, as in `restore b1 to=1,2,3 until=1.60` or `restore b1 to=1,2,3 before=2026-01-01T00:00:09Z
+/// sessions=drop epoch=7`.
 fn restore(
     name: String,
     to: Vec<ServerId>,

@@ -1,7 +1,7 @@
 //! Prints actions and commands as script text. Parsing that text gives the same actions.
 //!
-//! The sandbox uses this to record every click as a line of script. Options that have their
-//! default value are left out, except where a reader would miss them.
+//! The page uses this to record each command that the user clicks as a line of script. Options that have their default value are
+//! left out, except for a few that make the line easier to understand.
 
 mod claim;
 mod members;

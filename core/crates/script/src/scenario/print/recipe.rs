@@ -3,7 +3,7 @@
 use super::{Options, word};
 use zablab_sim::world::recipe::Recipe;
 
-/// A recipe with the node it works on.
+/// Prints a recipe and the path of the znode that it works on, as in `lock /lock hold=5s`.
 pub fn recipe(recipe: Recipe, path: &str) -> String {
     let mut line = Options(format!("{} {}", recipe.word(), word(path)));
     match recipe {

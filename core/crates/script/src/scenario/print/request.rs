@@ -1,4 +1,4 @@
-//! Prints requests.
+//! Prints client requests as script text.
 
 use std::fmt::Write;
 

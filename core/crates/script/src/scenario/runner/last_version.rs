@@ -1,4 +1,5 @@
-//! `version=last`: a compare-and-set with the version that the client was last told.
+//! Resolves `version=last` in a script's write to the znode version that the client was last told, which makes the write a
+//! compare-and-set.
 
 use std::sync::Arc;
 
@@ -8,7 +9,8 @@ use zablab_sim::world::client::{Invocation, RequestOutcome};
 use zablab_sim::world::{Command, World};
 use zablab_store::model::{ReplyBody, Request, Stat};
 
-/// Fills in the versions of a write. The result is what the client sends and what the recording keeps.
+/// Builds the command for a write, with each `version=last` replaced by the actual version. Both the client and the recording of
+/// the run get that number.
 pub(super) fn command(world: &World, client: &str, request: &Request) -> Result<Command, Problem> {
     let mut request = request.clone();
     fill_in(&mut request, &|path| {

@@ -9,8 +9,8 @@
 //!
 //! The end-of-run checks are made before the final expectations of a script, so that these can refer to their results.
 //!
-//! A claim that fails does not stop the run; a command that the world refuses does, since what
-//! follows would describe a different run.
+//! A failed claim does not stop the run. A command that the simulation refuses does stop it, because the later lines assume that
+//! the command took effect.
 
 mod last_version;
 mod trial;
@@ -40,7 +40,7 @@ use zablab_store::storage::Image;
 pub struct Options {
     /// How much of the run's history to keep.
     pub keep: Keep,
-    /// Overrides the script's release. Corrections that the script turns off stay off.
+    /// Overrides the ZooKeeper release that the script asks for. Bug fixes that the script turns off stay off.
     pub profile: Option<Profile>,
     /// The step limit of the run.
     pub steps_max: u64,
@@ -78,7 +78,7 @@ pub enum Progress {
     Failed(ScriptError),
 }
 
-/// An observer that is told the events of a run in order.
+/// A listener that is told the events of a run in order.
 pub trait Witness {
     /// Called when a line of the script starts to run.
     fn line(&mut self, _at: Instant, _line: &Line) {}
@@ -214,9 +214,9 @@ impl Runner {
         self.advance_with(u64::MAX, witness)
     }
 
-    /// Appends a line and runs it, without ending the run. The generator uses this, and so does the page for each click. All
-    /// earlier lines must have run. Because the script is still growing, the replays that find the cause of a violation are from
-    /// now on done only by [`Self::find_causes`].
+    /// Appends a line and runs it, without ending the run. The random scenario generator uses this, and so does the page for each
+    /// click. All earlier lines must have run. After this call, the cause of a violation is no longer searched for automatically,
+    /// because that replays a script that is still growing. Call [`Self::find_causes`] for it.
     pub fn play(&mut self, action: Action, witness: &mut impl Witness) -> Result<(), ScriptError> {
         let line = self.program.lines.len() as u32 + FIRST_LINE;
         let at = Position { line, column: 1 };
@@ -293,9 +293,12 @@ impl Runner {
         self.checks.iter().all(|c| c.ok)
     }
 
-    /// The broken properties that the script does not expect. A script expects a violation by naming the property or its invariant.
-    /// Expecting a lost write also covers S9, and expecting a wrong digest (S15) also covers wrong data (S5, S14). If a safety
-    /// property inside the servers is broken, its effects on clients (S18, S19) are not listed in addition.
+    /// The violated properties that the script does not expect. A script expects a violation by naming the property or its
+    /// invariant in an `expect` or `until`.
+    ///
+    /// Some violations follow from others and are not listed. Expecting a lost write covers property S9 (committed writes
+    /// survive). Expecting a wrong tree digest (property S15) covers wrong data (properties S5 and S14). If a safety property of
+    /// the servers is violated, the client-side properties S18 (watch order) and S19 (linearizable writes) are left out.
     pub fn unforeseen(&self) -> Vec<Property> {
         let verdicts = self.timeline.monitor().verdicts();
         let broken = verdicts.violations().map(|v| v.property);

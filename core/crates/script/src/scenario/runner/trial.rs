@@ -1,7 +1,7 @@
 //! Replays a script under another configuration, to find the [cause](zablab_sim::check::blame) of a violated property.
 //!
-//! It replays the script's lines, not the recorded times of the first run. If it reports that a correction prevents the violation,
-//! a user who turns that correction on with `on=` in the script therefore sees the same result.
+//! The replay executes the script's lines again, instead of repeating the commands at their recorded times. So when a bug fix is
+//! reported to prevent the violation, a user who turns that fix on with `on=` in the script sees the same result.
 
 use std::sync::Arc;
 
