@@ -5,8 +5,9 @@
 //! with the protocol, and inspects bytes, messages and states where it can instead of trusting what a server
 //! reports. It has no side effects, so a run is the same with and without checks.
 //!
-//! A write is *confirmed* once a client has been told that it succeeded. A server *delivers* a transaction when it applies it while
-//! serving clients. A *breach* is a violation of a property. The page shows six of the properties as the invariants I1 to I6:
+//! A write is *confirmed* once a client has been told that it succeeded. A server *delivers* a transaction when it applies it
+//! while serving clients. A *breach* is a violation of a property. The safety properties have the ids S1 to S20, the liveness
+//! properties L1 to L6. The web page shows six of them as the invariants I1 to I6:
 //!
 //! ```text
 //!   id    property                 checks
@@ -44,9 +45,9 @@
 //!
 //! # Joint restores
 //!
-//! A *joint restore* restores several servers from one backup, and declares the zxid at which history ends. The committed sequence
-//! is replaced by the history up to that point, which from then on every server must deliver and every disk must hold. Confirmed
-//! writes that the restore lists are declared losses and violate nothing. A confirmed write that it does not list must still be
+//! A *joint restore* restores several servers from one backup, and declares the zxid at which history ends. The history up to
+//! that zxid becomes the committed sequence: from then on every server must deliver it and every disk must hold it. The restore
+//! lists the confirmed writes that it discards, and losing those violates nothing. Every other confirmed write must still be
 //! preserved. [`Monitor::disaster_cost`] reports the data loss and downtime.
 //!
 //! # Verdicts
@@ -58,9 +59,9 @@
 //!
 //! # Cost
 //!
-//! A step such as a PING costs only a scan of its outcomes. A transaction costs a few lookups in a persistent map
-//! per server. A disk is parsed only when it may have lost data or a snapshot has finished. Databases are
-//! compared in full only at the points listed for S14.
+//! A step such as a PING costs only a scan of its outcomes. A transaction costs a few lookups in a persistent map per server. A
+//! disk is parsed only when it may have lost data or a snapshot has finished. Databases are compared in full only at the points
+//! listed for property S14 in the table above.
 //!
 //! # What is left out
 //!

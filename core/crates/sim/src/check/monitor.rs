@@ -53,7 +53,7 @@ pub struct Known<'a> {
     pub committed: Option<StepId>,
     /// The step in which a client was told that it succeeded.
     pub confirmed: Option<StepId>,
-    /// The step in which a joint restore declared its loss.
+    /// The step in which a restore of several servers from one backup declared the transaction lost.
     pub declared: Option<StepId>,
 }
 
@@ -92,7 +92,7 @@ impl Monitor {
         self.liveness.begin(world);
     }
 
-    /// Checks L1-L6 over the calm period so far, which should have lasted at least
+    /// Checks the liveness properties over the time since `begin_calm`. That time should be at least
     /// [`super::properties::liveness::calm`].
     pub fn judge_liveness(&mut self, world: &World) {
         self.liveness.judge(&self.ghost, &mut self.findings, world);
@@ -116,8 +116,8 @@ impl Monitor {
         &self.findings.verdicts
     }
 
-    /// True if every correction is on, and the only faults were ones that ZooKeeper must survive, such as crashes, network cuts and
-    /// pauses.
+    /// True if all fixes for known ZooKeeper bugs are on, and the only faults were ones that ZooKeeper must survive, such as
+    /// crashes, network cuts and pauses.
     pub fn assumptions_hold(&self) -> bool {
         self.findings.assumptions.all_hold()
     }
@@ -134,8 +134,8 @@ impl Monitor {
         entry.is_some_and(|entry| inherited || entry.place.is_some())
     }
 
-    /// The end of the history that the first leader found on a loaded disk, all of it committed; zero
-    /// without one.
+    /// If the run started from existing data files: the last zxid that the first leader found in them. Everything up to it counts
+    /// as committed. Otherwise zero.
     pub fn origin(&self) -> Zxid {
         self.ghost.origin
     }
@@ -195,19 +195,19 @@ impl Monitor {
         })
     }
 
-    /// True if a joint restore declared the transaction lost within the first `steps` steps.
+    /// True if a restore from a backup declared the transaction lost within the first `steps` steps.
     pub fn is_declared(&self, zxid: Zxid, steps: u64) -> bool {
         let declared = self.ghost.entry(zxid).and_then(|entry| entry.declared);
         declared.is_some_and(|step| step.0 < steps)
     }
 
-    /// The newest leader established in the first `steps` steps, with its epoch, if `zxid` belongs to an earlier epoch and is
-    /// missing from the history that this leader began with.
+    /// Checks whether a leader change has dropped `zxid`. Takes the newest leader established in the first `steps` steps, and
+    /// returns it with its epoch if `zxid` is from an earlier epoch and missing from that leader's initial history.
     pub fn overruled(&self, zxid: Zxid, steps: u64) -> Option<(Epoch, ServerId)> {
         let leaders = self.ghost.established.iter().rev();
         let mut past = leaders.filter(|(_, established)| established.at.0 < steps);
         let (epoch, established) = past.next()?;
-        // A joint restore before this leader may have discarded the transaction.
+        // A restore from a backup may have discarded the transaction before this leader was established.
         let declared = self.ghost.entry(zxid).and_then(|entry| entry.declared);
         let ended = declared.is_some_and(|step| step < established.at);
         let lacks = ended || !self.ghost.began_with(established, zxid);
@@ -215,8 +215,8 @@ impl Monitor {
         gone.then_some((*epoch, established.leader))
     }
 
-    /// The committed transactions that no disk holds, or that the newest established leader lacks. Scans the whole
-    /// ledger.
+    /// The committed transactions that no disk holds, or that the newest established leader lacks. Takes time linear in the
+    /// number of transactions.
     pub fn lost(&self) -> Vec<Zxid> {
         let newest = self.ghost.established.last();
         let gone = |zxid: Zxid| {
@@ -231,8 +231,8 @@ impl Monitor {
         committed.filter(|zxid| gone(*zxid)).collect()
     }
 
-    /// The confirmed writes that joint restores declared lost, oldest first. Scans the whole ledger if there was such
-    /// a restore.
+    /// The confirmed writes that restores from a backup declared lost, oldest first. If the run had such a restore, this takes
+    /// time linear in the number of transactions.
     pub fn declared(&self) -> Vec<Zxid> {
         if self.restored_at.is_none() {
             return Vec::new();

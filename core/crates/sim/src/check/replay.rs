@@ -5,8 +5,8 @@
 //! previous one. A query for an earlier position replays at most [`MARK_EVERY`] transactions from
 //! the nearest mark.
 //!
-//! Each transaction is applied exactly once, in order, with the corrected tree rules and never from
-//! a snapshot. The result is the reference that recovery must match.
+//! Each transaction is applied exactly once, in order, with the fixes for ZooKeeper's known tree bugs on. No snapshot is
+//! involved. The result is the reference that recovery must match.
 
 use std::sync::Arc;
 
@@ -100,7 +100,8 @@ impl Replay {
         turned.unwrap_or_else(|| Database::clone(&self.marks[0]))
     }
 
-    /// If there was a restore to this position, the database there before the restore.
+    /// If a restore from a backup cut the sequence at position `places`, returns the database that was at this position before
+    /// the restore.
     pub(super) fn before_turn(&self, places: usize) -> Option<Database> {
         let turn = self.turns.iter().rev().find(|turn| turn.places == places)?;
         Some(Database::clone(&turn.before))

@@ -1,8 +1,7 @@
 //! Surveys a disk: determines what recovery would find on it, now and after a power loss.
 //!
-//! A survey parses the files, so it is taken only when a disk may differ from what the tracked
-//! appends imply: at each start, after a power loss, a truncation, a purge or damage, and when a
-//! snapshot finishes.
+//! A survey parses the files, which is slow. So it is taken only when following the log appends is not enough to know what a disk
+//! holds: at each start, after a power loss, a truncation, a purge or damage, and when a snapshot finishes.
 
 use std::sync::Arc;
 

@@ -1,7 +1,7 @@
 //! The results of the checks: whether each property holds, and if not, why and at which steps.
 //!
-//! A verdict contains no text. `BreachDetail` describes a breach (a violation) with typed data, which captions and the output of
-//! test scripts turn into sentences.
+//! A verdict contains no text. `BreachDetail` describes a breach (a violation) with typed data, from which the UI and the script
+//! runner build their messages.
 
 use std::sync::Arc;
 
@@ -86,7 +86,8 @@ impl Property {
         )
     }
 
-    /// True for S18 and S19, which are judged from what the clients were told, at the end of a run.
+    /// True for watch order (S18) and linearizability (S19), which are checked at the end of a run from what the clients
+    /// received.
     pub const fn is_of_clients(self) -> bool {
         matches!(self, Self::S18 | Self::S19)
     }
@@ -137,11 +138,12 @@ pub struct Violation {
     /// The steps to look at, in order; the last one is `at`.
     pub witness: Vec<StepId>,
     pub what: BreachDetail,
-    /// The broken assumption that explains the violation. `None` means that the engine itself has a bug.
+    /// The assumption, such as a working fsync, that did not hold in this run and so explains the violation. `None` means that
+    /// the simulator itself has a bug.
     pub assumption: Option<BrokenAssumption>,
 }
 
-/// One of the six invariants that the page shows.
+/// One of the six properties that the web page shows as invariants, with its verdict.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Invariant {
     /// `I1` to `I6`.
@@ -156,7 +158,7 @@ pub type Lamp = Invariant;
 /// An alias of [`INVARIANTS`], kept because a release published this name.
 pub const LAMPS: [(&str, Property); 6] = INVARIANTS;
 
-/// The invariants that the page shows, each with its property.
+/// The six invariants that the web page shows, each with the property that it stands for.
 pub const INVARIANTS: [(&str, Property); 6] = [
     ("I1", Property::S9),
     ("I2", Property::S5),

@@ -24,7 +24,8 @@ pub(super) struct Checkpoint {
     pub steps: u64,
     pub world: World,
     pub monitor: Monitor,
-    /// For each message in flight, the step that sent it. A timeline that forks here needs this to continue its step index.
+    /// For each message in flight, the step that sent it. A new branch of the run that starts here needs this to link each
+    /// arrival to its send.
     pub senders: Ordered<u64, u32>,
     /// The estimated number of bytes that this checkpoint does not share with others.
     pub bytes: usize,
@@ -43,8 +44,8 @@ const PER_APPEND: usize = 250;
 /// Estimated bytes that stop being shared each time a reply reaches a client.
 const PER_TOLD: usize = 300;
 
-/// A checkpoint is taken at the latest when the steps since the previous one have had this many outcomes. Counting steps is not
-/// enough: one fsync of a busy log can have thousands of outcomes, and takes as long to replay as thousands of ordinary steps.
+/// Forces a checkpoint once the steps since the previous one have produced this many outcomes. Counting steps is not enough: one
+/// fsync of a busy log can have thousands of outcomes, and takes as long to replay as thousands of ordinary steps.
 const OUTCOMES: usize = 4_096;
 
 /// Tracks the activity since the last checkpoint, to estimate the size of the next one.

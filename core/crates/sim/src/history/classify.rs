@@ -299,7 +299,8 @@ fn cause(step: &Step) -> Class {
                 Event
             },
         ),
-        // The progress of a transfer causes a step at both the sender and the receiver. Only the receiver's step is reported.
+        // Progress in the transfer of a large message causes a step at both the sender and the receiver. Only the receiver's step
+        // counts as an event.
         Cause::Passes(message) if step.actor == Actor::from(message.to) => class(Election, Event),
         Cause::Passes(_) => class(Election, Background),
         Cause::DiskFailed => class(Disk, Weight::Milestone),

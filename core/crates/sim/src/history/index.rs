@@ -1,11 +1,12 @@
-//! The step index: sixteen bytes per step, enough to draw the slider, a density strip or causal links
-//! without replaying anything.
+//! The step index: a sixteen-byte summary of each step. With it, the UI can show an overview of the whole run, or link an arrival
+//! to its send, without replaying anything.
 //!
-//! The index is stored in chunks of steps, which a timeline shares with its forks.
+//! The index is stored in chunks of steps, so that runs that branch from one another share the chunks of their common past.
 //!
-//! The space-time view gives a column to every "loud" step, which is any step that is not background activity such as a ping. Its
-//! width is measured in cells. A loud step takes one cell. If a long idle period precedes the step, that period is collapsed
-//! ("folded") into one extra cell. Converting between a step and its cell scans one chunk.
+//! The index also lays out the space-time view, a diagram of the messages between servers over time. Its time axis is divided
+//! into cells. A background step, such as a ping, takes no cell. Every other step is called "loud" and takes one. If a long idle
+//! period precedes the step, that period is collapsed ("folded") into one extra cell. Converting between a step and its cell
+//! scans one chunk.
 
 use std::sync::Arc;
 
@@ -52,9 +53,9 @@ pub struct StepBrief {
     pub milestone: bool,
     /// If a message arrived in this step, the step that sent it.
     pub sender: Option<u64>,
-    /// True unless it is a background step. Only such steps get a column in the space-time view.
+    /// False for a background step, such as a ping. The space-time diagram draws only the loud steps.
     pub loud: bool,
-    /// True if a long idle period precedes this step, which the space-time view collapses into one extra cell.
+    /// True if a long idle period precedes this step. The space-time diagram shrinks that period to one slot on its time axis.
     pub folded: bool,
 }
 
@@ -81,7 +82,7 @@ const ACTOR_WORLD: u16 = 1 << 15;
 #[derive(Clone, Debug, Default)]
 pub struct StepIndex {
     full: Vec<Arc<[Packed]>>,
-    /// For each full chunk, the total number of cells of the space-time view up to the end of that chunk.
+    /// For each full chunk, the sum of `Packed::cells` over all steps up to the end of that chunk.
     cells: Vec<u64>,
     open: Vec<Packed>,
     senders: Ordered<u64, u32>,
@@ -192,12 +193,12 @@ impl StepIndex {
         before
     }
 
-    /// The total number of cells (columns) in the space-time view.
+    /// The length of the space-time diagram's time axis, in cells. A cell holds one step or one collapsed idle period.
     pub fn cells(&self) -> u64 {
         self.cells.last().copied().unwrap_or(0) + count(&self.open)
     }
 
-    /// The number of cells before `step`.
+    /// The number of slots (cells) that the steps before `step` take on the time axis of the space-time diagram.
     pub fn cells_before(&self, step: u64) -> u64 {
         let (chunk, rest) = (step as usize / CHUNK, step as usize % CHUNK);
         if chunk > self.full.len() {
@@ -208,13 +209,14 @@ impl StepIndex {
         before + count(&steps[..rest.min(steps.len())])
     }
 
-    /// The cell in which the space-time view draws `step`, or `None` for a background step.
+    /// The position of `step` on the time axis of the space-time diagram, or `None` for a background step, which is not drawn.
     pub fn cell(&self, step: u64) -> Option<u64> {
         let packed = self.packed(step).filter(|p| p.flags & LOUD != 0)?;
         Some(self.cells_before(step) + packed.cells() - 1)
     }
 
-    /// The step that the space-time view draws in `cell`. For a collapsed idle period, this is the step that follows it.
+    /// The step at position `cell` on the time axis of the space-time diagram. For a collapsed idle period, the step that follows
+    /// it.
     pub fn step_at_cell(&self, cell: u64) -> Option<u64> {
         let chunk = self.cells.partition_point(|cells| *cells <= cell);
         let mut before = chunk.checked_sub(1).map_or(0, |last| self.cells[last]);
@@ -250,7 +252,8 @@ fn count(steps: &[Packed]) -> u64 {
 }
 
 impl Packed {
-    /// The number of cells that this step takes in the space-time view: 0, 1 or 2.
+    /// How many slots this step takes on the time axis of the space-time diagram: one if it is drawn, plus one if a long idle
+    /// period precedes it.
     const fn cells(self) -> u64 {
         (self.flags & LOUD != 0) as u64 + (self.flags & FOLDED != 0) as u64
     }

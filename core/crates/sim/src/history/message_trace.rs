@@ -14,7 +14,7 @@ use crate::world::{Cause, Message, Outcome, Step};
 /// looked up in the step index.
 const NEAR: u64 = 2_048;
 
-/// A message, with the steps in which it was sent and ended.
+/// A message, with the step that sent it and the step in which it was delivered, dropped or lost.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MessageTrace {
     pub message: Arc<Message>,
@@ -89,8 +89,8 @@ impl Timeline {
         found.or_else(|| self.late_ending(number, trace))
     }
 
-    /// Finds the arrival of a message that waited for a long time at a frozen process, using the
-    /// senders in the step index.
+    /// Finds the arrival of a message that waited for a long time at a frozen process. The step index records which step sent
+    /// each arriving message, so only the matching steps are replayed.
     fn late_ending(&self, number: u64, trace: &MessageTrace) -> Option<(u64, Arrival)> {
         let sender = Some(trace.message.step.0);
         let arrives = |step: &u64| {

@@ -1,5 +1,6 @@
-//! The history of a run. Only the recording is authoritative; everything else is derived from it by replay. In the diagram, time
-//! runs from left to right, `■` is a checkpoint, and `▲` is the viewed position, which is replayed from the preceding checkpoint.
+//! The history of a run. Only the recording (the configuration and the user's commands) is authoritative; everything else is
+//! derived from it by replay. In the diagram, time runs from left to right, `■` is a checkpoint, and `▲` is the viewed position,
+//! which is replayed from the preceding checkpoint.
 //!
 //! ```text
 //!   Recording   config, commands with their instants, beats          the source of truth
@@ -19,8 +20,8 @@
 //!
 //! - Replaying from any checkpoint gives the same worlds, with the same hash of the run. The `tests` module checks this.
 //! - Viewing the past never changes the head, which is the latest state of the run.
-//! - A fork shares all checkpoints and index chunks up to its step, and leaves the original timeline
-//!   unchanged.
+//! - A fork is a new timeline that branches off at an earlier step. It shares all checkpoints and index chunks up to that step,
+//!   and leaves the original timeline unchanged.
 //! - A violation of a guarantee (a breach) is permanent and records its step. The verdicts at an earlier moment are therefore the
 //!   latest verdicts without the later breaches. Viewing the past does not rerun the checks, but a fork does, from its checkpoint.
 //!

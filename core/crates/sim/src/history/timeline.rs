@@ -41,7 +41,7 @@ pub struct Timeline {
     checkpoints: Checkpoints,
     growth: Growth,
     view: View,
-    /// Whether the timeline finds the cause of a breach itself, by replaying its recording.
+    /// Whether the timeline searches for the cause of a property violation as soon as it occurs, by replaying its recording.
     finds_causes: bool,
 }
 
@@ -59,7 +59,7 @@ struct View {
     close: Vec<(u64, Arc<World>)>,
 }
 
-/// A run at one moment of its past, or at its head.
+/// The state of a run at one step, past or latest.
 #[derive(Clone, Debug)]
 pub struct Moment {
     pub world: World,
@@ -106,29 +106,31 @@ impl Timeline {
         timeline
     }
 
-    /// The world at the head.
+    /// The latest state of the world.
     pub fn world(&self) -> &World {
         &self.head.world
     }
 
-    /// The monitor at the head.
+    /// The monitor, which has checked every step so far.
     pub fn monitor(&self) -> &Monitor {
         &self.head.monitor
     }
 
-    /// Mutable access to the monitor at the head, with its world, for the checks at the end of a run.
+    /// Mutable access to the monitor, together with the latest world, for the checks at the end of a run.
     pub fn monitor_mut(&mut self) -> (&mut Monitor, &World) {
         (&mut self.head.monitor, &self.head.world)
     }
 
-    /// Sets whether the timeline searches for the cause of a violation as soon as it occurs. A caller that has the run's script
-    /// turns this off and calls [`Self::find_causes`] instead. The search replays the run under other configurations, and a script
-    /// adapts to them better: it waits for conditions, while a recording has only fixed instants.
+    /// Sets whether the timeline searches for the cause of a property violation as soon as it occurs.
+    ///
+    /// The search replays the run under other configurations. A script suits that better than a recording, because it waits for
+    /// conditions instead of fixed instants. So a caller that has the run's script turns this off and calls
+    /// [`Self::find_causes`].
     pub fn set_finds_causes(&mut self, itself: bool) {
         self.finds_causes = itself;
     }
 
-    /// Finds the causes of new breaches, using the given replay callback.
+    /// Searches for the cause of each new property violation. `replay` must rerun the scenario under another configuration.
     pub fn find_causes(&mut self, replay: Replay<'_>) {
         self.head
             .monitor
@@ -140,7 +142,7 @@ impl Timeline {
         &self.recording
     }
 
-    /// Simulated time at the head.
+    /// The simulated time that the run has reached.
     pub fn now(&self) -> Instant {
         self.head.world.now()
     }
@@ -180,7 +182,7 @@ impl Timeline {
         Some(self.add_step(step))
     }
 
-    /// Performs a command at the head and records it.
+    /// Performs a command as the next step of the run, and records it.
     pub fn perform(&mut self, command: Command) -> Result<&Step, Refusal> {
         let command = Arc::new(command);
         let step = self.head.world.perform(&command)?;
@@ -214,8 +216,8 @@ impl Timeline {
         &self.index
     }
 
-    /// Returns the state after the first `steps` steps, or the head if there are fewer. The result is cached, so
-    /// seeking one step further replays only that step.
+    /// Returns the state after the first `steps` steps, or the latest state if there are fewer. The result is cached, so seeking
+    /// one step further replays only that step.
     pub fn seek(&mut self, steps: u64) -> &Moment {
         let steps = steps.min(self.len());
         let mut moment = self.start_for(steps);
@@ -309,8 +311,8 @@ impl Timeline {
         Some(before.steps)
     }
 
-    /// Bytes that this timeline keeps beyond its head: checkpoints (an estimate, see
-    /// [`super::checkpoint`]), step index and recording. Forks share some of them.
+    /// Bytes that this timeline keeps besides its latest state: checkpoints (an estimate, see [`super::checkpoint`]), step index
+    /// and recording. Forks share some of them.
     pub fn bytes_retained(&self) -> usize {
         let commands = self.recording.commands.len() * size_of::<Recorded>();
         self.checkpoints.bytes() + self.index.bytes() + commands

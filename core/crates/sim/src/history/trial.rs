@@ -6,11 +6,12 @@ use crate::check::blame::Trial;
 use crate::world::{Step, World};
 use zablab_store::base::{Duration, Instant};
 
-/// How long the replay continues after the end of the run, so that a breach that is merely delayed is still detected.
+/// How long the replay continues after the end of the run, so that a property violation that merely comes later is still
+/// detected.
 const GOES_ON: Duration = Duration::from_s(10);
 
-/// Replays a run that ended at `end`, performing each command at its recorded instant. Until the replay diverges from
-/// the run, that is also its recorded step.
+/// Replays a run that ended at `end`, performing each command at its recorded time. As long as the replay matches the original
+/// run, each command also gets its recorded step number.
 pub(super) fn play(recording: &Recording, end: Instant, trial: &mut Trial) {
     let config = trial.config(&recording.config);
     let mut replay = Replay {

@@ -31,7 +31,7 @@ impl Walk {
         }
     }
 
-    /// Replays the next step, or returns `None` at the head.
+    /// Replays the next step, or returns `None` at the end of the timeline.
     pub fn next(&mut self, timeline: &Timeline) -> Option<Step> {
         if self.at() >= timeline.len() {
             return None;

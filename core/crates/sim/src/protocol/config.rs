@@ -42,7 +42,7 @@ impl Range {
     }
 }
 
-/// A run's configuration; the defaults are those of the script verb `ensemble`.
+/// A run's configuration. The defaults are what a script's `ensemble` command gives without options.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Config {
     /// The member list with which the run begins. Each server has its own copy, which may change later.
@@ -153,7 +153,7 @@ impl Default for Config {
 }
 
 impl Config {
-    /// Every machine of the run in id order: the first members, and then the spare ones.
+    /// Every machine of the run in id order: the initial members, then the spare machines.
     pub fn machines(&self) -> impl Iterator<Item = ServerId> + use<> {
         (1..=self.last_machine().0).map(ServerId)
     }
@@ -175,7 +175,8 @@ impl Config {
         self.sites.iter().find(|site| site.servers.contains(&id))
     }
 
-    /// The release's recovery options, adjusted by this configuration and its switches.
+    /// How a server recovers from its disk: as the simulated ZooKeeper release does, adjusted by the settings and bug fixes
+    /// chosen here.
     pub fn recover_options(&self) -> RecoverOptions {
         let release = self.release();
         let careful = self.switches.on(Switch::RefuseGap);

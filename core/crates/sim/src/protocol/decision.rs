@@ -143,7 +143,7 @@ pub enum Decision {
     // --- membership ---
     /// The server learns of a proposed member list. From now on, a quorum must also be a quorum of that list.
     NotedMembers { members: Arc<Members> },
-    /// The server's new leader does not know the list that was pending on this server, so the server drops that list.
+    /// The server drops a proposed member list, because its new leader does not know of that reconfiguration.
     DroppedMembers { members: Arc<Members> },
     /// The server makes this member list its active one.
     ActivatedMembers {
@@ -155,7 +155,7 @@ pub enum Decision {
     NamedSuccessor { successor: ServerId },
     /// After a reconfiguration, the server takes its new role under this leader without an election.
     SkippedElection { leader: ServerId },
-    /// As leader: a learner has activated a newer list than its own, and is turned away.
+    /// As leader: turns away a learner whose active member list is newer than the leader's.
     LearnerHasNewerMembers {
         learner: ServerId,
         /// The version of the learner's list.
@@ -191,7 +191,7 @@ pub enum Decision {
         valid: bool,
     },
     // --- storage ---
-    /// A summary of the recovery. The host stores the full report.
+    /// A summary of the recovery. The full report is kept in the simulated machine (`Host`).
     Recovered {
         /// Snapshot it started from.
         snapshot: Option<Zxid>,
@@ -231,7 +231,8 @@ pub enum Decision {
     Restored {
         /// Last zxid in that tree.
         zxid: Zxid,
-        /// The last zxid of this server's own history that the restore does not undo.
+        /// The zxid up to which the restored tree replaces the server's history. Later transactions are applied on top of the
+        /// tree.
         at: Zxid,
         /// Whether the tree is persisted before the server serves again. Otherwise it exists only in
         /// memory.
@@ -267,7 +268,7 @@ pub enum LeaveReason {
     GapInDiff,
     /// A proposal was not acknowledged in time.
     SlowAck,
-    /// An operator restored another tree, which it must persist first.
+    /// An operator restored the server's tree from a snapshot. The server must write that tree to disk before it serves again.
     Restored,
     /// A new member list gives the server another leader or another role.
     Reconfigured,

@@ -171,8 +171,8 @@ pub enum Effect {
 
 /// A server's timers. At most one of each runs.
 ///
-/// A timer's position in this enum selects its stream of random numbers. Add new timers at the end, so that stored scripts (format
-/// 1) replay unchanged.
+/// A timer's position in this enum selects its stream of random numbers. Add new timers at the end, so that saved scripts keep
+/// their random timings and replay unchanged.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Timer {
     /// Election: no notification arrived, so resend the vote.

@@ -10,7 +10,7 @@ use std::sync::Arc;
 use zablab_store::base::ServerId;
 use zablab_store::model::{Ensemble, Members, Zxid};
 
-/// The lists of one server, in its memory or in the files beside its `zoo.cfg`.
+/// The active and the pending member list of one server, as held in its memory or in the files beside its `zoo.cfg`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Membership {
     pub active: Arc<Members>,

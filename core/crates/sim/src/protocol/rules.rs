@@ -10,9 +10,9 @@
 //! Only the commit rule differs: logs, disks, network and clients are those of [`super::zab`]. The same checks run too,
 //! for the properties that the protocol guarantees.
 //!
-//! With `wait-for-all`, another server takes over when the leader dies, as in ZooKeeper, and a returning server syncs
-//! from it. A dead server cannot confirm that its log is equal, so it blocks all writes until it returns.
-//! [`super::zab::leaderless`] describes the two leaderless protocols.
+//! With `wait-for-all`, another server takes over when the leader dies, as in ZooKeeper, and a returning server syncs from it. A
+//! dead server cannot acknowledge a write, so it blocks all writes until it returns. [`super::zab::leaderless`] describes the two
+//! leaderless protocols.
 
 use zablab_store::base::ServerId;
 use zablab_store::model::Ensemble;
@@ -23,11 +23,13 @@ pub enum Protocol {
     /// ZooKeeper's own protocol.
     #[default]
     Zab,
-    /// "All servers must agree."
+    /// A write is committed when the logs of all voters have it. Models the misconception "all servers must agree".
     WaitForAll,
-    /// "Writes are sorted by their timestamps."
+    /// There is no leader, and each server applies writes in timestamp order. Models the misconception "writes are sorted by
+    /// their timestamps".
     ByTimestamp,
-    /// "The servers gossip until they are equal."
+    /// A server applies a write at once and passes it on later. Models the misconception "the servers gossip until they are
+    /// equal".
     Gossip,
 }
 

@@ -34,8 +34,8 @@ macro_rules! switches {
 pub struct Card {
     /// Its name in scripts.
     pub name: &'static str,
-    /// The ZooKeeper issue that it fixes, "own" if no release has the fix, or "classic" for a mistake that no release
-    /// had.
+    /// The ZooKeeper issue that this fix belongs to. Instead of an issue, it is "own" if only ZabLab has the fix, or "classic" if
+    /// the switch shows a textbook mistake that no release made.
     pub issue: &'static str,
     /// The id of the checked property that can be violated while the switch is off, such as `S10`.
     pub property: &'static str,
@@ -120,7 +120,7 @@ impl Switches {
         Switch::ALL.iter().fold(Self(0), |s, w| s.with(*w, true))
     }
 
-    /// True if the correction is on.
+    /// True if this bug fix is on.
     pub const fn on(self, switch: Switch) -> bool {
         self.0 & switch.bit() != 0
     }
@@ -153,7 +153,7 @@ impl fmt::Debug for Switches {
 /// Which release a server behaves as.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Profile {
-    /// 3.9 with every correction: no [`Switch`] is off.
+    /// Release 3.9 with all known bugs fixed: no [`Switch`] is off.
     Zablab,
     /// Release 3.8.0 with its defects.
     V3_8_0,
@@ -203,7 +203,7 @@ impl Profile {
         Self::ALL.into_iter().find(|p| p.name() == name)
     }
 
-    /// Whether TTL nodes are enabled by default. They are not on a real server.
+    /// Whether TTL nodes are enabled by default. In real releases they are disabled by default.
     pub fn knows_extended_types(self) -> bool {
         self == Self::Zablab
     }
@@ -214,8 +214,9 @@ impl Profile {
         self != Self::Zablab
     }
 
-    /// Whether a server joins an established leader even if that leader's followers are no quorum of the server's pending member
-    /// list. Real releases do not, so a server that alone has seen a proposed change can be locked out until the next election.
+    /// Whether a server with a pending member list joins an established leader whose followers are not a quorum of that list. In
+    /// real releases it does not. So if it is the only server that saw the proposed list, it can be locked out until the next
+    /// election.
     pub fn joins_despite_pending_list(self) -> bool {
         self == Self::Zablab
     }
@@ -226,14 +227,15 @@ impl Profile {
         self == Self::Zablab
     }
 
-    /// Whether discovery needs a quorum of a pending member list too. A release asks only the active list. A server that has missed
-    /// the commit of the change can then raise its currentEpoch with old members alone, win a later election with that epoch, and
-    /// truncate what the new members have committed. ZooKeeper: `Leader.getEpochToPropose`, `waitForEpochAck`.
+    /// Whether the discovery phase also needs a quorum of the pending member list. Real releases need only a quorum of the active
+    /// list, which can lose writes: a server that missed the commit of a reconfiguration can start a new epoch with old members
+    /// alone. With that higher currentEpoch it wins a later election, and truncates what the new members have committed.
+    /// ZooKeeper: `Leader.getEpochToPropose`, `waitForEpochAck`.
     pub fn discovers_with_pending_list(self) -> bool {
         self == Self::Zablab
     }
 
-    /// The corrections that this release has.
+    /// The bug fixes that this release has.
     pub fn switches(self) -> Switches {
         let (unreleased, lacking): (&[Switch], &[Switch]) = match self {
             Self::Zablab => (&[], &[]),

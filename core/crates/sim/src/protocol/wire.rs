@@ -4,8 +4,8 @@
 //! lacks a required field becomes [`Request::Malformed`], which records whether it consumes a zxid. An
 //! unknown op code becomes [`Request::Unknown`]. Bytes after a complete body are ignored.
 //!
-//! Decoding does not read the tree or do the server's later validation, so an invalid path or flag is
-//! passed through.
+//! Decoding does not read the tree or do the server's later validation, so an invalid path or flag is passed through. The table
+//! shows how ZooKeeper releases differ in handling malformed requests.
 //!
 //! | what is odd | until 3.8 | from 3.9 on |
 //! | --- | --- | --- |
@@ -419,7 +419,7 @@ impl Body<'_> {
         Ok((path, kind))
     }
 
-    /// Handles a watch path that may be null. Before 3.9 a null path is an error.
+    /// Replaces a null watch path with `NOWHERE`, a path whose watches never fire. Before ZooKeeper 3.9 a null path is an error.
     fn or_nowhere(&self, path: Option<String>) -> Result<String, Fault> {
         match path {
             None if self.rules.decodes_before_zxid => Ok(NOWHERE.to_owned()),

@@ -40,7 +40,7 @@ pub enum VaultTask {
     Restore,
     /// The next piece of the named backup.
     Piece(Arc<str>, u64),
-    /// The next incremental backup of the named log shipping (a continuous backup of a server's log).
+    /// The next increment of a continuous backup of a server's log (log shipping). The string is the name of that backup.
     Ship(Arc<str>, u64),
     /// The next scheduled backup of the backup policy.
     Policy(u64),

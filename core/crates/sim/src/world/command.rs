@@ -1,7 +1,7 @@
 //! The commands that a user can give to a running world.
 //!
-//! A command is performed at the current simulated time and is exactly one step of the run. Scripts, the page and the
-//! random generator all change the world through commands.
+//! A command is performed at the current simulated time and is exactly one step of the run. Scripts, the web UI and the generator
+//! of random runs all change the world through commands.
 
 mod declaration;
 mod fault;
@@ -59,7 +59,8 @@ pub enum Command {
     PauseClient { client: String },
     /// A client's frozen process continues.
     ResumeClient { client: String },
-    /// Sets whether the external store, which lock holders write to, rejects writes with an outdated fencing token.
+    /// Turns fencing on or off in the simulated external store that lock holders write to. With fencing, the store rejects a
+    /// write with an outdated fencing token.
     Fencing(bool),
     /// A server crashes now.
     Crash { server: ServerId, kind: CrashKind },
@@ -83,7 +84,8 @@ pub enum Command {
     Load { server: ServerId, image: Arc<Image> },
     /// A dead server starts again.
     Restart(ServerId),
-    /// Starts a server that is down. It differs from [`Self::Restart`] only in its script verb and its caption.
+    /// Starts a server that is down. It has the same effect as [`Self::Restart`], but is worded differently in scripts and in the
+    /// UI.
     Start(ServerId),
     /// Gives a spare machine (one that is not in service yet) a member list, so that it can be started.
     AddMachine {
@@ -91,8 +93,8 @@ pub enum Command {
         /// The member list in its `zoo.cfg`. `None` means the ensemble's current members plus the machine itself.
         list: Option<Ensemble>,
     },
-    /// An operator replaces a stopped server's member list. A list without a version goes into `zoo.cfg`, and one with a version is
-    /// treated as a copied `zoo.cfg.dynamic` file.
+    /// An operator replaces a stopped server's member list by hand. A list without a version stands for an edited `zoo.cfg`. A
+    /// list with a version stands for a copied `zoo.cfg.dynamic` file.
     EditMembers {
         server: ServerId,
         members: Arc<Members>,
@@ -154,7 +156,8 @@ pub enum Command {
 }
 
 impl Command {
-    /// The command split into fault, server and argument, if it is declared in [`FAULTS`].
+    /// If this command is one of the single-server faults in the table [`FAULTS`], returns its table entry, its server and its
+    /// argument.
     pub const fn as_fault(&self) -> Option<FaultCommand<'_>> {
         match self.declaration() {
             Declaration::Row(command) => Some(command),
@@ -293,7 +296,7 @@ impl SiteChange {
 /// The way in which a server crashes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum CrashKind {
-    /// Unsynced bytes are lost, except for a torn prefix. Peers are not notified.
+    /// The machine loses power. Of the bytes that were not fsynced, only a first part may survive. Peers are not notified.
     Power,
     /// The disk keeps everything that was written; peers see the connections close.
     Process,

@@ -1,4 +1,4 @@
-//! Applies the effects that a server's state machine returns to its timers, its disk and the network.
+//! Carries out the effects of a server's state machine: sets its timers, writes to its disk and sends its messages.
 //!
 //! The state machine makes every decision, and its effects are applied in order. This module adds only random delays, disk errors
 //! and crashes. A *trap* is a crash that waits for a certain point, which can lie between two effects. When it fires, the remaining

@@ -1,7 +1,7 @@
 //! The member lists on each machine, and the commands with which an operator adds machines and edits lists.
 //!
-//! The files lie beside `zoo.cfg` and not in the data directory. A backup therefore holds no member list, and neither a wiped
-//! nor a full data disk affects them.
+//! A machine keeps its member lists in files beside `zoo.cfg`, not in the data directory. A backup therefore holds no member
+//! list, and neither a wiped nor a full data disk affects the lists.
 
 use std::sync::Arc;
 

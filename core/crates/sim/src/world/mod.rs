@@ -9,7 +9,7 @@
 //! # Fault model
 //! - **Process crash**: memory is lost, and the disk keeps everything written, durable or not. Messages that the process had sent
 //!   still arrive, and then its connections close.
-//! - **Power loss**: memory is lost, and the disk keeps what is durable plus at most a torn prefix of the unsynced data. The
+//! - **Power loss**: memory is lost, and the disk keeps what is durable and possibly a first part of the unsynced data. The
 //!   server's messages in flight are lost, and peers notice only by timeout.
 //! - **Pause**: a server's or client's process handles nothing. Arriving messages wait in the kernel.
 //! - **Cut**, in both directions or in one: messages are lost, and are retransmitted when the link heals. A connection survives a

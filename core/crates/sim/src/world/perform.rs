@@ -186,12 +186,12 @@ impl World {
         Ok(self.finish_step(actor, cause, outcomes, None))
     }
 
-    /// The refusal that a command for a running server would get, if any.
+    /// Why a command that needs server `id` to be running would be refused now, or `None` if it would be accepted.
     pub fn refuses_up(&self, id: ServerId) -> Option<Refusal> {
         self.needs_up(id).err()
     }
 
-    /// The refusal that a command for a stopped server would get, if any.
+    /// Why a command that needs server `id` to be down would be refused now, or `None` if it would be accepted.
     pub fn refuses_down(&self, id: ServerId) -> Option<Refusal> {
         self.needs_down(id).err()
     }

@@ -18,7 +18,7 @@ pub(super) fn judge(histories: &Histories) -> Vec<Contradiction> {
     faults
 }
 
-/// The arrival times of replies in order, each with the reply that had the highest zxid up to that time.
+/// An index that answers: of the replies that had arrived by a given time, which one has the highest zxid?
 struct Known<'a> {
     by_time: Vec<(Instant, Answered<'a>)>,
 }
@@ -99,8 +99,8 @@ fn in_session(story: &Story, faults: &mut Vec<Contradiction>) {
     }
 }
 
-/// Checks that a read after a sync in the same session sees every write confirmed before the sync was
-/// sent. This applies only if the server has reached that write's epoch.
+/// Checks that a read after a sync in the same session sees every write confirmed before the sync was sent. The rule applies only
+/// if one server answered both the sync and the read, and had reached the write's epoch at the sync.
 fn after_sync(histories: &Histories, faults: &mut Vec<Contradiction>) {
     let confirmed = |a: &Answered<'_>| a.txn.is_some() && a.reply.outcome() == ErrorCode::Ok;
     let known = Known::of(histories.answered().filter(confirmed));

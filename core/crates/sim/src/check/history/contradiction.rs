@@ -48,15 +48,15 @@ pub enum Kind {
     Misplaced,
     /// The committed order has a write that no client requested.
     Unasked,
-    /// For a write whose reply never arrived, the outcome in its transaction differs from that in the reference model of the
-    /// tree.
+    /// The client got no reply to a write, and the result in the committed transaction differs from what the reference model of
+    /// the tree gives.
     WrongRecord,
     /// An event arrived without a matching watch, or arrived twice.
     UnwatchedEvent,
     /// A read shows a new state before the watch on the old state has fired.
     MissedEvent,
-    /// An event's zxid is not between those of the read that set the watch and the next read that
-    /// shows a change.
+    /// A watch event's zxid is out of range. It must be above the zxid of the read that set the watch, and not above the zxid of
+    /// the first read that shows the change.
     EventOutOfPlace,
 }
 
@@ -64,8 +64,8 @@ pub enum Kind {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Contradiction {
     pub kind: Kind,
-    /// The operation that `second` contradicts. `None` if that is the initial state or not a
-    /// client's operation.
+    /// The operation that `second` contradicts. `None` if `second` contradicts the initial state, or something that no client
+    /// requested.
     pub first: Option<Named>,
     /// The inconsistent operation.
     pub second: Option<Named>,

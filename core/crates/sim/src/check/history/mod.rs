@@ -7,10 +7,10 @@
 //! The checks are in three modules: `clients` checks the order of the replies, `sequence` checks their content against the model,
 //! and `watches` checks the watch events.
 //!
-//! It does not search over possible orders, because a reply's zxid fixes its position. Some transactions appear in no
-//! reply: writes with an unknown outcome, session expirations and container deletions. Only for these is the recording
-//! consulted ([`Order`]), to learn whether and where they happened. Their effects are still computed from the request,
-//! and a recorded failure must match the model's.
+//! It does not search over possible orders, because a reply's zxid fixes its position. Some transactions appear in no reply:
+//! writes with an unknown outcome, session expirations and container deletions. For these alone, it looks up whether and where
+//! they happened in the list of committed transactions ([`Order`]). Their effects are still computed from the request, and a
+//! recorded failure must match the model's.
 //!
 //! # What is checked
 //!
@@ -80,7 +80,8 @@ struct Answered<'a> {
 }
 
 impl Histories {
-    /// The histories of a world. A client whose name starts with the prefix `last` is expected to read every node back.
+    /// Collects the histories of all clients in `world`. `last` is a name prefix: the clients that have it are expected to read
+    /// every node back at the end of the run.
     pub fn of(world: &World, order: Option<Order>, last: &str) -> Self {
         let mut histories = Self::told_in(world, order);
         for story in &mut histories.stories {

@@ -1,9 +1,9 @@
 //! The committed order of a run. It supplies what clients cannot know: whether a write with an unknown
 //! outcome happened, and which transactions leaders issued themselves.
 //!
-//! A recording contains every proposal and, for each established leader, the zxid after which its
-//! epoch starts. Following these back from the final zxid gives the committed order. For example, if epoch 2 began after zxid 1.3,
-//! then 1.1 to 1.3 are committed, and a proposal 1.4 is not.
+//! `Order` collects every proposal and, for each epoch, the last zxid that its leader had when it was established. Walking back
+//! from the final zxid, epoch by epoch, gives the committed order. For example, if epoch 2 began after zxid 1.3, then 1.1 to 1.3
+//! are committed, and a proposal 1.4 is not.
 //!
 //! Only a proposal's origin, its kind and whether it failed are kept. The effect of a client's write
 //! is never taken from here.
@@ -31,7 +31,7 @@ pub struct OrderedWrite {
     pub error: Option<ErrorCode>,
 }
 
-/// The proposals of a run and how its epochs are chained.
+/// The proposals of a run and the zxid after which each epoch began. Together they determine which transactions are committed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Order {
     proposals: BTreeMap<Zxid, OrderedWrite>,

@@ -114,8 +114,8 @@ fn askers(histories: &Histories) -> Askers<'_> {
     askers
 }
 
-/// Classifies a committed entry that no reply reports. Returns `None` if no request explains it, which includes a
-/// request that was answered with another zxid.
+/// Classifies a committed transaction whose zxid appears in no reply. Returns `None` if there is no valid reason for it: nobody
+/// requested it, or the client's request was answered with a different zxid.
 fn untold<'a>(entry: &'a OrderedWrite, askers: &Askers<'a>) -> Option<Write<'a>> {
     if let Some(path) = &entry.reaps {
         return Some(Write::Reaped(path, entry.error.is_none()));
@@ -223,7 +223,8 @@ impl Sequence<'_> {
         });
     }
 
-    /// A multi that touches `/zookeeper` is not checked, but its effects on other nodes are applied.
+    /// Applies the operations of a successful multi, except those on `/zookeeper` and below, which the model does not hold. The
+    /// reply is not checked.
     fn carry_out_the_rest(&mut self, place: OrderPosition, request: &Request, code: ErrorCode) {
         if let (Request::Multi(operations), ErrorCode::Ok) = (request, code) {
             for operation in operations.iter().filter(|it| !is_of_servers(it)) {

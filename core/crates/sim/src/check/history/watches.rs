@@ -88,8 +88,9 @@ fn uses_up(notice: &Notice, list: List) -> bool {
     }
 }
 
-/// Checks that each watch fires at most once. When watches are restored, a missing node fires one event
-/// per table (`DataTree.setWatches`), so such an event consumes only one of the watches.
+/// Checks that every event has a watch that has not fired yet. A deletion normally consumes both the data watch and the child
+/// watch. But when a client restores its watches on a deleted node, each fires its own event (`DataTree.setWatches`). These
+/// events have no zxid and consume one watch each.
 fn waited_for(story: &Story, looks: &[Look<'_>], faults: &mut Vec<Contradiction>) {
     let mut used: BTreeMap<(&str, List), Instant> = BTreeMap::new();
     for notice in &story.heard {
@@ -119,8 +120,8 @@ fn waited_for(story: &Story, looks: &[Look<'_>], faults: &mut Vec<Contradiction>
     }
 }
 
-/// Checks that an event arrives between a read that sets a watch and the first read that shows a change,
-/// and that its zxid lies between theirs.
+/// Checks that a watch fires in time: after the read that set it, and before the first read that shows the change. The event's
+/// zxid must also lie between the zxids of those two reads.
 fn told_in_time(story: &Story, looks: &[Look<'_>], faults: &mut Vec<Contradiction>) {
     for (place, old) in looks.iter().enumerate().filter(|(_, l)| l.watches) {
         let other = |l: &&Look<'_>| {

@@ -1,4 +1,5 @@
-//! S18 and S19: at the end of a run, [`crate::check::history`] checks all replies and events that clients received.
+//! Checks properties S18 (watch events arrive in order) and S19 (writes are linearizable). At the end of a run, it passes all
+//! replies and events that clients received to [`crate::check::history`], and reports the contradictions found.
 
 use std::sync::Arc;
 
@@ -13,7 +14,7 @@ use zablab_store::base::StepId;
 /// the cost can grow with the square of this number.
 pub const REQUESTS_MAX: usize = 20_000;
 
-/// Why S18 and S19 were not judged at the end of a run.
+/// Why the end-of-run check of watch order and linearizability (properties S18 and S19) was skipped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unjudged {
     /// The run has more than [`REQUESTS_MAX`] requests and notifications.
@@ -27,7 +28,8 @@ pub enum Unjudged {
 }
 
 impl Monitor {
-    /// Why S18 and S19 were skipped at the end of the run. `None` if they were checked, or if the protocol does not promise them.
+    /// Why watch order and linearizability (properties S18 and S19) were not checked at the end of the run. `None` if they were
+    /// checked, or if the protocol does not promise them.
     pub fn unjudged(&self) -> Option<Unjudged> {
         self.unjudged
     }
@@ -79,8 +81,8 @@ impl Monitor {
     }
 }
 
-/// The property that a kind of contradiction breaks. `None` for the order within a session, which S17 already checks at every step,
-/// and for a node that was merely not read back.
+/// The property that a kind of contradiction breaks. `None` for the order within a session, which `ClientOrder` already checks at
+/// every step, and for a node that was merely not read back.
 const fn property(kind: Kind) -> Option<Property> {
     match kind {
         Kind::ReplyOrder | Kind::WentBack | Kind::OwnWriteUnseen | Kind::NotReadBack => None,

@@ -1,4 +1,4 @@
-//! S17: a session is answered in order, never reads backwards, and sees its own writes.
+//! Checks property S17: a session is answered in order, never reads backwards, and sees its own writes.
 //!
 //! Only replies that reached a client are checked, since a client cannot rely on any others.
 
@@ -23,7 +23,7 @@ struct Seen {
     write: Option<(Zxid, Option<String>, StepId)>,
 }
 
-/// The state of the S17 check.
+/// The state needed to check that each session is answered in order and never reads backwards (property S17).
 #[derive(Clone, Debug)]
 pub(in crate::check) struct ClientOrder {
     sessions: RedBlackTreeMapSync<SessionId, Seen>,
@@ -83,8 +83,8 @@ impl ClientOrder {
     }
 }
 
-/// Marks a write as confirmed: from now on it may never be lost, unless a joint restore has declared its
-/// loss before the answer arrived. Returns its zxid.
+/// Marks a write as confirmed, and returns its zxid. From now on the write must never be lost, unless a restore from a backup
+/// declared it lost before the reply arrived.
 pub(in crate::check) fn confirm(
     ghost: &mut Ghost,
     (step, at): (StepId, Instant),

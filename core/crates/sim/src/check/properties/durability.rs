@@ -1,12 +1,13 @@
-//! S9-S11 and S13: confirmed writes are not lost, acknowledged writes are on disk, and a log has no gaps.
+//! Checks the durability properties: committed writes are not lost (S9), a server acknowledges a proposal (S10) or NEWLEADER
+//! (S11) only when the data is on its disk, and a log has no gaps (S13).
 //!
-//! `durable` is derived only from completed fsyncs and from bytes found at start-up, never from what a server believes.
-//! So a lying disk breaks S10 with the next ack, but breaks S9 only when enough such disks lose power.
+//! What counts as durable is derived only from completed fsyncs and from bytes found at start-up, never from what a server
+//! believes. So a disk that ignores fsyncs breaks S10 with the next ack, but breaks S9 only when enough such disks lose power.
 //!
-//! S9 has two parts. When a leader is established, its history must contain everything that was ever committed. At each
-//! commit, and whenever a disk loses data, every quorum of startable disks must hold each committed transaction. The
-//! second part includes the page cache, which survives a process crash. So an ack without an fsync breaks S10
-//! immediately, but breaks S9 only when a power loss destroys the data.
+//! S9 has two parts. When a leader is established, its history must contain everything that was ever committed. At each commit,
+//! and whenever a disk loses data, every quorum must have each committed transaction on a disk from which a server can start. The
+//! second part includes the page cache, which survives a process crash. So an ack without an fsync breaks S10 immediately, but
+//! breaks S9 only when a power loss destroys the data.
 
 use super::order;
 use crate::check::breach_detail::BreachDetail;
@@ -17,9 +18,9 @@ use crate::check::verdict::Property;
 use zablab_store::base::{Order, ServerId, StepId};
 use zablab_store::model::{Epoch, Zxid};
 
-/// Checks S9 when a leader is established: it must hold everything committed before its epoch. The rest of its history
-/// becomes committed now. A paused leader may process the acks of its epoch after a later epoch has begun, so it need
-/// not hold what later epochs committed.
+/// Checks that a newly established leader holds everything committed before its epoch (property S9). The rest of its history
+/// becomes committed now. A paused leader may process the acks of its epoch after a later epoch has begun, so it need not hold
+/// what later epochs committed.
 pub(in crate::check) fn established(
     ghost: &mut Ghost,
     findings: &mut Findings,
@@ -43,8 +44,8 @@ pub(in crate::check) fn established(
     }
 }
 
-/// Reports the committed transactions that the leader lacks. Returns all earlier transactions that it lacks, committed
-/// or not.
+/// Reports a violation if the leader lacks a committed transaction of an earlier epoch. Returns all transactions of earlier
+/// epochs that it lacks, committed or not.
 fn holds_all(
     ghost: &mut Ghost,
     findings: &mut Findings,
@@ -87,7 +88,7 @@ fn holds_all(
     without
 }
 
-/// Checks S9 at a commit: every quorum of startable disks must hold the transaction.
+/// Checks that every quorum has the committed transaction `zxid` on a disk from which a server can start (property S9).
 pub(in crate::check) fn on_enough_disks(ghost: &Ghost, findings: &mut Findings, zxid: Zxid) {
     if findings.is_broken(Property::S9) {
         return;
@@ -98,8 +99,7 @@ pub(in crate::check) fn on_enough_disks(ghost: &Ghost, findings: &mut Findings, 
         let since = history_of(ghost, zxid);
         let given_twice = ghost.entry(zxid).is_some_and(|it| !it.rivals.is_empty());
         let what = match without.first() {
-            // The servers that lack it hold another write with this zxid, so which one is committed depends on the
-            // server.
+            // This zxid was assigned to two different writes, so the servers that lack this write hold the other one.
             Some(&server) if given_twice => BreachDetail::TwoTransactions { zxid, server },
             _ => BreachDetail::OnTooFewDisks {
                 zxid,
@@ -112,7 +112,7 @@ pub(in crate::check) fn on_enough_disks(ghost: &Ghost, findings: &mut Findings, 
     }
 }
 
-/// Checks S9 after disks lost data, for the first committed transaction that is at risk.
+/// After a disk has lost data, checks that every quorum still holds each committed transaction (property S9).
 pub(in crate::check) fn still_on_enough_disks(ghost: &mut Ghost, findings: &mut Findings) {
     if findings.is_broken(Property::S9) {
         return;
@@ -138,7 +138,7 @@ fn first_at_risk(ghost: &mut Ghost) -> Option<usize> {
     })
 }
 
-/// Checks S10 when a server acknowledges a transaction.
+/// Checks that a server acknowledges `zxid` only when it and all earlier transactions are durable on its disk (property S10).
 pub(in crate::check) fn acked(
     ghost: &Ghost,
     findings: &mut Findings,
@@ -174,8 +174,9 @@ fn not_durable(
     findings.report(Property::S10, Some(server), &since, what);
 }
 
-/// Checks S11 when a server acknowledges NEWLEADER of `epoch` to `leader`. `file` is its currentEpoch. This
-/// acknowledgement covers the whole history, so anything that is not durable also breaks S10.
+/// Checks that a server that acknowledges NEWLEADER durably holds the history of `leader`, and that `file`, the value in its
+/// currentEpoch file, is `epoch` (property S11). The ACK covers the whole history, so a missing transaction is also reported as
+/// an ACK sent before the fsync (property S10).
 pub(in crate::check) fn acked_new_leader(
     ghost: &mut Ghost,
     findings: &mut Findings,
@@ -233,7 +234,7 @@ fn first_missing(
     })
 }
 
-/// Checks S13 when a record is appended to a log.
+/// Checks that appending `zxid` leaves no gap in the server's log (property S13).
 pub(in crate::check) fn appended(
     ghost: &mut Ghost,
     findings: &mut Findings,
@@ -249,7 +250,7 @@ pub(in crate::check) fn appended(
     }
 }
 
-/// Checks S13 after a disk was parsed (surveyed): the log must have no gap after the snapshot. If a server starts with a gap, all
+/// Checks that the log on a freshly parsed disk has no gap after the snapshot (property S13). If a server starts with a gap, all
 /// its later snapshots lack those transactions too.
 pub(in crate::check) fn surveyed(
     ghost: &mut Ghost,

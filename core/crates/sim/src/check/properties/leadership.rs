@@ -1,4 +1,4 @@
-//! S1 LeaderUnique and S2 EpochMonotone: who may lead, and what the epoch files say.
+//! Checks two properties: an epoch has at most one established leader (S1), and a server's epochs never decrease (S2).
 //!
 //! S1 uses a server's status before and after a step, not its own reports: a leader is established
 //! when it enters broadcast. S2 reads the epoch files after each rename and at each start. A power
@@ -18,18 +18,18 @@ use zablab_store::storage::epochs::EpochFile;
 /// What is known of the epochs of one server.
 #[derive(Clone, Copy, Debug)]
 struct Known {
-    /// The accepted and current epochs that it acted on, each with its step. The in-memory copy is
-    /// updated only after the file is durable.
+    /// The server's in-memory acceptedEpoch and currentEpoch, each with the step that set it. The server acts on these values,
+    /// and updates them only after the file is durable.
     acted: [(Epoch, StepId); 2],
     /// What the files hold.
     files: [Option<Epoch>; 2],
-    /// The epochs that the server had acted on before its last start, kept until it votes again. Before it votes, it has told no
-    /// other server the epochs that it read at the start, so these need not be durable yet.
+    /// The server's in-memory epochs from before its last restart, kept until it votes again. Until then it has told nobody the
+    /// epochs that it read from disk at the restart, so a power loss may still undo those.
     before_start: Option<[Epoch; 2]>,
 }
 
 impl Known {
-    /// The initial state. A server with an untrusted empty disk starts at epoch -1.
+    /// The initial state. The epochs are -1, the lowest possible value: a server that does not trust its empty disk starts there.
     const NOTHING: Self = Self {
         acted: [(Epoch(-1), StepId(0)); 2],
         files: [None; 2],
@@ -37,7 +37,7 @@ impl Known {
     };
 }
 
-/// The state of the S1 and S2 checks.
+/// The state needed to check that an epoch has at most one leader and that epochs never decrease (properties S1 and S2).
 #[derive(Clone, Debug)]
 pub(in crate::check) struct Leadership {
     known: Vec<Known>,
@@ -149,7 +149,7 @@ impl Leadership {
         }
     }
 
-    /// Checks S2 when a server begins to serve: its history must not be from a later epoch than its currentEpoch.
+    /// Checks that a server that begins to serve has no history from a later epoch than its currentEpoch (property S2).
     pub(in crate::check) fn serves(
         &self,
         ghost: &Ghost,

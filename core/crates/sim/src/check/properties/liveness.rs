@@ -1,10 +1,10 @@
-//! L1-L6: bounded liveness. The ensemble must make progress within a fault-free period of simulated time.
+//! Checks the six liveness properties, L1 to L6: the ensemble must make progress within a fault-free period of simulated time.
 //!
-//! Safety is checked at every step, but liveness only on demand, after a period without faults. A test
-//! injects its faults, heals everything, calls [`begin_calm`](crate::check::Monitor::begin_calm), lets
-//! [`calm`] pass, and asks for the verdicts. Only servers that are up, not frozen and have no cut link are
-//! checked. If they are not a quorum of the member list, and of every newer list that is pending on one of them,
-//! nothing is guaranteed and none of the six properties is evaluated.
+//! Safety is checked at every step, but liveness only on demand, after a period without faults. A test injects its faults, heals
+//! everything, calls [`begin_calm`](crate::check::Monitor::begin_calm), lets [`calm`] pass, and asks for the verdicts. Only
+//! servers that are up, not frozen and have no cut link are checked. These servers must form a quorum of the current member list,
+//! and of any newer list that a pending reconfiguration proposes to one of them. Otherwise nothing is guaranteed and none of the
+//! six properties is evaluated.
 
 use std::collections::BTreeSet;
 
@@ -110,7 +110,7 @@ impl Case<'_> {
         self.findings.report(property, concerned, &since, what);
     }
 
-    /// L1: a quorum serves under one leader.
+    /// Checks that a quorum serves under one leader (property L1).
     fn leader(&mut self, able: &[&Host]) {
         let serving = able.iter().filter(|h| serves(h));
         let leads = |leader: ServerId| {
@@ -122,7 +122,7 @@ impl Case<'_> {
         }
     }
 
-    /// L2: no active client has a write that is still pending.
+    /// Checks that no active client has a write that is still pending (property L2).
     fn answers(&mut self) {
         for client in self.world.clients().iter().filter(|c| c.is_active()) {
             let open = client
@@ -139,7 +139,7 @@ impl Case<'_> {
         }
     }
 
-    /// L3: no server lags behind unless a message to it is in flight.
+    /// Checks that no server lags behind unless a message to it is in flight (property L3).
     fn deliveries(&mut self, able: &[&Host]) {
         let committed = self.ghost.end_of(self.ghost.committed.len());
         for host in able {
@@ -161,7 +161,7 @@ impl Case<'_> {
         }
     }
 
-    /// L4: no server has left an established leader more than `FLAPS_MAX` times.
+    /// Checks that no server has left an established leader more than `FLAPS_MAX` times (property L4).
     fn flaps(&mut self, flaps: &[u32]) {
         for (index, times) in flaps.iter().copied().enumerate() {
             if times > FLAPS_MAX {
@@ -172,7 +172,8 @@ impl Case<'_> {
         }
     }
 
-    /// L5: every open session that predates the fault-free period belongs to an active client.
+    /// Checks that abandoned sessions have expired (property L5): a session from before the fault-free period may still be open
+    /// only if its client is active.
     fn sessions(&mut self, able: &[&Host]) {
         let leader = able
             .iter()
@@ -199,7 +200,8 @@ impl Case<'_> {
             .gather()
     }
 
-    /// L6: every server that is able to serve does, and no member with an intact disk has exited.
+    /// Checks that every server that is up, not paused and connected serves clients, and that no member with an intact disk has
+    /// exited (property L6).
     fn returns(&mut self, able: &[&Host]) {
         // A server that is missing from its own member list refuses to start, so it is not expected to return.
         let gave_up = |h: &&Host| {

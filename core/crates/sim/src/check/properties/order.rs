@@ -1,5 +1,5 @@
-//! S3-S8 and S12: one transaction per zxid, proposed before it is delivered, committed in order with
-//! a quorum, and delivered by everybody in one order.
+//! Checks the broadcast properties (S3 to S8, and S12): a zxid names one transaction, which is proposed before it is delivered,
+//! committed in order with a quorum, and delivered in the same order by every server.
 //!
 //! All of them use one committed sequence. The first commit or delivery of a transaction appends it, and every other server
 //! must then deliver the entry at its own position. Each event is thus compared with one entry, and no two servers are ever
@@ -14,7 +14,7 @@ use crate::check::verdict::Property;
 use zablab_store::base::{ServerId, StepId};
 use zablab_store::model::{Epoch, Members, Record, TxnBody, Zxid};
 
-/// Reports a breach of S3: a second transaction has the same zxid as an earlier one.
+/// Reports that two different transactions have the same zxid, which violates property S3.
 pub(in crate::check) fn conflict(
     findings: &mut Findings,
     server: ServerId,
@@ -25,7 +25,8 @@ pub(in crate::check) fn conflict(
     findings.report(Property::S3, Some(server), &[seen], what);
 }
 
-/// Checks S3 and S8 when a leader proposes a transaction.
+/// Checks a proposal: its zxid must not belong to another transaction (property S3), and the leader must hold everything that
+/// earlier epochs committed (property S8).
 pub(in crate::check) fn proposed(
     ghost: &mut Ghost,
     findings: &mut Findings,
@@ -62,7 +63,8 @@ pub(in crate::check) fn proposed(
     }
 }
 
-/// Checks S12 when a leader commits, and S8 as the transaction joins the committed sequence.
+/// Checks that a leader commits in zxid order and with a quorum of durable ACKs (property S12), then adds the transaction to the
+/// committed sequence.
 pub(in crate::check) fn committed(
     ghost: &mut Ghost,
     findings: &mut Findings,
@@ -121,8 +123,8 @@ fn with_quorum(ghost: &Ghost, findings: &mut Findings, leader: ServerId, zxid: Z
     }
 }
 
-/// Appends a transaction to the committed sequence, and returns true if it is new. Checks S8: no transaction of an
-/// earlier epoch may be added once a later leader has proposed.
+/// Appends a transaction to the committed sequence, and returns true if it is new. Once a leader has made a proposal, no
+/// transaction of an earlier epoch may be added (property S8).
 pub(in crate::check) fn join(ghost: &mut Ghost, findings: &mut Findings, zxid: Zxid) -> bool {
     if !ghost.commit(zxid, findings.step) {
         return false;
@@ -142,7 +144,8 @@ pub(in crate::check) fn join(ghost: &mut Ghost, findings: &mut Findings, zxid: Z
     true
 }
 
-/// Checks S3-S7 when a serving server applies a transaction.
+/// Checks a transaction that a serving server applies: it must have a unique zxid, come from a leader, and be next in the
+/// committed sequence (properties S3 to S7).
 pub(in crate::check) fn delivered(
     ghost: &mut Ghost,
     findings: &mut Findings,
@@ -165,7 +168,7 @@ pub(in crate::check) fn delivered(
     ghost.model_mut(server).applied = zxid;
 }
 
-/// Checks S4: some leader proposed the delivered transaction.
+/// Checks that some leader proposed the delivered transaction (property S4).
 fn was_proposed(ghost: &Ghost, findings: &mut Findings, server: ServerId, zxid: Zxid) {
     let entry = ghost.entry(zxid).expect("sighted by the caller");
     if entry.proposer.is_none() && !entry.inherited {
@@ -175,7 +178,7 @@ fn was_proposed(ghost: &Ghost, findings: &mut Findings, server: ServerId, zxid: 
     }
 }
 
-/// Checks S6 and S7: the preceding proposal was delivered first, and the epoch does not decrease.
+/// Checks that the preceding proposal was delivered first (property S6), and that the epoch does not decrease (property S7).
 fn after_all_before(ghost: &Ghost, findings: &mut Findings, server: ServerId, zxid: Zxid) {
     let entry = ghost.entry(zxid).expect("sighted by the caller");
     let last = ghost.model(server).applied;
@@ -200,7 +203,7 @@ fn after_all_before(ghost: &Ghost, findings: &mut Findings, server: ServerId, zx
     }
 }
 
-/// Checks S5: the transaction is the one at the server's position in the committed sequence.
+/// Checks that the transaction is the server's next one in the committed sequence (property S5).
 fn at_its_place(ghost: &mut Ghost, findings: &mut Findings, server: ServerId, zxid: Zxid) {
     let place = ghost.model(server).place;
     let here = (place < ghost.committed.len()).then(|| ghost.committed_at(place));
@@ -219,7 +222,7 @@ fn at_its_place(ghost: &mut Ghost, findings: &mut Findings, server: ServerId, zx
     findings.report(Property::S5, Some(server), &since, what);
 }
 
-/// Checks S5 when a server begins to serve: its last applied zxid must be in the committed sequence.
+/// Checks that the last zxid applied by a server that begins to serve is in the committed sequence (property S5).
 pub(in crate::check) fn serves(ghost: &mut Ghost, findings: &mut Findings, server: ServerId) {
     let zxid = ghost.model(server).applied;
     let place = ghost.committed_upto(zxid);

@@ -1,16 +1,17 @@
-//! S20: what an operator restored stays restored.
+//! Checks property S20: what an operator restored stays restored.
 //!
-//! An admin restore replaces a server's tree. From then on its history is that tree plus later transactions, until its
-//! leader or an operator replaces the history again. The check keeps the tree and verifies at each start that recovery
-//! reproduces it. An earlier zxid or different content means that the restore existed only in memory. A server that
-//! persists the tree first is only held to this once it serves again.
+//! An admin restore replaces a server's tree. From then on its history is that tree plus later transactions, until its leader or
+//! an operator replaces the history again. The check keeps the tree and verifies at each start that recovery reproduces it. An
+//! earlier zxid or different content means that the restore existed only in memory. If a server writes the tree to disk before it
+//! resumes serving, the check applies only from the moment it serves.
 //!
-//! S5 and S14 separately check whether the tree matches what the ensemble has committed.
+//! Whether the tree matches what the ensemble has committed is checked in `order.rs` and `tree.rs`.
 //!
 //! A joint restore, which restores several servers from one backup, is different. It declares where history ends, and the history
-//! up to there becomes the committed sequence ([`crate::check::ghost::Ghost::replace_committed`]). If it discards a confirmed write
-//! without listing it, that still breaks S9. S20 checks on each server that the tree matches the history at that point, that no
-//! later records exist, and that the epoch is above every epoch used before.
+//! up to there becomes the committed sequence ([`crate::check::ghost::Ghost::replace_committed`]). It must list the confirmed
+//! writes that it discards; any other loss still breaks property S9 (committed writes are not lost). This file checks on each
+//! server that the tree matches the history at that point, that no later records exist, and that the epoch is above every epoch
+//! used before.
 
 use std::collections::BTreeMap;
 use std::ops::Bound;
@@ -44,11 +45,12 @@ struct Restored {
     pending: bool,
 }
 
-/// The state of the S20 check: the last restore of each server, and the restores of several servers that dropped all sessions.
+/// The state needed to check restores (property S20): the last restore of each server, and each restore of several servers that
+/// dropped all sessions.
 #[derive(Clone, Debug, Default)]
 pub(in crate::check) struct Restores {
     of: BTreeMap<ServerId, Restored>,
-    /// The zxids at which joint restores dropped all sessions, each with the resulting database.
+    /// For each restore of several servers that dropped all sessions: the zxid that it restored to, and the resulting database.
     sessionless: Vec<(Zxid, Arc<Database>)>,
 }
 
@@ -65,7 +67,7 @@ impl Restores {
         }
     }
 
-    /// Checks S20 after a server has loaded its disk.
+    /// Checks that a restored tree is still there after the server has reloaded its disk (property S20).
     pub(in crate::check) fn reloaded(
         &mut self,
         ghost: &Ghost,
@@ -141,7 +143,8 @@ impl Monitor {
         self.compare_serving(server, database);
     }
 
-    /// Handles an event of the vault, where backups are kept. Only a joint restore affects the checks.
+    /// Handles an event of the vault, where backups are kept. Only a restore of several servers from one backup affects the
+    /// checks.
     pub(in crate::check) fn vault_event<S: Observable>(
         &mut self,
         (event, at): (&VaultEvent, Instant),
@@ -158,8 +161,8 @@ impl Monitor {
         }
     }
 
-    /// Handles a joint restore: ends the committed sequence at the declared zxid, and checks S20 on each restored
-    /// server.
+    /// Handles a restore of several servers from one backup. Ends the committed sequence at the declared zxid, and checks that
+    /// each restored server holds exactly that history (property S20).
     fn restored_jointly<S: Observable>(&mut self, declared: &Declared, epoch: Epoch, world: &S) {
         self.findings.apply_to(Property::S20);
         let used = self.highest_epoch();
@@ -240,9 +243,11 @@ impl Monitor {
         }
     }
 
-    /// Chooses the starting point for replaying the new committed sequence. Returns a position, the database at that position, and
-    /// the position at which all sessions were last dropped. An earlier restore may have dropped the sessions, and the backup may
-    /// be older or newer than that restore, so this picks the candidate that reproduces the database `found` on disk.
+    /// Chooses the database from which to replay the committed sequence after a restore. Returns its position in the sequence,
+    /// the database, and the position at which all sessions were last dropped.
+    ///
+    /// There can be several candidates, because an earlier restore may have dropped the sessions, and the backup may be older or
+    /// newer than that restore. This picks the one whose replay gives `found`, the database on the restored disk.
     fn start(
         &self,
         same: usize,

@@ -1,8 +1,9 @@
-//! S14-S16: the tree matches the history in content and digest, and ephemerals are deleted with their sessions.
+//! Checks three properties of the data tree: its content (S14) and its digest (S15) match the history, and ephemerals are deleted
+//! with their sessions (S16).
 //!
-//! S14 compares in full, children and access control lists included: at each load, at the end of
-//! each snapshot (by recovering from the disk as it is then) and at the end of the run. In between,
-//! S15 compares one number per applied transaction; where that differs, the trees are compared at once.
+//! The content is compared in full, children and access control lists included: at each load, at the end of each snapshot (by
+//! recovering from the disk as it is then) and at the end of the run. In between, only the digest is compared, after each applied
+//! transaction. If it differs, the trees are compared at once.
 //!
 //! A fuzzy snapshot may hold effects of transactions that a power loss took from the log. Such a
 //! tree is ahead of its zxid until the leader sends them again; it is compared when the server
@@ -18,8 +19,8 @@ use zablab_store::base::{ServerId, SessionId};
 use zablab_store::model::{Record, TxnBody, Zxid};
 use zablab_store::tree::Database;
 
-/// Checks S14 for a database that was loaded or recovered from a disk: it must match the history on that disk. If that
-/// cannot be decided yet, it is checked when the server begins to serve.
+/// Checks that a database loaded or recovered from a disk matches the history on that disk (property S14). If that cannot be
+/// decided yet, it is checked when the server begins to serve.
 pub(in crate::check) fn recovered(
     ghost: &mut Ghost,
     replay: &mut Replay,
@@ -49,7 +50,8 @@ pub(in crate::check) fn recovered(
     }
 }
 
-/// Checks S5 and S14 for a serving server: its database must equal the committed sequence replayed up to its position.
+/// Checks that a serving server's database equals a replay of the committed transactions that it has applied (properties S5 and
+/// S14).
 pub(in crate::check) fn serving(
     ghost: &Ghost,
     replay: &mut Replay,
@@ -77,8 +79,8 @@ pub(in crate::check) fn serving(
     }
 }
 
-/// Checks S15 when a server begins to serve, against the last transaction that has a digest. Returns true if the
-/// digests differ.
+/// When a server begins to serve, compares its tree digest with the last digest in the committed transactions that it has applied
+/// (property S15). Returns true if they differ.
 pub(in crate::check) fn digest_when_serving(
     ghost: &Ghost,
     findings: &mut Findings,
@@ -92,7 +94,8 @@ pub(in crate::check) fn digest_when_serving(
     last.is_some_and(|(zxid, expected)| compare_digest(findings, server, zxid, expected, database))
 }
 
-/// Checks S15 after a step whose last applied transaction was `last`. Returns true if the digests differ.
+/// Compares the tree digest with the one that the leader put into `last`, the last transaction applied in this step (property
+/// S15). Returns true if they differ.
 pub(in crate::check) fn applied(
     findings: &mut Findings,
     server: ServerId,
@@ -106,7 +109,7 @@ pub(in crate::check) fn applied(
     expected.is_some_and(|it| compare_digest(findings, server, last.zxid(), it, database))
 }
 
-/// Checks S16 after a server applied a closeSession: none of the session's ephemeral nodes may remain.
+/// Checks that none of a session's ephemeral nodes remain after a server has applied its closeSession (property S16).
 pub(in crate::check) fn session_closed(
     findings: &mut Findings,
     server: ServerId,
@@ -123,7 +126,7 @@ pub(in crate::check) fn session_closed(
     }
 }
 
-/// Checks S16 after a load or at the end of the run: every ephemeral node must belong to an open session.
+/// Checks that every ephemeral node belongs to an open session (property S16). Runs after a load and at the end of the run.
 pub(in crate::check) fn owners_are_open(
     findings: &mut Findings,
     server: ServerId,

@@ -1,4 +1,5 @@
-//! S1-S8 and S12: leadership and order.
+//! Tests the checks of leadership and order: one leader per epoch, epochs that never decrease, and one order of commits and
+//! deliveries (properties S1 to S8, and S12).
 
 use super::stage::{S1, S2, S3, Stage, create, z};
 use crate::check::{BreachDetail, BrokenAssumption, Monitor, Property, Verdict};

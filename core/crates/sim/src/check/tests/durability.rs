@@ -1,4 +1,5 @@
-//! S9-S11 and S13: durability.
+//! Tests the durability checks: no committed write is lost, no ACK precedes its fsync, and no log has a gap (properties S9 to
+//! S11, and S13).
 
 use super::stage::{S1, S2, S3, Stage, create, z};
 use crate::check::{BreachDetail, BrokenAssumption, DamageKind, Property};

@@ -1,5 +1,5 @@
-//! Runs the checks on real worlds. They must pass under faults that ZooKeeper survives, and fail
-//! for the right reason when a correction is off.
+//! Runs the checks on full simulations. They must pass under faults that ZooKeeper survives, and fail for the right reason when
+//! the fix for a known ZooKeeper bug is turned off.
 
 use std::sync::Arc;
 

@@ -1,4 +1,4 @@
-//! S14-S17: trees, sessions, and what clients see.
+//! Tests the checks of tree content, digests, ephemeral nodes and the order of replies in a session (properties S14 to S17).
 
 use super::stage::{S1, S2, S3, Stage, create, create_body, record, z};
 use crate::check::{BreachDetail, Difference, Property};

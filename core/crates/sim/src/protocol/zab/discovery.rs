@@ -1,10 +1,10 @@
 //! Discovery: a quorum agrees on an epoch that is higher than any it accepted before.
 //!
-//! The leader collects acceptedEpoch from a quorum, including itself, and takes the maximum plus one.
-//! It persists the new epoch before announcing it. A learner persists it too, and then replies with
-//! its currentEpoch and last zxid. A learner whose history is ahead of the leader's is disconnected.
-//! The leader keeps waiting for the others, and gives up if it has no quorum within initLimit. While a change of
-//! members is pending, a release counts only the active list in both steps, and the profile `zablab` counts both lists.
+//! The leader collects acceptedEpoch from a quorum, including itself, and takes the maximum plus one. It persists the new epoch
+//! before announcing it. A learner persists it too, and then replies with its currentEpoch and last zxid. A learner whose history
+//! is ahead of the leader's is disconnected. The leader keeps waiting for the others, and gives up if it has no quorum within
+//! initLimit. While a reconfiguration is pending, real releases need only a quorum of the active member list. With the profile
+//! `zablab`, which fixes all known bugs, the leader also needs a quorum of the pending list.
 //!
 //! In ZooKeeper: `Leader.getEpochToPropose`, `waitForEpochAck`, `Learner.registerWithLeader`.
 
@@ -249,8 +249,8 @@ impl Peer {
             .send(learning.leader, Packet::AckEpoch { current, last_zxid });
     }
 
-    /// True if the leader treats the servers in `set` as a quorum of `list`. The test is deliberately wrong when a switch such as
-    /// `Switch::ObserversDoNotCount` is off.
+    /// True if the leader treats the servers in `set` as a quorum of `list`. If `Switch::ObserversDoNotCount` is off, this
+    /// deliberately reproduces a bug: observers count like voters.
     pub(super) fn counts_as_quorum(&self, list: &Ensemble, set: &[ServerId]) -> bool {
         if self.config.switches.on(Switch::ObserversDoNotCount) {
             return self.is_quorum_of(list, set);

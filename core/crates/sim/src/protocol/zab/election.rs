@@ -108,7 +108,7 @@ pub struct Election {
     wait: Duration,
     /// The number of votes in the last `Decision::TooFewVotes`, so that the same number is not reported twice in a row.
     reported: usize,
-    /// The servers outside the member list that have been answered since the vote was last sent again.
+    /// The non-members that this server has replied to since it last resent its vote.
     answered: Vec<ServerId>,
 }
 
@@ -223,7 +223,7 @@ impl Peer {
         election.wait = election.wait.times(2).min(NOTIFY_MAX);
         cx.out.arm(Timer::Notify, election.wait);
         let agreeing = election.agreeing(self.round);
-        // While a change is pending, report the list whose quorum is missing.
+        // During a reconfiguration there are two member lists. Report on the one in which the votes are not a quorum.
         let mut lists = self.membership.lists();
         let short = lists.find(|list| !list.is_quorum(agreeing.iter().copied()));
         let ensemble = short.unwrap_or(&self.membership.active.ensemble);
@@ -273,9 +273,11 @@ impl Peer {
         }
     }
 
-    /// Notes that a server outside the member list is answered during an election, and returns true if it was answered before.
-    /// Such a server replies at once if it is in a later round. Real servers then exchange notifications as fast as they can,
-    /// which changes nothing and would use up the steps of a run.
+    /// Returns true if `from` is not a member and this server has already replied to it during the election. Otherwise records
+    /// the reply.
+    ///
+    /// A non-member that is in a later round answers each reply at once. Real servers then exchange notifications as fast as they
+    /// can, which changes nothing and would use up the step limit of a run.
     fn has_answered_stranger(&mut self, from: ServerId) -> bool {
         let is_stranger = !self.ensemble().contains(from);
         let Some(election) = self.election.as_mut().filter(|_| is_stranger) else {
@@ -493,7 +495,7 @@ impl Peer {
             .all(|list| self.is_quorum_of(list, set))
     }
 
-    /// True if `set` is a quorum of `list`. With `strict-quorum` off, half of the voters is enough.
+    /// True if `set` is a quorum of `list`. If `Switch::StrictQuorum` is off, exactly half of the voters is wrongly accepted too.
     pub(super) fn is_quorum_of(&self, list: &Ensemble, set: &[ServerId]) -> bool {
         if self.config.switches.on(Switch::StrictQuorum) {
             return list.is_quorum(set.iter().copied());

@@ -69,7 +69,7 @@ impl Jobs {
         self.waiting.values().all(background)
     }
 
-    /// True while the snapshot named after the zxid `name` is being made durable.
+    /// True while the file `snapshot.<name>` is being made durable.
     pub(super) fn is_sealing(&self, name: Zxid) -> bool {
         let seals = |job: &Job| match job.then {
             Then::SnapshotDone { zxid, .. } => zxid == name,
@@ -79,8 +79,7 @@ impl Jobs {
         self.waiting.values().any(seals)
     }
 
-    /// Cancels the routine snapshots that are being synced, because their history is about to be
-    /// replaced.
+    /// Cancels the background snapshots that are waiting for an fsync, because the server's history is about to be replaced.
     pub(super) fn drop_snapshots(&mut self) {
         let routine = |job: &Job| matches!(job.then, Then::SnapshotDone { .. });
         self.waiting.retain(|_, job| !routine(job));

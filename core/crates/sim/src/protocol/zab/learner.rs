@@ -61,9 +61,9 @@ pub enum Durably {
     Ack,
 }
 
-/// The steps that a learner takes on NEWLEADER, in order. With all switches on, the order is correct. Turning one off reorders or
-/// omits a step, which reproduces a ZooKeeper bug. `QueueHistory` comes last, because no other step waits for it. An observer
-/// counts in no quorum, so it skips the history steps and logs its history when it starts to serve.
+/// The steps that a learner takes on NEWLEADER, in order. With all bug fixes in `switches` on, the order is correct. Turning one
+/// off reorders or omits a step, which reproduces a ZooKeeper bug. `QueueHistory` comes last, because no other step waits for it.
+/// An observer counts in no quorum, so it skips the history steps and logs its history when it starts to serve.
 pub fn new_leader_plan(switches: Switches, snapshot_needed: bool, observer: bool) -> Vec<Durably> {
     let mut history = Vec::new();
     if switches.on(Switch::LogBeforeNewleaderAck) && !observer {
@@ -168,7 +168,8 @@ fn truncation_steps(newer: Vec<FileOp>, cut: Vec<FileOp>, switches: Switches) ->
         steps.push(DiskStep::Sync(SyncTarget::Directory));
     }
     steps.extend(lens.into_iter().map(DiskStep::Op));
-    // Even without a real fsync, wait for the truncation to complete before the log is reloaded.
+    // Wait for the truncation to complete before the log is reloaded. If `ForceTruncation` is off, the list of files to force is
+    // empty, so nothing becomes durable.
     let force = switches.on(Switch::ForceTruncation);
     let forced = if force { shortened } else { Vec::new() };
     steps.push(DiskStep::Sync(SyncTarget::Files(forced)));
@@ -257,9 +258,9 @@ impl Peer {
         self.start_job(cx, steps, Then::Truncated(zxid));
     }
 
-    /// Requests a SNAP, because truncating would leave no snapshot to load. A committed write may need this disk for its quorum,
-    /// so nothing is deleted until the leader's tree is safely stored. The server reconnects and reports an empty history, which
-    /// forces a SNAP.
+    /// Requests a SNAP instead of truncating, because the truncation would leave no snapshot to load. Nothing is deleted until
+    /// the leader's tree is safely stored, since this disk may be part of the quorum that holds a committed write. The server
+    /// reconnects and reports an empty history, which forces a SNAP.
     fn ask_for_snap(&mut self, cx: &mut Cx<'_>) {
         cx.out.decide(Decision::NeedsSnap);
         self.needs_snap = true;
@@ -316,8 +317,8 @@ impl Peer {
         self.config.profile != Profile::V3_8_0 && learning.last_received.is_some_and(skips)
     }
 
-    /// True if no received proposal is left for a COMMIT to match. Releases that pass the history to the log queue at NEWLEADER
-    /// forget the proposals received until then, and fail when a COMMIT for one of them arrives (ZOOKEEPER-4394).
+    /// True if the learner has no proposal left that a COMMIT could match. Some ZooKeeper releases hand all received proposals to
+    /// the log queue at NEWLEADER and forget them. They then fail when a COMMIT for one of them arrives (ZOOKEEPER-4394).
     fn has_passed_on_all(&self) -> bool {
         let queues = !self.config.switches.on(Switch::WriteBeforeNewleaderAck);
         let empty = |l: &Learning| l.stage == LearnStage::Synced && l.not_logged.is_empty();
@@ -342,7 +343,8 @@ impl Peer {
 
     fn on_new_leader(&mut self, cx: &mut Cx<'_>, epoch: Epoch) {
         let switches = self.config.switches;
-        // An observer that votes in the pending list is counted for that list, so it must persist its history like a follower.
+        // An observer that the pending reconfiguration makes a voter counts towards the new quorum, so it must persist its
+        // history like a follower.
         let will_vote = self.membership.will_vote(self.id);
         let Part::Learning(learning) = &mut self.part else {
             return;

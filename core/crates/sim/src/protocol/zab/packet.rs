@@ -99,12 +99,12 @@ pub enum Packet {
     UpToDate,
     /// A transaction to log.
     Proposal(Arc<Record>),
-    /// The sender has the transaction on disk. With counter 0, it acknowledges NEWLEADER.
+    /// The sender has the transaction on disk. If the counter part of `zxid` is 0, this acknowledges NEWLEADER.
     Ack { zxid: Zxid },
     /// A quorum holds the transaction.
     Commit {
         zxid: Zxid,
-        /// For a reconfiguration, the leader of the new list. The packet is then called COMMITANDACTIVATE.
+        /// If the transaction is a reconfiguration, the server that leads after it. The packet is then called COMMITANDACTIVATE.
         next_leader: Option<ServerId>,
     },
     /// A proposal and its commit in one packet, for observers. For a reconfiguration the second field names the next leader, and

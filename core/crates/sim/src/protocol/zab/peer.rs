@@ -416,9 +416,9 @@ impl Peer {
         self.vote_when_settled(cx);
     }
 
-    /// Handles a new quorum connection. A learner that reconnects has lost its old connection, even if this
-    /// server has not noticed, so the leader drops its old state. Nothing meant for the old connection may be
-    /// sent on the new one.
+    /// Handles a new quorum connection. If a learner reconnects, its old connection is gone, even if the leader has not noticed.
+    /// The leader then forgets what it knew about that learner, so that nothing meant for the old connection is sent on the new
+    /// one.
     fn on_opened(&mut self, cx: &mut Cx<'_>, peer: ServerId, accepted: bool) {
         match &mut self.part {
             _ if !self.config.protocol.has_leader() => self.meet(cx, peer),
@@ -435,8 +435,8 @@ impl Peer {
         }
     }
 
-    /// Handles a quorum connection that closed or was refused. An elected server refuses connections until it
-    /// knows that it won, so the learner retries.
+    /// Handles a quorum connection that closed or was refused. A learner retries a refused connection, because the new leader
+    /// accepts none until its own election has ended.
     fn on_closed(&mut self, cx: &mut Cx<'_>, peer: ServerId) {
         match &mut self.part {
             _ if !self.config.protocol.has_leader() => self.lose_neighbour(cx, peer),
@@ -487,7 +487,8 @@ impl Peer {
         } else if !reload {
             self.reset_log();
             self.leave(cx, LeaveReason::DiskError);
-            // Start the election of a server that had already left its role: it was only waiting for the disk jobs cleared above.
+            // If the server had already left its role, it was only waiting for the disk writes that were dropped above. It can
+            // vote now.
             self.vote_when_settled(cx);
         }
     }

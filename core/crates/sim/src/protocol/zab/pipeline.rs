@@ -3,9 +3,8 @@
 //! When no fsync is running, all waiting records are appended and one fsync is started. When it finishes, they are acknowledged in
 //! order. Records that arrive in the meantime form the next group.
 //!
-//! An ack is sent only after the record is durable. `forceSync=no` and the switch
-//! `fsync-before-ack` break that rule on purpose. In ZooKeeper: `SyncRequestProcessor`,
-//! `SendAckRequestProcessor`, `AckRequestProcessor`.
+//! An ack is sent only after the record is durable. Setting `forceSync=no`, or turning off the switch `fsync-before-ack`, breaks
+//! that rule on purpose. In ZooKeeper: `SyncRequestProcessor`, `SendAckRequestProcessor`, `AckRequestProcessor`.
 
 use std::sync::Arc;
 
@@ -190,8 +189,8 @@ impl Peer {
         }
     }
 
-    /// Whether enough records were appended to roll the log. The jitter, which keeps servers from
-    /// snapshotting together, is a hash of id and zxid and does not use the RNG.
+    /// Whether enough records were appended to roll the log. The threshold varies, so that the servers do not all take a snapshot
+    /// at once. The variation is a hash of server id and zxid, and does not use the RNG.
     fn is_roll_due(&mut self) -> bool {
         let half = self.config.snap_count.max(2) / 2;
         if self.pipeline.roll_at == 0 {

@@ -152,8 +152,9 @@ impl Peer {
         }
     }
 
-    /// Gives the list from `zoo.cfg` its first version, which the learners acknowledge together with NEWLEADER. The list then takes
-    /// precedence over that of a server that is waiting to be added, whose list has version zero (ZOOKEEPER-1783).
+    /// Proposes a first version number for the member list from `zoo.cfg`, which starts at version zero. The learners acknowledge
+    /// it together with NEWLEADER. A server that is waiting to be added also has a list of version zero, and the ensemble's list
+    /// must take precedence over that one (ZOOKEEPER-1783).
     pub(super) fn propose_first_version(&mut self, cx: &mut Cx<'_>, epoch: Epoch) {
         let Membership { active, pending } = &self.membership;
         if self.config.reconfig && active.version == Zxid::ZERO && pending.is_none() {

@@ -10,9 +10,8 @@
 //! to match, writes and syncs that snapshot, and then starts an election. A crash at any point leaves either the complete old
 //! history or the complete new one.
 //!
-//! One defect is not modelled: a real 3.9 leaves the old session tracker running, which expires its
-//! sessions although their clients are connected, and never starts the new one, so its sessions never
-//! expire.
+//! One defect is not modelled: a real 3.9 server leaves the old session tracker running and never starts the new one. So the old
+//! tracker's sessions expire although their clients are connected, and the new tracker's sessions never expire.
 //!
 //! In both modes the command affects only one server. The rest of an ensemble does not learn of it, and no
 //! switch makes that safe. In ZooKeeper: `ZooKeeperServer.restoreFromSnapshot`.

@@ -50,7 +50,8 @@ impl Walk {
 }
 
 impl Peer {
-    /// Starts a routine snapshot, unless one is already being written.
+    /// Starts a fuzzy snapshot, which copies a few nodes at a time while writes continue. Does nothing if one is already being
+    /// written.
     pub(super) fn begin_walk(&mut self, cx: &mut Cx<'_>) {
         let zxid = self.db.last_zxid;
         if self.walk.is_some() || self.jobs.is_sealing(zxid) {
@@ -68,9 +69,8 @@ impl Peer {
         cx.out.arm(Timer::SnapshotWalk, PIECE_AFTER);
     }
 
-    /// Stops a running snapshot. The uncommitted tail of the log is applied before an election. If the
-    /// snapshot continued, it would include that tail under an earlier zxid, and a later TRUNC would not
-    /// remove it.
+    /// Stops a running snapshot. Before an election, a server applies the uncommitted end of its log to the tree. A snapshot that
+    /// continued would store those changes under an earlier zxid, and a later TRUNC could not remove them.
     pub(super) fn abandon_walk(&mut self, cx: &mut Cx<'_>) {
         self.walk = None;
         cx.out.push(Effect::Disarm(Timer::SnapshotWalk));

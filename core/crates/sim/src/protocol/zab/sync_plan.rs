@@ -66,7 +66,7 @@ pub enum SyncReason {
         /// Newest zxid of the leader.
         max: Zxid,
     },
-    /// The learner has a transaction of this epoch that the leader never saw.
+    /// The learner's last transaction is not in the leader's log, which continues in the same epoch at that point.
     UnknownTail {
         /// The last zxid that both have.
         prev: Zxid,
@@ -95,8 +95,8 @@ pub enum SyncReason {
 pub enum NoDiskLog {
     /// It starts after the learner's last zxid, because older files were purged or never existed.
     BeginsLater,
-    /// The log files after the one with the learner's last zxid exceed a third of the newest snapshot's size, so a SNAP is
-    /// preferred.
+    /// There is too much log to send, so a SNAP is preferred. The limit is a third of the newest snapshot's size. The log file
+    /// that holds the learner's last zxid is not counted, only the later files.
     TooLong,
     /// It does not reach the committed log, or cannot be read.
     Broken,

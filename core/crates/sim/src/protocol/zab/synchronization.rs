@@ -291,9 +291,9 @@ fn disk_log(
     Ok(records)
 }
 
-/// The total length, including preallocation, of the log files after the one that contains `peer`. Only these count for the
-/// size limit, because the first file is read in any case. ZooKeeper: `FileTxnIterator.getStorageSize`,
-/// `ZKDatabase.calculateTxnLogSizeLimit`.
+/// The total length, including preallocation, of the log files after the one that contains `peer`. This decides whether the log
+/// is too long to send. The file with `peer` is not counted, because it is read in any case. ZooKeeper:
+/// `FileTxnIterator.getStorageSize`, `ZKDatabase.calculateTxnLogSizeLimit`.
 fn bytes_behind(disk: &Disk, peer: Zxid) -> u64 {
     let files = scan::log_files(disk);
     let first = files.iter().rposition(|(zxid, _)| *zxid < peer);

@@ -1,4 +1,4 @@
-//! The types in which a fault is declared. The declarations themselves are in `fault.rs`.
+//! The types that describe a fault: its script syntax, its menu entries and its class. The table of faults is in `fault.rs`.
 
 use super::{Command, Endpoint, PacketMatch};
 use zablab_store::base::{ServerId, Text};
@@ -7,14 +7,14 @@ use zablab_store::model::Epoch;
 /// A fault of one server or of its disk, or the repair of one.
 #[derive(Debug)]
 pub struct Fault {
-    /// The fault's script command without the server id, such as `wipe`, or `disk tear` for `disk 2 tear`. A lesson's task uses the
-    /// same name in its `allow` list.
+    /// The fault's script command without the server id, such as `wipe`, or `disk tear` for `disk 2 tear`. An exercise in a
+    /// lesson names the faults that a student may use in the same way, in its `allow` list.
     pub name: &'static str,
     pub syntax: Syntax,
     pub class: CommandClass,
-    /// Builds the caption that is shown for the simulation step in which the fault happens.
+    /// Builds the sentence that tells the user what happened when the fault occurs.
     pub sentence: fn(ServerId, Argument<'_>) -> Text,
-    /// The fault's entries in the page's menus. Empty if the fault is available only in scripts.
+    /// The fault's entries in the menus of the web UI. Empty if the fault is available only in scripts.
     pub menu: &'static [MenuEntry],
 }
 
@@ -65,7 +65,8 @@ impl Fault {
 
 /// The kind of argument that a fault takes in a script, with the function that builds its command.
 ///
-/// A single value follows the server (`clock 2 +1h`) or, for a disk, the name of the fault and `=` (`disk 2 slow=10x`).
+/// A single value is written after the server id, as in `clock 2 +1h`. For a disk fault it is written after `=`, as in `disk 2
+/// slow=10x`.
 #[derive(Clone, Copy, Debug)]
 pub enum Syntax {
     /// No argument.
@@ -118,25 +119,25 @@ impl<'a> Argument<'a> {
     }
 }
 
-/// The category of a command. It tells the checker whether the command can excuse a broken guarantee, and tells a lesson's task (an
-/// exercise) whether the command counts towards its limit on faults.
+/// The category of a command. It decides two things: whether ZooKeeper's guarantees must still hold after the command, and
+/// whether the command counts as a fault in an exercise that limits how many faults a student may inject.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CommandClass {
     /// Normal work of a client or an operator.
     Operation,
-    /// Ends a fault. A lesson's task always allows repairs.
+    /// Ends a fault. Exercises always allow repairs.
     Repair,
-    /// A fault that ZooKeeper must survive (class A), so it never excuses a broken guarantee.
+    /// A fault that ZooKeeper must survive, such as a crash. All guarantees must still hold after it.
     Fault,
-    /// A fault that breaks an assumption of the protocol (class B).
+    /// A fault that breaks an assumption of the protocol, such as a disk that ignores fsyncs. Guarantees may fail after it.
     Damage(DamageKind),
     /// An operator resets one server to an old state. Like `Damage`, this breaks an assumption of the protocol, but it does not
-    /// count towards the limit on faults in a lesson's task.
+    /// count as a fault in an exercise that limits the student's faults.
     Restore(DamageKind),
 }
 
 impl CommandClass {
-    /// Whether a command of this class counts towards the limit on faults in a lesson's task.
+    /// Whether a command of this class counts as a fault in an exercise that limits how many faults a student may inject.
     pub const fn is_fault(self) -> bool {
         match self {
             Self::Fault | Self::Damage(_) => true,
@@ -174,7 +175,7 @@ pub enum DamageKind {
     EpochSet,
 }
 
-/// An entry that a fault has in the menus of the page.
+/// One entry for a fault in the menus of the web UI.
 #[derive(Debug)]
 pub struct MenuEntry {
     pub section: MenuSection,
@@ -224,11 +225,11 @@ impl MenuEntry {
 /// Where a menu entry is listed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MenuSection {
-    /// In the group "Server", after the crashes.
+    /// In the "Server" group of a server's menu, after the entries that crash it.
     Process,
-    /// At the end of the group "Server".
+    /// At the end of the "Server" group of a server's menu.
     Host,
-    /// In the group "Disk".
+    /// In the "Disk" group of a server's menu.
     Disk,
     /// In the menu of one file.
     File,

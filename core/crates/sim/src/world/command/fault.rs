@@ -1,8 +1,8 @@
 //! The faults of a server or of its disk, and their repairs, each declared once.
 //!
-//! A row of [`FAULTS`] gives a fault's script syntax, the caption that describes it, its menu entries and its class. The script
-//! parser and printer, the page, the checker and the exercises that limit a student's faults all read it. What the fault does to the world is in
-//! `perform.rs`.
+//! A row of [`FAULTS`] gives a fault's script syntax, the sentence that describes it to the user, its menu entries and its class.
+//! The script parser and printer, the web UI, the checker and the exercises that limit a student's faults all read it. What the
+//! fault does to the world is in `perform.rs`.
 
 use super::declaration::{
     Argument, CommandClass, DamageKind, Fault, FaultCommand, MenuEntry, MenuSection, Syntax,

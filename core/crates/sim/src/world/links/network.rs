@@ -178,8 +178,8 @@ impl Network {
         *last
     }
 
-    /// Stops new messages in this direction from queueing behind earlier ones, which were lost or belong to an old
-    /// connection.
+    /// Forgets the last arrival time in this direction, so that new messages do not wait for earlier ones that were lost or
+    /// belong to an old connection.
     pub fn forget_arrivals(&mut self, from: ServerId, to: ServerId, channel: Channel) {
         let way = (from.0, to.0, channel == Channel::Quorum);
         self.arrivals.retain(|(key, _)| *key != way);

@@ -62,7 +62,8 @@ pub(super) fn delete(path: String) -> Request {
     Request::Delete { path, version: -1 }
 }
 
-/// A `getData` request with a watch. Unlike `exists`, it sets no watch on a missing znode, where the watch would never be removed.
+/// A `getData` request with a watch. Recipes use it instead of `exists`, which would also set a watch if the znode is already
+/// gone. That watch would never fire and never be removed.
 pub(super) fn get_and_watch(path: String) -> Request {
     Request::GetData { path, watch: true }
 }

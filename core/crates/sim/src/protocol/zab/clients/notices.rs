@@ -38,8 +38,8 @@ impl Peer {
         }
     }
 
-    /// Sends a watch event to a connection. If the release checks ACLs for events (`events_need_read`), the connection must have
-    /// permission to read the node.
+    /// Sends a watch event to a connection. If the simulated ZooKeeper release checks ACLs for watch events (`events_need_read`),
+    /// the event is sent only if the connection may read the node.
     fn tell(&self, cx: &mut Cx<'_>, conn: ConnId, event: &Arc<WatchEvent>, change: &NodeChange) {
         let mut found = self.service.conns.iter().filter(|(_, c)| c.conn == conn);
         let Some((client, connection)) = found.next() else {

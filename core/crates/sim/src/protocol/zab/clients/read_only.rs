@@ -14,7 +14,7 @@ use crate::protocol::zab::peer::{Cx, Peer};
 use zablab_store::base::{ClientId, ConnId, Duration};
 use zablab_store::model::{ErrorCode, Reply, ReplyBody, Request, Zxid};
 
-/// How long a server looks for a leader before it serves reads, unless a tick is longer.
+/// How long a server looks for a leader before it enters read-only mode. If tickTime is longer, it waits one tick instead.
 const GRACE: Duration = Duration::from_s(2);
 
 impl Peer {

@@ -222,7 +222,8 @@ impl Peer {
         match request {
             Request::Ping | Request::Sync { .. } => done,
             Request::AddWatch { path, mode } => set(watches.add(path, conn, *mode, rules)),
-            // Before 3.9 the server splits any non-empty path here, which fails if it has no slash.
+            // Before 3.9, ZooKeeper splits a non-empty path into parent and name at this point, which fails if the path has no
+            // slash.
             Request::CheckWatches { path, .. }
                 if !rules.watch_modes_are_independent && !path.contains('/') =>
             {

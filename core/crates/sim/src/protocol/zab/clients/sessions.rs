@@ -23,7 +23,7 @@ use zablab_store::model::{ErrorCode, Request};
 pub struct Tracked {
     /// Its timeout in milliseconds.
     pub timeout_ms: i32,
-    /// The end of the bucket in which it expires.
+    /// When it expires, rounded up to a whole tick.
     pub expires: Instant,
     /// A closeSession has been proposed.
     pub closing: bool,
