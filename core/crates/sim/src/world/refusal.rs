@@ -1,4 +1,4 @@
-//! The reasons for refusing a command, with their messages in both languages.
+//! The reasons why the simulator refuses a command, with their messages in English and Chinese.
 
 use std::fmt;
 
@@ -42,7 +42,7 @@ pub enum Refusal {
     Down(ServerId),
     /// The server is up.
     Up(ServerId),
-    /// The server has started already: its disk cannot be loaded any more.
+    /// The server has already started. A disk image can only be loaded before a server's first start.
     Started(ServerId),
     /// The server is paused already, or is not paused.
     PauseState(ServerId),
@@ -58,7 +58,7 @@ pub enum Refusal {
     NotInConnectString(ServerId),
     /// The run already has the maximum number of clients.
     TooManyClients(usize),
-    /// Both ends of a link are the same, or a partition names an end twice.
+    /// A link would join a server or client to itself, or a partition names the same server or client twice.
     SameEnd,
     /// There is no such backup.
     NoBackup(String),
@@ -82,9 +82,9 @@ pub enum Refusal {
     NotRestorable { name: String, why: NotThere },
     /// The link to the vault, where backups are kept, is cut.
     VaultCut,
-    /// The source server has no power.
+    /// The server to be backed up has no power.
     NoPower(ServerId),
-    /// The parent backup is incomplete.
+    /// An incremental backup cannot build on this backup, because this one is incomplete.
     NotWhole(String),
     /// The backup is under way already.
     UnderWay(String),

@@ -1,7 +1,7 @@
 //! A step: one event of the run and all its outcomes.
 //!
-//! Steps only describe what happened. Captions, animation, the space-time view, the checks and the output of test scripts read
-//! them. The state of the world is never rebuilt from them.
+//! Steps only describe what happened. They are the input for captions, animation, the space-time diagram, the checks and the
+//! output of test scripts. The simulation's state is never rebuilt from them.
 
 use std::sync::Arc;
 
@@ -26,7 +26,7 @@ pub enum Actor {
 }
 
 impl Actor {
-    /// The actor as an end of a link, or `None` for [`Self::World`].
+    /// The actor as a network endpoint, or `None` for [`Self::World`].
     pub const fn end(self) -> Option<End> {
         match self {
             Self::Server(id) => Some(End::Server(id)),
@@ -90,7 +90,7 @@ pub enum Cause {
 pub enum Outcome {
     /// An effect of the state machine that was applied.
     Effect(Effect),
-    /// An effect that was not applied, because the disk is full and the process has not been notified yet.
+    /// A disk write or fsync that was not performed, because the disk is full. The server has not been told of the failure yet.
     Refused(Effect),
     /// A message went onto the wire.
     Sent(Arc<Message>),
@@ -100,7 +100,7 @@ pub enum Outcome {
     Died {
         server: ServerId,
         kind: CrashKind,
-        /// The crash point, if the crash was set to wait for one.
+        /// The point in the server's work (such as "after an fsync") at which the crash was set to happen, if any.
         point: Option<CrashPoint>,
         /// What the disk lost, if it was a power loss.
         lost: Option<PowerLoss>,
@@ -110,7 +110,8 @@ pub enum Outcome {
         client: ClientId,
         /// Index in the client's history.
         entry: u32,
-        /// Zxid of the write, if it was one and succeeded or failed as a transaction.
+        /// The zxid of the request's transaction, even if that transaction records an error. `None` if the request produced
+        /// none.
         txn: Option<Zxid>,
     },
     /// A client lost its connection: these requests have an unknown outcome.
@@ -176,7 +177,7 @@ pub struct Step {
     pub after: Option<Status>,
 }
 
-/// Adds a step to the running digest of a run: its cause, actor, time and outcomes.
+/// Adds a step's cause, actor, time and outcomes to `digest`, the running hash over all steps of a simulation run.
 pub(super) fn mix(digest: Mix, step: &Step) -> Mix {
     let (kind, subject) = match &step.cause {
         Cause::Command(_) => (0, 0),
@@ -231,7 +232,7 @@ fn mix_outcome(digest: Mix, outcome: &Outcome) -> Mix {
         Outcome::Unknown { client, entries } => {
             digest.add(4 << 48 | u64::from(client.0) << 32 | entries.len() as u64)
         }
-        // This outcome only explains a closed connection, which the step's cause has already added to the digest.
+        // Nothing to hash: this outcome only explains why a connection closed, and the closing was hashed as the step's cause.
         Outcome::TurnedAway { .. } => digest,
         Outcome::Expired { client, entries } => {
             digest.add(6 << 48 | u64::from(client.0) << 32 | entries.len() as u64)

@@ -44,28 +44,28 @@ impl Default for Store {
 }
 
 impl Store {
-    /// Whether it refuses old tokens.
+    /// Whether the store rejects a write whose token is lower than one it has seen.
     pub const fn fencing(&self) -> bool {
         self.fencing
     }
 
-    /// The highest token that it has seen.
+    /// The highest fencing token that the store has seen.
     pub const fn highest(&self) -> Option<Zxid> {
         self.highest
     }
 
-    /// False once it has accepted a write with a lower token than an earlier one. That means that two clients acted as
-    /// the lock's holder at the same time.
+    /// False once the store has accepted a write with a lower token than an earlier write had. In that case two clients acted
+    /// as the lock's holder at the same time.
     pub const fn is_in_order(&self) -> bool {
         self.in_order
     }
 
-    /// All writes that reached it, first to last.
+    /// All writes that reached the store, oldest first.
     pub fn writes(&self) -> impl Iterator<Item = &StoreWrite> {
         self.writes.iter()
     }
 
-    /// The write that reached it last.
+    /// The last write that reached the store.
     pub fn last(&self) -> Option<&StoreWrite> {
         self.writes.last()
     }

@@ -1,6 +1,7 @@
-//! Traps are faults that wait for a condition: a crash at a crash point, or a lost or delayed packet.
+//! Traps are faults that wait for a condition: a crash at a chosen point in a server's work (a crash point, such as "after an
+//! fsync"), or the loss or delay of a matching packet.
 //!
-//! A trap fires once and is then removed. Crash points are defined on a server's inputs and effects, so its state
+//! A trap fires once and is then removed. Crash points are detected from a server's inputs and effects, so the server's state
 //! machine knows nothing about them.
 
 use super::command::{CrashKind, CrashPoint, PacketMatch};

@@ -1,4 +1,5 @@
-//! The event loop. It takes the next event, passes it to its state machine, and returns the result as a step.
+//! The simulator's event loop. It takes the next event, passes it to the server or client that it is for, and returns a `Step`
+//! that records what happened.
 
 use std::sync::Arc;
 
@@ -177,7 +178,7 @@ impl World {
         })
     }
 
-    /// The extra latency between two ends.
+    /// The extra latency on the link between `a` and `b`.
     pub fn slowness(&self, a: End, b: End) -> zablab_store::base::Duration {
         self.network.slowness(a, b)
     }
@@ -220,7 +221,8 @@ impl World {
         }
     }
 
-    /// Whether an event makes no step, for example because its process is down or paused, or its connection is gone.
+    /// Whether an event is processed without producing a `Step`, for example because its receiver is down or paused, or its
+    /// connection is gone.
     fn is_silent(&self, event: &Event) -> bool {
         if receiver(event).is_some_and(|end| self.is_paused(end)) {
             return !matches!(event, Event::Synced(_));
@@ -440,7 +442,7 @@ impl World {
             .map(Peer::status)
     }
 
-    /// Builds the step for an event and adds it to the digest.
+    /// Builds the `Step` for an event and adds it to the running hash of all steps.
     pub(super) fn finish_step(
         &mut self,
         actor: Actor,

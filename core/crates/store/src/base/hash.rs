@@ -1,4 +1,4 @@
-//! A small running hash for digests of runs and records.
+//! A small running hash, used to fingerprint simulation runs and log records.
 //!
 //! It is not cryptographic: it only has to tell two runs apart. It uses only 64-bit integers, so
 //! native and wasm builds compute the same value.

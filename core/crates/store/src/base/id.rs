@@ -10,7 +10,8 @@ use serde::Serialize;
 #[serde(transparent)]
 pub struct ServerId(pub u8);
 
-/// A client of the run, in order of creation from 0; its script name is kept by the world.
+/// Identifies a simulated client. Clients are numbered from 0 in order of creation. The simulator stores their names
+/// separately.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 #[serde(transparent)]
 pub struct ClientId(pub u16);

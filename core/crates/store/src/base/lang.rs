@@ -1,11 +1,11 @@
-//! A text in both languages.
+//! User-facing text in English and Chinese.
 //!
 //! Every text is created with both languages side by side. No catalogue is loaded at run time, and a
 //! missing translation is a compile error.
 
 use serde::Serialize;
 
-/// A language of the page.
+/// A language of the user interface.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub enum Lang {
     #[default]
@@ -52,7 +52,7 @@ impl Lang {
     }
 }
 
-/// A text in both languages.
+/// A text in English and Chinese.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash, Serialize)]
 pub struct Text {
     pub en: String,

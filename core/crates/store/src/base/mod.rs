@@ -1,5 +1,5 @@
-//! The basics: time, random numbers, ids, sentences in two languages, collections that are cheap to clone, a sort, and lists
-//! that can be truncated at a step. This layer depends on no other.
+//! The basics: simulated time, random numbers, ids, text in English and Chinese, collections that are cheap to clone, a sort,
+//! and helpers for lists of values recorded per simulation step. This layer depends on no other.
 
 #[macro_use]
 pub mod sentence;

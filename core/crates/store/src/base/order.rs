@@ -1,9 +1,8 @@
 //! Sorting and collecting helpers that keep the wasm binary small.
 //!
-//! The standard sort is compiled again for every item type, which adds several kilobytes each time,
-//! and so is collecting into a set. Here all types share one sort over indexes, and a few generic
-//! lines then move the items. The result is stable too, and just as fast for the short lists that the
-//! page sorts.
+//! The standard sort is compiled again for every item type, which adds several kilobytes each time. Collecting into a
+//! `BTreeSet` has the same cost, because it sorts. Here all types share one sort over indexes, and a few generic lines then
+//! move the items. This sort is stable too, and just as fast for the short lists that the web page sorts.
 
 use std::cmp::Ordering;
 

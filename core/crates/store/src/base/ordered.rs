@@ -4,9 +4,9 @@
 //!   last ─► [ 99 98 97 … ] ─► [ … ] ─► [ … 12 11 10 ] ◄─ first
 //!            └─── shared with clones ─────┘
 //! ```
-//! The map is a list of sorted chunks, shown as brackets above, with the largest key first, so the smallest entry can be popped
-//! cheaply from the end. Clones share chunks, and a chunk is copied on write. It is designed for event queues and similar maps of
-//! up to a few thousand entries, which are added near one end and removed at the other.
+//! The map is a list of chunks (the brackets above). Keys are stored in descending order, so the smallest entry can be popped
+//! cheaply from the end. Clones share chunks, and a chunk is copied on write. The map is designed for uses such as an event
+//! queue: up to a few thousand entries, added near one end and removed at the other.
 
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;

@@ -1,9 +1,8 @@
 //! A queue that clones cheaply, however long it is.
 //!
-//! Items are stored in chunks that a queue shares with its clones. Popping from the front only
-//! advances an offset, so a shared chunk is copied only when the back of the queue changes. This
-//! keeps checkpoints cheap: each one clones the world, which may have thousands of requests in
-//! flight.
+//! Items are stored in chunks that a queue shares with its clones. Popping from the front only advances an offset, so a shared
+//! chunk is copied only when the back of the queue changes. This keeps the checkpoints used for rewinding cheap: each is a
+//! clone of the whole simulation state, which may have thousands of requests in flight.
 
 use std::collections::VecDeque;
 use std::hash::{Hash, Hasher};

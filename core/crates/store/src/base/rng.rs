@@ -1,13 +1,13 @@
-//! The simulation's random number generator (RNG): one seed, with an independent stream per subject.
+//! The simulation's random number generator (RNG): one seed, with an independent stream for each part of the simulation.
 //!
-//! Only the world draws random numbers. A state machine specifies a range and the world picks the value, so a replay
-//! draws the same numbers in the same order. Each subject (timers, network, disks, clients, generator) has its own
-//! stream, as does each link, disk and timer, so an extra draw on one stream does not affect the others. The
-//! generator is PCG-XSH-RR 64/32, whose output is fixed by its definition. The golden test below pins that output
-//! together with our own range reduction, so recordings stay valid when the `rand` crates are upgraded.
+//! Only the simulator draws random numbers. A server's state machine specifies a range and the simulator picks the value, so a
+//! replay draws the same numbers in the same order. Each [`Subject`] (timers, network, disks and so on) has its own stream, as
+//! does each link, disk and timer, so an extra draw on one stream does not affect the others. The algorithm is PCG-XSH-RR
+//! 64/32, whose output is fixed by its definition. The golden test below pins that output together with our own range
+//! reduction, so recorded runs stay valid when the `rand` crates are upgraded.
 //!
-//! The sequence of draws is part of script format 1, because a script's expectations hold only for the numbers that
-//! its seed produced. Never add, remove or reorder a draw on an existing stream: give a new feature a new
+//! The sequence of draws is part of version 1 of the script format, because a saved script's expectations hold only for the
+//! numbers that its seed produced. Never add, remove or reorder a draw on an existing stream: give a new feature a new
 //! [`Subject`].
 
 use rand::Rng;

@@ -1,8 +1,8 @@
 //! Helpers for lists of values that were recorded during a run, each paired with the step count at
 //! that time.
 //!
-//! The lists are sorted by step count, so what is known at a given step is a prefix. When a new run branches off at a step, it
-//! keeps only that prefix.
+//! The lists are sorted by step count, so what is known at a given step is a prefix. When a run is rewound to a step and
+//! continued differently from there, the continuation keeps only that prefix.
 
 /// A list of `(steps, value)`, ascending by steps.
 pub trait StepLog {

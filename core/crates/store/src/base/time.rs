@@ -1,7 +1,7 @@
 //! Simulated time: whole microseconds since the start of the run.
 //!
-//! The engine never reads a real clock; the world supplies the time of each step. A server's wall
-//! clock is simulated as an offset from this time, which the world stores.
+//! The simulator never reads a real clock: the time is that of the event being processed. Each server's wall clock is simulated
+//! as an offset from this time.
 
 use std::fmt;
 use std::ops::{Add, AddAssign, Sub};

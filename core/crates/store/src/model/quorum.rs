@@ -32,7 +32,7 @@ pub struct Ensemble {
 }
 
 impl Ensemble {
-    /// An ensemble with majority quorums. The voters are numbered from 1, and the observers follow them.
+    /// An ensemble with majority quorums. The voters get the ids from 1 up, and the observers get the next ids.
     pub fn majority(voters: u8, observers: u8) -> Self {
         Self {
             voters: (1..=voters).map(ServerId).collect(),
@@ -64,8 +64,8 @@ impl Ensemble {
         }
     }
 
-    /// True if the voters in `set` form a quorum. With the switch `strict-quorum` off, servers wrongly accept fewer: see
-    /// `Peer::is_quorum`.
+    /// True if the voters in `set` form a quorum. This is always the correct rule. The deliberately broken one, which applies
+    /// when the user turns the `strict-quorum` switch off, is in `Peer::is_quorum_of`.
     pub fn is_quorum(&self, set: impl IntoIterator<Item = ServerId>) -> bool {
         match &self.quorum {
             Quorum::Majority => {
@@ -97,7 +97,7 @@ impl Ensemble {
         won > total.len() / 2
     }
 
-    /// The size of the smallest majority. The page marks it on the quorum bar.
+    /// The number of voters in the smallest majority.
     pub fn majority_size(&self) -> usize {
         self.voters.len() / 2 + 1
     }

@@ -32,7 +32,7 @@ pub struct Stat {
     pub pzxid: Zxid,
 }
 
-/// The content of a successful reply, or of a multi.
+/// The body of a reply. A failed request has none, except a multi, which lists the result of each operation.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum ReplyBody {
     /// The reply consists only of its header.

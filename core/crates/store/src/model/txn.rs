@@ -32,10 +32,10 @@ impl TxnHeader {
     }
 }
 
-/// What a transaction does. "Type" below is the number in the record's header. ZooKeeper: the `*Txn` records.
+/// What a transaction does. The op code is the type number in a log record's header. ZooKeeper: the `*Txn` records.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum TxnBody {
-    /// Types 1 and 15.
+    /// Creates a znode (op code 1 or 15).
     Create {
         /// Full path, sequence suffix included.
         path: String,
@@ -47,10 +47,11 @@ pub enum TxnBody {
         /// The parent's stored cversion after the create. Logs of very old servers have -1, which means
         /// to increment it.
         parent_cversion: i32,
-        /// True for type 15 (`create2`, whose reply carries a stat), false for type 1. The encoding is otherwise the same.
+        /// True for op code 15 (`create2`, whose reply carries a stat), false for op code 1. The encoding is otherwise the
+        /// same.
         create2: bool,
     },
-    /// Type 21.
+    /// Creates a znode with a time to live (op code 21).
     CreateTtl {
         path: String,
         data: Option<Data>,
@@ -60,7 +61,7 @@ pub enum TxnBody {
         /// Time to live in milliseconds.
         ttl_ms: i64,
     },
-    /// Type 19.
+    /// Creates a container znode (op code 19).
     CreateContainer {
         path: String,
         data: Option<Data>,
@@ -68,18 +69,18 @@ pub enum TxnBody {
         /// Stored cversion of the parent afterwards.
         parent_cversion: i32,
     },
-    /// Type 2.
+    /// Deletes a znode (op code 2).
     Delete { path: String },
-    /// Type 20: the leader deletes an unused container or an expired TTL node.
+    /// The leader deletes an unused container or an expired TTL node (op code 20).
     DeleteContainer { path: String },
-    /// Type 5.
+    /// Replaces a znode's data (op code 5).
     SetData {
         path: String,
         data: Option<Data>,
         /// The version after the change.
         version: i32,
     },
-    /// Type 16: a new configuration, stored like data.
+    /// Installs a new member list, which is stored as a znode's data (op code 16).
     Reconfig {
         /// Full path, always `/zookeeper/config`.
         path: String,
@@ -87,30 +88,30 @@ pub enum TxnBody {
         /// The version after the change.
         version: i32,
     },
-    /// Type 7.
+    /// Replaces a znode's ACL (op code 7).
     SetAcl {
         path: String,
         acl: Vec<Acl>,
         /// The ACL version after the change.
         version: i32,
     },
-    /// Type -10.
+    /// Opens a session (op code -10).
     CreateSession {
         /// Negotiated timeout in milliseconds.
         timeout_ms: i32,
     },
-    /// Type -11: a session ends, whether its client closed it or it expired.
+    /// Ends a session, whether its client closed it or it expired (op code -11).
     CloseSession {
         /// The ephemeral nodes that are deleted with the session; `None` in logs before 3.6.
         paths: Option<Vec<String>>,
     },
-    /// Type 13. Outside a multi, only servers without the fix for ZOOKEEPER-2623 accept it.
+    /// Checks a znode's version (op code 13). Outside a multi, only servers without the fix for ZOOKEEPER-2623 accept it.
     Check {
         path: String,
         /// Version that was expected.
         version: i32,
     },
-    /// Type 14.
+    /// Several operations that are applied atomically (op code 14).
     Multi(Vec<TxnBody>),
     /// An operation of a multi that cannot be decoded, because its type is not allowed in a multi or
     /// its bytes do not match its type. Servers notice this only when they apply the multi, and then
@@ -121,7 +122,7 @@ pub enum TxnBody {
         /// The raw bytes. If they are null, a server that reaches this operation exits.
         bytes: Option<Arc<[u8]>>,
     },
-    /// Type -1: a write that failed; it still takes a zxid.
+    /// A write that failed (op code -1). It still takes a zxid.
     Error {
         /// The code, see [`super::ErrorCode`].
         code: i32,
@@ -129,7 +130,7 @@ pub enum TxnBody {
 }
 
 impl TxnBody {
-    /// The type number in the header.
+    /// The op code in the log record's header.
     pub const fn type_code(&self) -> i32 {
         match self {
             Self::Create { create2: false, .. } => 1,
@@ -222,8 +223,8 @@ impl TxnBody {
 pub struct Txn {
     pub header: TxnHeader,
     pub body: TxnBody,
-    /// The digest (version 2) of the leader's tree after this transaction. Error transactions have
-    /// none.
+    /// The digest of the leader's tree after this transaction, computed with version 2 of ZooKeeper's digest algorithm. Error
+    /// transactions have none.
     pub digest: Option<i64>,
 }
 
@@ -236,7 +237,7 @@ pub struct Record {
     pub txn: Txn,
     /// Header, body and digest as in the log.
     pub payload: Arc<[u8]>,
-    /// A hash of the payload, for the checks.
+    /// A hash of the payload, so that the simulator can compare records cheaply.
     pub hash: u64,
 }
 

@@ -66,7 +66,8 @@ impl Zxid {
     }
 }
 
-/// A zxid in the page's notation, `e1·7`. Sentences use this notation; [`in_script`] and [`in_files`] convert it.
+/// A zxid as the web UI shows it: `e1·7` is epoch 1, counter 7. All user-facing texts are written in this notation;
+/// [`in_script`] and [`in_files`] convert the zxids in such a text to other notations.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
 pub struct Zx {
     pub epoch: i64,
@@ -90,7 +91,7 @@ impl Zx {
 }
 
 impl Zxid {
-    /// Converts the zxid to the page's notation.
+    /// Converts the zxid for display in the web UI's notation, `e1·7`.
     pub const fn on_page(self) -> Zx {
         Zx {
             epoch: self.epoch().0,
@@ -112,7 +113,7 @@ impl From<Zx> for Zxid {
 }
 
 impl fmt::Display for Zx {
-    /// An untrusted zxid is shown as `–`.
+    /// Writes `e1·7`, or `–` for a negative zxid such as `Zxid::UNTRUSTED`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.epoch < 0 {
             return f.write_str("–");
@@ -131,8 +132,8 @@ pub fn in_files(sentence: &Text) -> String {
     respelled(&sentence.en, |zxid| format!("{zxid:#x}"))
 }
 
-/// Rewrites each zxid in the page's notation with `spell`, for example to `1.7` or `0x100000007`. Matches inside a
-/// longer word, such as a path, are left alone.
+/// Rewrites each zxid of the form `e1·7` with `spell`, for example to `1.7` or `0x100000007`. Matches inside a longer word,
+/// such as a path, are left alone.
 fn respelled(sentence: &str, spell: impl Fn(Zxid) -> String) -> String {
     let mut out = String::with_capacity(sentence.len());
     let mut rest = sentence;

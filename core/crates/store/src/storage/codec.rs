@@ -61,7 +61,7 @@ pub fn decode_txn(payload: &[u8]) -> Result<Txn, Corrupt> {
     read_txn(&mut Named::new(payload))
 }
 
-/// Decodes a payload, naming each field through `r`.
+/// Decodes a payload. The reader `r` is told the name of each field, so that a file viewer can label the bytes.
 pub fn read_txn(r: &mut Named<'_, '_>) -> Result<Txn, Corrupt> {
     let header = read_header(r)?;
     let code = r.int(Name::Type)?;

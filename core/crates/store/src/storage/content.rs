@@ -1,8 +1,8 @@
 //! The bytes of one file, stored sparsely and shared between clones.
 //!
-//! Every checkpoint clones the world and its disks, so a file is a persistent map of chunks:
-//! cloning is cheap, and a write copies only the chunks that it touches. All-zero chunks are not
-//! stored, so a log preallocated to 64 MiB uses only as much memory as its records.
+//! Every checkpoint for rewinding clones the whole simulation, including its disks. A file is therefore a persistent map of
+//! chunks: cloning is cheap, and a write copies only the chunks that it touches. All-zero chunks are not stored, so a log
+//! preallocated to 64 MiB uses only as much memory as its records.
 //!
 //! Durability is not tracked here. See [`super::disk`].
 //!

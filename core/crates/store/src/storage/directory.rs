@@ -1,8 +1,8 @@
 //! A disk's directory: the visible file names, the durable ones, and the pending changes between them.
 //!
 //! See [`super::disk`] for the fault model. Each disk keeps one journal of name changes, and a power loss keeps a prefix of it.
-//! Syncing a file makes its creation durable ahead of the rest of the journal, together with the earlier changes that the creation
-//! depends on. Any earlier entries that stay pending involve only other names, so overtaking them does not change the result.
+//! Syncing a file makes its creation durable out of journal order, together with the earlier changes that the creation depends
+//! on. This reordering is safe, because the earlier entries that stay pending involve only other names.
 
 use std::collections::{BTreeMap, BTreeSet};
 

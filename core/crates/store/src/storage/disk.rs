@@ -28,8 +28,8 @@
 //!   [`Disk::delete`], [`Disk::wipe`], [`Disk::replace`]. If an operator deletes an open file, the process can
 //!   keep writing to it without an error, but the data is discarded.
 //!
-//! Blocks, reordering of writes within a file, read errors and latency are not modelled. The world times each
-//! fsync.
+//! Blocks, reordering of writes within a file, read errors and latency are not modelled here. The simulator decides how long
+//! each fsync takes.
 //!
 //! Invariant: for every file and for the directory, `seen` equals `durable` with `pending` applied.
 
@@ -74,7 +74,7 @@ pub struct SyncTicket {
     upto: Seq,
 }
 
-/// What a power loss destroyed, recorded so that the page can describe it.
+/// What a power loss destroyed, recorded so that the UI can describe it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct PowerLoss {
     /// Files that had changes pending, in order of their names.
@@ -102,7 +102,7 @@ pub struct FileLoss {
 #[derive(Clone, Copy, Debug)]
 pub struct FileView<'a>(&'a Inode);
 
-/// Files that can be listed and read: a simulated disk, a backup, or a real directory that the user dropped on the page.
+/// Files that can be listed and read: a simulated disk, a backup, or a real directory that the user loaded into the web page.
 pub trait ReadFiles {
     /// The file names in alphabetical order. For a real directory, they are in the reverse of its listing order.
     fn names(&self) -> Vec<FileName>;

@@ -1,5 +1,5 @@
-//! Reads and writes the files `acceptedEpoch` and `currentEpoch`: the newest epochs that a server promised to follow
-//! and has joined.
+//! Reads and writes the files `acceptedEpoch` (the newest epoch that a server has promised to follow) and `currentEpoch` (the
+//! newest epoch that it has joined).
 //!
 //! Each file holds one decimal number. A new value is written to `<name>.tmp`, synced, and renamed over the old file,
 //! so that a crash leaves either the old or the new value. The rename is durable only once the directory is synced.
@@ -77,8 +77,8 @@ pub fn read(disk: &impl ReadFiles, last: Zxid, resume: bool) -> Result<Epochs, E
     examine(disk, last, resume, &mut Vec::new())
 }
 
-/// The epoch files that a server has already written, in order, by the time [`read`] refuses to let it start. There can be some,
-/// because ZooKeeper writes each value as soon as it has chosen it, and compares the two epochs only at the end.
+/// When [`read`] refuses to start a server, ZooKeeper may already have written epoch files, because it writes each value as
+/// soon as it has chosen it and compares the two epochs only at the end. Returns those writes, in order.
 pub fn written_before_refusal(
     disk: &impl ReadFiles,
     last: Zxid,

@@ -1,9 +1,9 @@
 //! Labels the bytes of a file with field names as they are parsed. A `Reader` only decodes values. [`Named`] wraps one, and also
 //! records the name and byte range of each value in [`Notes`].
 //!
-//! The byte view and recovery must never read a file differently, so they share one reader. It names every value that it
-//! reads, and records the names if it is given [`Notes`]. Each field starts where the previous one ended, so there are no
-//! gaps or overlaps.
+//! The UI's hex view of a file and crash recovery must never read the file differently, so both use [`Named`]. The caller names
+//! every value that it reads, and the names are recorded only if the reader was given [`Notes`]. Each field starts where the
+//! previous one ended, so there are no gaps or overlaps.
 //!
 //! This module makes no decisions, and costs nothing when no notes are taken.
 
@@ -171,7 +171,7 @@ impl Notes {
     }
 }
 
-/// A reader that names each value that it reads.
+/// A `Reader` that takes a field name with each read, and can record the name and byte range of each field.
 #[derive(Debug)]
 pub struct Named<'a, 'n> {
     reader: Reader<'a>,
@@ -199,7 +199,8 @@ impl<'a, 'n> Named<'a, 'n> {
         }
     }
 
-    /// Parses bytes that this reader has just consumed. Whatever `read` does not name becomes [`Name::Rest`].
+    /// Calls `read` on `bytes`, which this reader has just consumed, to split them into fields. Bytes that `read` leaves over
+    /// are recorded as [`Name::Rest`].
     pub fn inside<T>(&mut self, bytes: &[u8], read: impl FnOnce(&mut Named<'_, '_>) -> T) -> T {
         let end = self.base + self.reader.position() as u64;
         let notes = self.notes.as_deref_mut();

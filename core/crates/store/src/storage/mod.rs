@@ -20,7 +20,7 @@
 //!   purge    deleting old files         damage   deliberate corruption
 //! ```
 //!
-//! Nothing here touches a real file system or blocks. The world decides how long an fsync takes, and calls
+//! Nothing here touches a real file system or blocks. The simulator decides how long an fsync takes, and calls
 //! [`Disk::finish_sync`] when it completes.
 
 pub mod anatomy;

@@ -1,8 +1,8 @@
 //! Decides which old snapshots and logs can be deleted.
 //!
-//! Let S be the zxid of the n-th newest valid snapshot. Snapshots below S are deleted. So are logs below
-//! S, except the newest that starts at or before S: a snapshot is fuzzy, and the transactions that make
-//! it consistent may start in that file.
+//! To keep n snapshots, let S be the zxid of the n-th newest valid one. Snapshots below S are deleted. So are logs below S,
+//! except the newest log that starts at or before S: a snapshot is fuzzy, and the transactions that make it consistent may
+//! start in that log.
 //!
 //! In ZooKeeper: `PurgeTxnLog`.
 

@@ -15,7 +15,7 @@ pub enum Finding {
     SnapshotUnfinished { file: FileName },
     /// A snapshot looked complete but is corrupt. The next older one is tried.
     SnapshotCorrupt(Corrupt),
-    /// A snapshot contains changes after the requested point.
+    /// A snapshot cannot be used for a point-in-time restore, because it contains changes after the target zxid.
     SnapshotTooNew { file: FileName },
     /// The log cannot make this fuzzy snapshot consistent, because the log ends too early or continues a different history. The
     /// tree in the snapshot may never have existed.

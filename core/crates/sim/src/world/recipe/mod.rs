@@ -6,9 +6,8 @@
 //!   an answer, an event,   a request, a pause,
 //!   a lost connection      a write to an outside store
 //! ```
-//! A program is a pure state machine without a clock, an RNG or a socket. The world (`programs.rs`) passes it the
-//! events of its client and applies its effects, so each request of a recipe appears in the client's history like any
-//! other.
+//! A program is a pure state machine without a clock, an RNG or a socket. The simulator (`programs.rs`) passes it the client's
+//! events and applies its effects, so a recipe's requests appear in the client's history like any other request.
 //!
 //! # Rules for every program
 //! - It has at most one outstanding request.
@@ -173,7 +172,7 @@ impl RecipeState {
     }
 }
 
-/// The visible state of a running recipe.
+/// The state of a running recipe, as shown to the user.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Standing {
     pub state: RecipeState,
@@ -270,8 +269,8 @@ pub(super) enum Program {
 }
 
 impl Program {
-    /// Creates a recipe that has had no input yet. `client` is the client's name and `run` numbers its recipes. Together
-    /// they make the names of its znodes unique.
+    /// Creates a recipe that has had no input yet. `client` is the client's name, and `run` tells this recipe from the others
+    /// that the same client has started. Both go into the names of the recipe's znodes, to make those unique.
     pub(super) fn new(recipe: Recipe, path: &str, client: &str, run: u32) -> Self {
         let path = path.to_owned();
         let (name, mark) = (client.to_owned(), format!("{client}-{run}-"));
@@ -310,7 +309,7 @@ impl Program {
         }
     }
 
-    /// The visible state of the recipe.
+    /// The state of the recipe, as shown to the user.
     pub(super) fn standing(&self) -> Standing {
         match self {
             Self::Lock(program) => program.standing(),

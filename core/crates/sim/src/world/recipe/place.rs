@@ -9,8 +9,8 @@
 //! client watches only the znode just before its own, so one departure wakes one client. A stale list can show predecessors that
 //! are already gone, but cannot miss one. So if a client's znode is first in the list that it reads, the client really is first.
 //!
-//! A client whose connection breaks does not know whether its session lives. It does not act as first again until a
-//! server confirms that its znode still exists.
+//! A client whose connection breaks does not know whether its session is still alive. It stops acting as the lock holder or
+//! leader until a server confirms that its znode still exists.
 
 use super::asking::{Asking, below, czxid, delete, exists, get_and_watch, list, names, number};
 use super::making::{Making, Part};

@@ -104,7 +104,7 @@ impl Producer {
     }
 }
 
-/// The item with this number. Its name and its data identify the producer.
+/// Prepares the creation of item `number`. The znode's name and data start with `mark`, which identifies the producer.
 fn item(path: &str, mark: &str, number: u32) -> Making {
     let name = format!("{mark}{number}");
     let data: Data = name.as_bytes().into();

@@ -1,4 +1,4 @@
-//! The events that result from an operator's commands to the vault, which is where backups are kept.
+//! The events that report the progress and result of backups and restores. The vault is the storage that holds the backups.
 
 use std::sync::Arc;
 
@@ -8,7 +8,7 @@ use zablab_store::model::{Epoch, Zxid};
 use zablab_store::storage::FileName;
 use zablab_store::storage::backup::{Broken, SourceFault, TrialResult};
 
-/// An event in the vault, or one that the vault causes on a disk.
+/// An event in a backup, a restore or the upkeep of the backup storage (the vault).
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum VaultEvent {
     /// A backup is started or resumed.
@@ -21,7 +21,7 @@ pub enum VaultEvent {
         /// Whether it is resumed after a stop.
         again: bool,
     },
-    /// Bytes of a file go to the vault.
+    /// Part of a file is copied to the backup storage.
     Copying {
         backup: Arc<str>,
         server: ServerId,
@@ -34,7 +34,7 @@ pub enum VaultEvent {
         /// The total size, as far as it is known.
         all: u64,
     },
-    /// A snapshot of the source is unusable, so an older one is copied.
+    /// A snapshot of the server being backed up is unusable, so an older snapshot is copied instead.
     PassedOver {
         backup: Arc<str>,
         server: ServerId,
@@ -96,7 +96,7 @@ pub enum VaultEvent {
         /// The size of the files, without preallocated zeros.
         bytes: u64,
     },
-    /// A restore of all servers together (a joint restore) begins, and declares which writes it will keep and lose.
+    /// A restore of all servers together begins. The payload says which writes the restore will keep and which it will lose.
     Declared(Declared),
     /// A restore has copied the backup's files to a server, but has not replaced the server's own files yet.
     Staged {

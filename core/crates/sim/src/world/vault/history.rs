@@ -1,8 +1,8 @@
-//! Decides whether a transaction belongs to the history of a backup, even after restores have discarded parts of the run.
+//! Decides whether a transaction belongs to the history of a backup, even after restores have discarded some transactions.
 //!
-//! A restore only yields the tree at a zxid. This module tracks the transactions that led there, to find the confirmed writes that
-//! the restored history lacks. In the example, zxids are written as `epoch.counter`. The first restore discards 1.41 to 1.60, and
-//! the second discards 3.3 to 3.9.
+//! A restore produces only the tree as of some zxid. This module works out which transactions built that tree, in order to find
+//! the writes that were confirmed to clients but are missing after the restore. In the example, zxids are written as
+//! `epoch.counter`. The first restore discards 1.41 to 1.60, and the second discards 3.3 to 3.9.
 //!
 //! ```text
 //!   epoch 1    1.1 … 1.40 … 1.60              a joint restore to 1.40

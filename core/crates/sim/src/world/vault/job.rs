@@ -1,4 +1,4 @@
-//! A backup that is copied piece by piece. Each piece is an event, so any fault can happen between two pieces.
+//! Copies a backup piece by piece. Each piece is a simulation event of its own, so any fault can happen between two pieces.
 //!
 //! ```text
 //!   begun ──► piece ──► piece ──► … ──► taken
@@ -37,7 +37,7 @@ pub struct Job {
     pub(super) taking: Taking,
     /// The copy rate in bytes per second.
     pub(super) rate: u64,
-    /// The job number. Events of an earlier job for the same backup are ignored.
+    /// The job number. If a backup is stopped and resumed, the events that were scheduled under its earlier number are ignored.
     pub(super) run: u64,
     /// The file that was copied last.
     pub(super) file: FileName,
@@ -172,7 +172,7 @@ impl World {
         }
     }
 
-    /// Refuses if the source has no power or the link to the vault is cut.
+    /// Refuses if server `from` has no power or the link to the backup storage is cut.
     fn vault_is_reached(&self, from: ServerId) -> Result<(), Refusal> {
         if self.vault.cut {
             return Err(Refusal::VaultCut);
@@ -458,7 +458,7 @@ impl World {
         Ok(self.vault_step(cause, outcomes))
     }
 
-    /// Fails the running backups of servers whose files are about to be replaced, because they would mix two histories.
+    /// Fails the running backups of `servers`, whose files are about to be replaced. Continuing would mix old and new files.
     pub(super) fn break_backups_of(&mut self, servers: &[ServerId], outcomes: &mut Vec<Outcome>) {
         let under_way = self.vault.iter().filter_map(|(name, backup)| {
             let job = backup.work.job()?;

@@ -1,8 +1,8 @@
 //! The vault: backups of servers, kept outside of the ensemble.
 //!
-//! A backup is a set of files from a server's `version-2` directory with their metadata: the source server, the method, the time,
-//! and the transactions that they hold. Server crashes do not affect it. The diagram lists the commands that take a backup, and
-//! below them those that use one. The names in parentheses are submodules.
+//! A backup is a set of files from a server's `version-2` directory, plus metadata: the source server, the method, the time and
+//! the transactions in the files. Backups survive server crashes. The diagram lists the commands that take a backup, and below
+//! them those that use one. The names in parentheses are submodules.
 //!
 //! ```text
 //!   backup cold         every file as the file system shows it       at once
@@ -17,8 +17,8 @@
 //!        └── restore        one history for all servers, its loss declared               (restore)
 //! ```
 //!
-//! Only `verify` and `restore` check the backup. Copying old files onto enough disks loses the writes that were committed since the
-//! backup, and the checker then reports that the copy broke an assumption of the protocol.
+//! Only `verify` and `restore` check the backup. Copying old files onto enough disks loses the writes that were committed since
+//! the backup. ZAB assumes that disks keep their data, so the safety checker blames such a loss on the copy.
 //!
 //! What a backup contains and whether it can be restored is decided in [`zablab_store::storage::backup`], which also
 //! works on real directories. In ZooKeeper: `cp -r`, `Commands.SnapshotCommand`,
@@ -70,7 +70,7 @@ pub enum BackupKind {
     Hot,
     /// A snapshot and the log that follows it, copied piece by piece.
     Full,
-    /// The log that follows another backup.
+    /// The log records written since an earlier backup.
     Incremental,
 }
 
@@ -87,7 +87,8 @@ pub struct Backup {
     /// The files of the backup, by their names in the server's `version-2` directory.
     pub files: BTreeMap<FileName, Content>,
     pub manifest: Manifest,
-    /// For a cold or hot backup, the byte ranges of `files` that the manifest lists, such as a log without its preallocated zeros.
+    /// For a cold or hot backup, `files` reduced to the byte ranges that the manifest lists: a log, for example, loses its
+    /// preallocated zeros. `None` for the other kinds, whose `files` hold only those ranges anyway.
     parts: Option<BTreeMap<FileName, Content>>,
     /// Whether the backup is being copied or has stopped.
     pub work: Work,
@@ -103,7 +104,7 @@ pub struct Vault {
     backups: RedBlackTreeMapSync<Arc<str>, Arc<Backup>>,
     /// The current backup policy.
     pub policy: Option<Arc<Rule>>,
-    /// Logs that are shipped, by name.
+    /// The state of each continuous log shipping (a series of incremental backups), by name.
     pub ships: Arc<BTreeMap<Arc<str>, Shipping>>,
     /// Backups that the policy would delete if other backups did not depend on them.
     pub held: Arc<[Held]>,
@@ -372,8 +373,8 @@ impl World {
         }
     }
 
-    /// Continues a task of the vault. An outdated task is ignored, such as that of a replaced rule, or of a backup that was
-    /// stopped and resumed.
+    /// Runs a scheduled backup or restore task. Returns `None` if the task is outdated, for example because its policy was
+    /// replaced, or its backup was stopped and resumed after the task was scheduled.
     pub(super) fn vault_goes_on(&mut self, task: &VaultTask) -> Option<Step> {
         if !self.waits_for(task) {
             return None;

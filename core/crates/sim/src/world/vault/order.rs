@@ -34,13 +34,13 @@ pub struct TakeOrder {
     pub name: Arc<str>,
     /// The parent of an incremental backup, or `None` for a full one.
     pub parent: Option<Arc<str>>,
-    /// What a full backup copies first.
+    /// Whether a full backup copies the snapshot or the logs first.
     pub order: CopyOrder,
     /// The copy rate in bytes per second.
     pub rate: u64,
 }
 
-/// A log to be shipped.
+/// A command to back up a server's log continuously, as one incremental backup per period.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ShipOrder {
     pub from: ServerId,

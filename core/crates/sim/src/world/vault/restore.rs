@@ -1,4 +1,5 @@
-//! The joint restore, which gives all servers the same history at once and declares which writes are lost.
+//! The joint restore: it restores all servers from one backup at once, and reports the confirmed writes that are lost. The
+//! files are first copied to every server (staged), and only then replace the servers' own files (swapped).
 //!
 //! ```text
 //!   order ──► verified, loss declared, servers stopped ──► staged, server by server ──► swapped ──► started
@@ -38,11 +39,11 @@ use zablab_store::storage::backup::{self, Keep, NotThere, Point};
 use zablab_store::storage::epochs::EpochFile;
 use zablab_store::storage::{Content, FileName, ReadFiles};
 
-/// The time needed to stage files on a disk: a fixed part per server, and a part per KiB.
+/// The time needed to copy a backup's files to a server's disk: a fixed part per server, and a part per KiB.
 const STAGE: Duration = Duration::from_ms(20);
 const STAGE_KIB: Duration = Duration::from_ms(1);
 
-/// A joint restore under way.
+/// A restore of all servers together (a joint restore) that is in progress.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Restoring {
     declared: Declared,
@@ -55,12 +56,12 @@ pub struct Restoring {
 }
 
 impl World {
-    /// The joint restore that is under way.
+    /// The restore of all servers together that is in progress, if any.
     pub fn restoring(&self) -> Option<&Restoring> {
         self.restoring.as_deref()
     }
 
-    /// Starts a joint restore, or refuses it.
+    /// Starts a restore of all servers together, or refuses it.
     pub(in crate::world) fn begin_restore(
         &mut self,
         order: &RestoreOrder,
@@ -200,7 +201,7 @@ impl World {
         self.agenda.plan(self.now + wait, event);
     }
 
-    /// Stages the files on the next server, or finishes or aborts the restore.
+    /// Copies the backup's files to the next server, or finishes or aborts the restore.
     pub(in crate::world) fn restore_goes_on(&mut self) -> Option<Step> {
         let restoring = self.restoring.take()?;
         let mut restoring = Arc::unwrap_or_clone(restoring);
@@ -254,7 +255,7 @@ impl Restoring {
         &self.declared
     }
 
-    /// The servers on which the files are already staged.
+    /// The servers that have already received the backup's files. Their own files are not replaced yet.
     pub fn staged(&self) -> &[ServerId] {
         &self.declared.servers[..self.staged]
     }

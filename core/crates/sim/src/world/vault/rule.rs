@@ -1,9 +1,9 @@
-//! Backup rules. A policy takes backups periodically and deletes them when there are too many or they are too old. A full backup
-//! and the incremental backups that build on it form a chain. With `keep=2`, only the two newest chains are kept. With `age=1h`, a
-//! backup is deleted when it is older than an hour and a newer chain exists. A child is always deleted before its parent.
+//! Takes and deletes backups automatically, by rule. A policy takes backups periodically and deletes them when there are too
+//! many or they are too old. A full backup and the incremental backups that build on it form a chain. With `keep=2`, only the
+//! two newest chains are kept. With `age=1h`, a backup is deleted when it is older than an hour and a newer chain exists.
 //!
-//! A policy never deletes a backup that another depends on. If the source's log is truncated or purged, the chain breaks and the
-//! next backup is a full one.
+//! A policy never deletes a backup that another builds on, so it deletes a chain from its newest backup to its oldest. If the
+//! log of the backed-up server is truncated or purged, the chain breaks and the next backup is a full one.
 //!
 //! Log shipping is a rule too. It takes only incremental backups, and stops with a report when its chain breaks.
 
@@ -178,7 +178,7 @@ impl World {
         }
     }
 
-    /// Whether a backup of this rule is in progress.
+    /// Whether a backup that the policy or log shipping `owner` started is in progress.
     fn works_for(&self, owner: &Arc<str>) -> bool {
         let mut jobs = self
             .vault
@@ -187,7 +187,7 @@ impl World {
         jobs.any(|job| job.rule.as_ref() == Some(owner))
     }
 
-    /// Updates a rule after one of its backups has completed or failed.
+    /// Updates a policy or log shipping after one of its backups has completed or failed.
     pub(super) fn rule_hears(
         &mut self,
         owner: &Option<Arc<str>>,
@@ -299,7 +299,7 @@ impl Vault {
         numbers.max().unwrap_or(0)
     }
 
-    /// The backups that a rule made.
+    /// The backups that the policy or log shipping `owner` made.
     fn of(&self, owner: &str) -> Vec<(Arc<str>, Arc<Backup>)> {
         let own = self
             .iter()

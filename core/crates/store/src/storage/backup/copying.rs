@@ -1,7 +1,7 @@
-//! Copies one file: a snapshot with its checksums, or a log record by record.
+//! Copies one file from a server to the backup storage: a snapshot with its checksums, or a log record by record.
 //!
-//! Each piece is copied atomically. If the source or the store fails, the state here is unchanged and the piece can be
-//! retried.
+//! Each piece is copied atomically. If reading from the server or writing to the storage fails, the copy's state is unchanged
+//! and the piece can be retried.
 
 use std::fmt;
 
@@ -19,7 +19,7 @@ use crate::storage::log_writer::{HEADER_LEN, MAGIC};
 use crate::storage::op::FileName;
 use crate::storage::snapshot;
 
-/// A running SHA-256. It implements `Eq` because the world that contains it must be comparable.
+/// A running SHA-256. It implements `Eq` because it is part of the simulation state, which must be comparable.
 #[derive(Clone, Default)]
 pub struct Sum(Sha256);
 
@@ -29,8 +29,8 @@ pub(super) struct SnapshotCopy {
     pub(super) name: FileName,
     pub(super) at: u64,
     pub(super) len: u64,
-    /// For a compressed snapshot, what was read from it when it was chosen: its SHA-256, which the copy must match, and the last
-    /// zxid whose effects it may contain.
+    /// For a compressed snapshot, the result of reading it before the copy began: its SHA-256, which the copy must match, and
+    /// the last zxid whose effects the snapshot may contain.
     packed: Option<Packed>,
     /// The first log that recovery would replay on top of this snapshot.
     log: Option<FileName>,
@@ -191,7 +191,8 @@ impl SnapshotCopy {
         Ok(())
     }
 
-    /// Finishes the file in the store and describes it. Returns `None` if it is incomplete or its checksums are wrong.
+    /// Finishes the copy in `store` and returns its manifest entry, or `None` if the snapshot is incomplete or has a bad
+    /// checksum.
     pub(super) fn finish(
         &self,
         store: &mut impl Store,
@@ -293,7 +294,7 @@ impl LogCopy {
         Ok(passage)
     }
 
-    /// Finishes the file in the store and describes it. Returns `None` if it has no record.
+    /// Finishes the copy in `store` and returns its manifest entry, or `None` if the log has no record.
     pub(super) fn finish(&self, store: &mut impl Store) -> Result<Option<FilePart>, SourceFault> {
         let Some(records) = self.records.clone() else {
             return Ok(None);

@@ -1,4 +1,4 @@
-//! Finds the snapshots, logs and single records in a backup source.
+//! Finds the snapshots, logs and single records among the files of the server that is being backed up (the source).
 
 use std::io::{self, Read};
 use std::ops::Range;
@@ -39,7 +39,7 @@ pub(super) struct Packed {
     pub(super) fuzzy_to: Option<Zxid>,
 }
 
-/// The newest snapshot that looks complete, among those for whose name the filter `counts` returns true.
+/// The newest snapshot that looks complete. Files for which `counts(name)` returns false are ignored.
 pub(super) fn newest_snapshot(
     source: &impl Source,
     counts: impl Fn(&FileName) -> bool,
@@ -178,8 +178,8 @@ pub(super) fn record_at(
     }
 }
 
-/// Whether more records follow the one at which reading stopped. If so, the record at the stop is damaged and is not the real end
-/// of the log.
+/// Whether more records follow the point where reading stopped. If so, the log is damaged at that point and does not really end
+/// there.
 pub(super) fn hides(
     source: &impl Source,
     name: &FileName,

@@ -13,7 +13,7 @@ use crate::model::Zxid;
 use crate::storage::corrupt::Corrupt;
 use crate::storage::op::FileName;
 
-/// The name of a backup in its vault.
+/// The name that identifies a backup in the backup storage.
 pub type BackupId = Arc<str>;
 
 /// What a backup holds.
@@ -80,7 +80,7 @@ pub enum State {
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Broken {
-    /// The source has no finished snapshot.
+    /// The server being backed up has no finished snapshot.
     NoSnapshot,
     /// The log that is needed to make the fuzzy snapshot consistent was removed before it was copied.
     Uncovered(#[serde(with = "hex")] Zxid),
@@ -95,29 +95,30 @@ pub enum Broken {
         #[serde(with = "hex")]
         found: Zxid,
     },
-    /// A file was removed from the source before it was copied.
+    /// A file was removed from the server before it was copied.
     Vanished(FileName),
-    /// The source was restored from a backup, so its files now belong to a different history.
+    /// The server was itself restored during the backup, so its files now belong to a different history.
     SourceRestored,
-    /// A log of the source is damaged: no server would start from it.
+    /// One of the server's logs is damaged: no server would start from it.
     Damaged {
         file: FileName,
         offset: u64,
         /// A description of the damage.
         why: Arc<str>,
     },
-    /// The parent's last record is no longer in the source. A full backup is needed.
+    /// The last record of the parent backup is no longer in the server's log, so an incremental backup cannot continue from it.
+    /// A full backup is needed.
     ChainBroken {
         /// The file that held the record.
         file: FileName,
         /// The record's byte offset.
         offset: u64,
-        /// What the source has in place of the record.
+        /// What the server has in place of the record.
         found: Standing,
     },
 }
 
-/// What the source holds in place of the parent backup's last record, when an incremental backup cannot find that record.
+/// What a server holds in place of the parent backup's last record, when an incremental backup cannot find that record.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Standing {
@@ -125,8 +126,8 @@ pub enum Standing {
     NoFile,
     /// The log was truncated before the record.
     NoRecord,
-    /// A different record is there, because the log was truncated and continued with another history. For a chain without log
-    /// records, a different snapshot has the same name.
+    /// A different record is there, because the log was truncated and continued with another history. If the earlier backups
+    /// hold only a snapshot, this means that the server now has a different snapshot under the same file name.
     Other(#[serde(with = "hex")] Zxid),
 }
 
@@ -219,7 +220,7 @@ pub struct Manifest {
     pub id: BackupId,
     pub kind: Kind,
     pub way: Way,
-    /// A description of the source.
+    /// A description of what was backed up, such as `server 2` or a path.
     pub source: String,
     /// The backup that an incremental one continues.
     pub parent: Option<BackupId>,

@@ -27,7 +27,7 @@ const NODES_PER_KB: u64 = 4;
 pub enum Point {
     /// The end of the backup.
     End,
-    /// Just after this transaction, or after the last one before it if it does not exist.
+    /// Just after the transaction with this zxid. If there is none, just after the last transaction with a lower zxid.
     Zxid(Zxid),
     /// Just before the first transaction at or after this time, in milliseconds since 1970.
     BeforeTime(i64),

@@ -1,7 +1,7 @@
-//! Where the bytes of a backup come from, and where they go.
+//! The traits `Source`, which a backup reads files from, and `Store`, which it writes them to.
 //!
-//! Simulated disks and backups in memory are sources, and code that reads real directories implements its own. A source may
-//! change between two calls: files can grow or vanish.
+//! `Source` is implemented for simulated disks and for in-memory backups. Code that reads real directories has its own
+//! implementation. A source may change between two calls: files can grow or vanish.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -97,7 +97,8 @@ fn there<'a>(files: &'a impl ReadFiles, name: &FileName) -> Result<&'a Content, 
         .ok_or_else(|| SourceFault::Gone(name.clone()))
 }
 
-/// The destination of a backup or a restore. A part of a file is stored under the file's name, starting at offset 0.
+/// The destination of a backup or a restore. If a backup holds only the tail of a file, that tail is stored under the file's
+/// name, starting at offset 0.
 pub trait Store {
     /// Creates an empty file, replacing any file with that name.
     fn create(&mut self, name: &FileName) -> Result<(), SourceFault>;

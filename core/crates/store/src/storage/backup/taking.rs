@@ -1,5 +1,6 @@
-//! Takes a backup, one piece at a time. The diagram lists the stages that each kind of backup goes through. `Choose` finds the
-//! snapshot, `List` finds the logs, and `Standing` checks that the parent's last record is still in the source.
+//! Takes a backup, one piece at a time. The diagram lists the stages of each kind of backup. `Choose` finds the snapshot and
+//! `List` finds the logs. `Standing` checks that the server still has the last record of the parent, the backup that an
+//! incremental one continues.
 //!
 //! ```text
 //!   full, snapshot first   Choose ► Snapshot ► List ► Log, Log, … ► Epochs ► Done
@@ -83,7 +84,7 @@ pub struct Taking {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Stage {
-    /// Check that the parent's last record is still in the source.
+    /// Check that the server being backed up still has the last record of the parent backup.
     Standing,
     /// Find the newest finished snapshot.
     Choose,
@@ -140,12 +141,12 @@ impl Taking {
         Ok(Self::of(manifest))
     }
 
-    /// Sets the full backup that the chain of this new or resumed incremental backup starts with.
+    /// Tells a new or resumed incremental backup which full backup its chain starts with.
     ///
-    /// An incremental backup must check that the source still has the history of its chain. If the chain has no log records, only
-    /// its snapshot can show that. The snapshot's name is not enough: restoring the source to the same transaction writes a new
-    /// snapshot of that name, possibly without the sessions, and later logs belong to the new one. So the lengths are compared too.
-    /// A checksum would not work, because a server may rewrite the same tree with its nodes in a different order.
+    /// An incremental backup must check that the server still has the history that the chain holds. If the chain has no log
+    /// records, only the snapshot can show that. Its name is not enough: restoring the server to the same transaction writes a
+    /// new snapshot of that name, possibly without the sessions, and later logs belong to the new snapshot. So the lengths are
+    /// compared too. A checksum would not work, because a server may rewrite the same tree with its nodes in a different order.
     #[must_use]
     pub fn on_base(mut self, full: &Manifest) -> Self {
         let name = full.snapshot.as_ref().map(|base| &base.file);

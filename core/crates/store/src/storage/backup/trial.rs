@@ -1,4 +1,5 @@
-//! Interprets the result of a trial recovery from a backup.
+//! Helpers for verifying a backup by a trial recovery, which loads its files as a starting server would. They turn the
+//! recovery's report into the first restorable zxid, warnings or an error.
 
 use std::collections::BTreeMap;
 
@@ -58,7 +59,7 @@ fn why_not(refusal: &Refusal, report: &[Finding]) -> NotRestorable {
     }
 }
 
-/// Explains why no snapshot was usable, using the finding about the newest one.
+/// Explains why no snapshot was usable, from what the recovery report says about the newest snapshot.
 fn no_snapshot(report: &[Finding]) -> NotRestorable {
     let mut said = report.iter().filter_map(|finding| match finding {
         Finding::SnapshotUnrepaired {
@@ -124,7 +125,7 @@ pub(super) fn first_point(
     }
 }
 
-/// The snapshot that was loaded: the index of its finding in the report, its name and its zxid.
+/// The snapshot that recovery loaded: the index of its entry in `report`, its name and its zxid.
 fn loaded(report: &[Finding]) -> Option<(usize, &FileName, Zxid)> {
     let found = report.iter().enumerate().rev();
     found.into_iter().find_map(|(at, finding)| match finding {

@@ -1,4 +1,4 @@
-//! The messages, in both languages, for the errors and warnings of backups.
+//! The English and Chinese messages for the errors and warnings of backups.
 //!
 //! `Display` uses the English message, with zxids in hexadecimal as in the file names of real servers.
 
@@ -72,7 +72,7 @@ impl Broken {
 }
 
 impl SourceFault {
-    /// Explains why the source or the store failed.
+    /// Explains why reading or writing the files of a backup failed.
     pub fn text(&self) -> Text {
         match self {
             Self::Gone(file) => text!("{file} is not there.", "没有 {file}。"; file),

@@ -291,7 +291,7 @@ impl Unpacking {
                 self.now = Now::Extension(size, kind);
                 Ok(())
             }
-            // A global pax header. Skip it, and keep the properties of the next file.
+            // Skip a global pax header, without forgetting the name or size that earlier headers gave for the next file.
             b'g' => {
                 self.now = skip(size.saturating_add(padding(size)));
                 Ok(())

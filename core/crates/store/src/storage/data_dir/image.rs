@@ -1,8 +1,8 @@
-//! The files of a real data directory, imported into a run.
+//! A disk image: the files of a real data directory, imported into a simulation run.
 //!
-//! Like a command, an image is an input of the recording, because its bytes determine what happens.
-//! A script refers to it by a name that the user chose. A run file also stores its digest, so that a
-//! replay with different bytes is detected.
+//! An image's bytes determine what happens, so it is recorded as an input of the run, like a user's command. A script refers to
+//! the image by a name that the user chose. A saved run also stores the image's SHA-256, so that a replay with different bytes
+//! is detected.
 //!
 //! An image is read-only and has no pending writes. For a simulated disk, see
 //! [`crate::storage::disk`].

@@ -1,5 +1,6 @@
-//! Pairs log directories with snapshot directories, for servers that store them separately. In the diagram, each column is a pair
-//! of paths, with the rule that matches them on the right.
+//! Pairs log directories with snapshot directories, for servers that store them separately. The diagram shows pairs of paths,
+//! one above the other. The first four match because they are equal except for words such as `data` and `log`. Failing that, as
+//! in the last pair, a directory with a name like `txnlog` matches the snapshot directory that it is beside or inside.
 //!
 //! ```text
 //!   zk1/data   zk1-data.tgz/data   data/zk1   data1        equal but for words such as data and log
@@ -16,7 +17,7 @@ use crate::storage::scan::zxid_in_name;
 
 /// Words in a name that indicate a log directory.
 const LOG_WORDS: [&str; 6] = ["log", "logs", "txn", "tx", "transaction", "transactions"];
-/// Other parts of a name that do not tell one server from another.
+/// Generic words that, like `LOG_WORDS`, do not tell one server's directory from another's.
 const OTHER_WORDS: [&str; 9] = [
     "data",
     "dir",

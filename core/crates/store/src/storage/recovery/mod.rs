@@ -75,7 +75,8 @@ pub struct RecoverOptions {
     pub last_log: LastLog,
     /// Reject a fuzzy snapshot if the log does not reach far enough to make it consistent.
     pub snapshot_must_be_repaired: bool,
-    /// Use a complete snapshot even if it has a temporary name. ZooKeeper ignores everything after the second dot.
+    /// Use a complete snapshot even if it has a temporary name. ZooKeeper does, because it ignores everything after the second
+    /// dot of a file name.
     pub tmp_counts: bool,
     /// Treat unfinished snapshots as absent, so that a server with no other snapshot may start empty.
     pub unfinished_is_none: bool,
@@ -86,7 +87,7 @@ pub struct RecoverOptions {
     pub last_processed: bool,
     /// How transactions are applied.
     pub rules: TreeRules,
-    /// How many of the last transactions are returned: `commitLogCount`.
+    /// How many of the last replayed transactions are kept for the in-memory committed log: `commitLogCount`.
     pub window: usize,
     /// Support extended node types, such as TTL nodes: `zookeeper.extendedTypesEnabled`.
     pub extended_types: bool,

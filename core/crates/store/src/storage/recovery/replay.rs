@@ -22,7 +22,8 @@ pub(super) struct Replay {
     pub(super) last_logged: Option<Zxid>,
     /// The snapshot's digest and its zxid, until replay reaches that zxid.
     noted: Option<(Zxid, i64)>,
-    /// Set if the log lacks the transaction at which the snapshot's digest was taken: the last zxid replayed before that gap.
+    /// Set if replay has passed the zxid of the snapshot's digest without finding that transaction in the log. Holds the last
+    /// zxid that was replayed before the gap.
     pub(super) missed: Option<Zxid>,
     /// The highest zxid applied so far.
     last: Zxid,
@@ -34,7 +35,7 @@ pub(super) struct Replay {
     longest: Option<(i32, FileName)>,
 }
 
-/// A series of consecutive records that were applied from one file. It is reported as one finding.
+/// A series of consecutive records that were applied from one file. It becomes one entry in the recovery report.
 struct Run {
     file: FileName,
     first: Zxid,

@@ -114,7 +114,7 @@ impl ItemCursor {
 }
 
 impl Items {
-    /// Opens a file. Unless `last_processed` is set, everything after the digest's seal is ignored.
+    /// Opens a file. Unless `last_processed` is set, everything after the digest section and its checksum is ignored.
     pub fn open(packing: Packing, content: Content, last_processed: bool) -> Result<Self, Corrupt> {
         Ok(Self {
             source: Source::open(packing, content)?,
@@ -207,7 +207,7 @@ impl Items {
         }
     }
 
-    /// Reads a seal and verifies its checksum. The `/` after it is not checked.
+    /// Reads and verifies a stored checksum (a seal). The string `"/"` after it is not checked.
     fn seal(&mut self) -> Result<Item, Corrupt> {
         let (computed, at) = (self.source.checksum(), self.source.position());
         let stored = self.source.value(|r| {

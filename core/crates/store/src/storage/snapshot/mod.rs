@@ -205,7 +205,7 @@ impl SnapshotWriter {
         self.offset
     }
 
-    /// Encodes the end-of-nodes marker, the trailing sections and their seals.
+    /// Encodes the end-of-nodes marker and the trailing sections, each followed by a checksum.
     fn tail(&self, db: &Database) -> Vec<u8> {
         let mut sum = Adler32::from_checksum(self.checksum);
         let mut w = Writer::new();
@@ -240,7 +240,7 @@ impl SnapshotWriter {
     }
 }
 
-/// Adds the bytes from `start` on to `sum`, and appends a seal.
+/// Adds the bytes from `start` on to `sum`, and appends a seal: the checksum followed by the string `"/"`.
 fn seal(w: &mut Writer, sum: &mut Adler32, start: usize) {
     sum.write(&w.bytes()[start..]);
     let sealed = w.bytes().len();

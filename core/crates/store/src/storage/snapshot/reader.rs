@@ -1,6 +1,6 @@
 //! Loads a database from a snapshot incrementally.
 //!
-//! Loading a large file must not freeze the page, so [`SnapshotReader::advance`] reads a limited amount per call.
+//! Loading a large file must not freeze the browser, so [`SnapshotReader::advance`] reads a limited amount per call.
 //! [`super::items`] parses the file format.
 
 use super::items::{self, Digest, Item, Items};
@@ -18,7 +18,7 @@ use crate::tree::{Database, NodeOwner, TreeRules, Znode};
 pub struct ReadRules {
     /// The rules for building the tree.
     pub tree: TreeRules,
-    /// Read the last-processed-zxid section of 3.9. If false, everything after the digest's seal is ignored.
+    /// Read the last-processed-zxid section of 3.9. If false, everything after the digest section and its checksum is ignored.
     pub last_processed: bool,
     /// Reject an `ephemeralOwner` with an unknown extended type. If false, it is read as a session id.
     pub extended_types: bool,
@@ -122,8 +122,8 @@ impl SnapshotReader {
     }
 }
 
-/// The last transaction whose effects a snapshot may hold. This is the zxid of its digest, because transactions are
-/// applied while it is written. If the file is unreadable or has no digest, it is the zxid in its name.
+/// The last transaction whose effects a snapshot may hold. Transactions are applied while a snapshot is written, so this is the
+/// zxid in the digest section at its end. If the file is unreadable or has no digest, the zxid in its name is returned.
 pub fn reach(content: &Content, name: &str) -> Zxid {
     let named = zxid_of(name);
     let Ok(mut items) = Items::open(Packing::of_name(name), content.clone(), false) else {

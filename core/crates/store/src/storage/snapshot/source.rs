@@ -18,8 +18,8 @@ use crate::storage::jute::LENGTH_MAX;
 
 /// The minimum number of bytes decompressed at once.
 const PIECE: usize = 64 << 10;
-/// The maximum size of one value or one snappy block. ZooKeeper limits a buffer to 2 MiB and a node has
-/// two, but an ACL may be longer.
+/// The maximum size of one value or one snappy block. ZooKeeper limits a znode's path and its data to 2 MiB each by default,
+/// but an ACL may be longer.
 pub const VALUE_MAX: usize = 64 << 20;
 /// The magic number of a snappy-java stream.
 const SNAPPY: [u8; 8] = *b"\x82SNAPPY\0";

@@ -389,7 +389,8 @@ fn an_increment_does_not_jump_over_what_came_as_a_snapshot() {
         more("i1", &parent, &server.disk).map(drop),
         Err(Stopped::Broken(Broken::Gap { file, after, found }))
     );
-    // The same applies to a gap inside a file. A full backup copies it, and verification reports it.
+    // A gap inside a log file also breaks an incremental backup. A full backup copies the file, and verification reports the
+    // gap.
     server.run_at(zxid(30), &request);
     let parent = full("b2", &server.disk);
     let why = verify(std::slice::from_ref(&parent)).restorable;

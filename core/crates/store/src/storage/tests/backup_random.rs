@@ -1,10 +1,11 @@
-//! Random server histories with backups of random kinds. The backups are copied in pieces, interleaved with writes,
-//! fuzzy snapshots, purges, truncations and power losses.
+//! A randomized test of backups. It generates server histories and takes backups of random kinds. Each backup is copied in
+//! pieces, interleaved with writes, fuzzy snapshots, purges, truncations and power losses.
 //!
 //! Afterwards each backup is verified, and the verdict is checked:
-//! - if it is restorable, every point must give exactly the tree that the server had there;
-//! - if it is refused, a lenient server must not recover such a tree from the files either. An unfinished backup must
-//!   either not give the server's final state, or be restorable to it once resumed;
+//! - if the backup is restorable, a restore to any zxid in its range must give exactly the tree that the server had then;
+//! - if it is refused, the refusal must be justified: ZooKeeper 3.8.0, which checks less, must not recover the correct tree
+//!   from its files either;
+//! - an unfinished backup must either lack the server's final state, or be restorable to that state once resumed;
 //! - a complete backup must reach the state that the server had when the backup started.
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -65,7 +66,7 @@ fn act() -> impl Strategy<Value = Act> {
     ]
 }
 
-/// A running server and its backup vault.
+/// A running server and the backups taken of it.
 struct Life {
     db: Database,
     prep: Prep,
@@ -272,9 +273,9 @@ impl Life {
     fn power(&mut self, seed: u64) {
         let mut crashed = self.disk.clone();
         crashed.crash_power(&mut Dice::new(seed, Subject::Disk));
-        // Skip the crash if the server could not start (a gap in the log, or an unsynced snapshot), or if it lost the
-        // end of an epoch but kept the next. Its tree would then be one that no leader had, and its backups would
-        // rightly be refused.
+        // Keep the power loss only if the server recovers a state that it once had. It may fail to start (a gap in the log, or
+        // an unsynced snapshot), or lose the end of one epoch but keep the next. In the second case its tree is one that no
+        // leader had, and its backups would rightly be refused.
         let recovered = recover(&crashed, &RecoverOptions::ZABLAB).outcome;
         if let Ok(db) = recovered
             && self
@@ -482,8 +483,9 @@ fn would_be_good(life: &Life, links: &Links<Files>, promised: Zxid) -> bool {
         .is_ok_and(|db| then.is_some_and(|then| same(&db, then)))
 }
 
-/// Checks a backup that did not complete. A broken backup must lack something that the server had, unless the server lost that too.
-/// An interrupted backup must either lack something, or be restorable to the server's state once it is resumed.
+/// Checks a backup that did not complete. If it failed for good, its files must not yield the server's final state, unless the
+/// server lost transactions during the backup. If it was only interrupted and its files do yield that state, resuming it must
+/// give a backup that can be restored to that state.
 fn check_unfinished(life: &Life, backup: &Backup, links: &Links<Files>) {
     let (disk, had) = &backup.ended;
     let good = would_be_good(life, links, *had);

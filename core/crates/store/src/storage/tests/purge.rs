@@ -4,7 +4,8 @@ use super::super::{purge, purge::Trust, snapshot};
 use super::{Server, apply, put, write, zxid};
 use crate::storage::{FileOp, ReadFiles};
 
-/// Snapshots and rolled logs at 1.2, 1.4, ...: the log of each starts before its snapshot.
+/// A server with `count` snapshots, at zxids 1.2, 1.4, ... The log is rolled one transaction after each snapshot, so each log
+/// file spans a snapshot's zxid.
 fn with_snapshots(count: u32) -> Server {
     let mut server = Server::new();
     for n in 0..count {

@@ -4,8 +4,8 @@
 //!   program ──ask──► [asks] ──serve──► tree, watches ──► [news] ──deliver──► program
 //!                       └──────────── a broken connection ────────┘
 //! ```
-//! The test or the RNG decides whether a request that is unanswered when the connection breaks was executed. The client
-//! reconnects with its session and sets its watches again.
+//! When a connection breaks with a request unanswered, the test or the RNG decides whether the server executed that request.
+//! The client reconnects with its session and sets its watches again.
 
 mod line;
 mod random;

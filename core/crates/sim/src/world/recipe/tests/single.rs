@@ -1,4 +1,5 @@
-//! Tests of the recipes other than the lock and the election, and of losing the connection at each request of every recipe.
+//! Tests of the queue, configuration, barrier and group recipes. For every recipe, including the lock and the election, this
+//! file also tests a lost connection at each request.
 
 use super::*;
 use zablab_store::base::Duration;

@@ -1,7 +1,8 @@
-//! Parses the map of a sparse file in a tar archive, which says where its stored bytes belong.
+//! Parses the sparse map of a file in a tar archive. The archive omits the holes of a sparse file, and the map says at which
+//! offsets the remaining bytes belong.
 //!
-//! A preallocated log is mostly a hole, and `tar --sparse` and the tar of macOS store only the rest. The map is a list
-//! of offsets and lengths, in one of three places:
+//! A preallocated log is mostly a hole, and `tar --sparse` and the tar of macOS store only the rest. The map is a list of
+//! offsets and lengths, in one of three places:
 //!
 //! | Format | Place of the map |
 //! | --- | --- |
