@@ -1,7 +1,7 @@
 //! Describes a violated property: what is wrong, and which assumption did not hold.
 //!
-//! The `match` over [`BreachDetail`] is exhaustive, so no check can be added without its sentence in both languages. The expected
-//! outputs of test scripts, the page's invariants and its list of the steps that prove a violation all use these sentences.
+//! The `match` over [`BreachDetail`] is exhaustive, so every check has a sentence in English and in Chinese. These sentences
+//! appear in the expected output of test scripts, and in the UI's list of invariants and its explanation of a violation.
 
 use super::caption::z;
 use zablab_sim::check::assumption::{BrokenAssumption, DamageKind};
@@ -363,8 +363,8 @@ pub fn assumption(assumption: &BrokenAssumption) -> Text {
     }
 }
 
-/// Describes several causes. Bug fixes (corrections) that are switched off are listed in one sentence, because only turning all
-/// of them on would keep the guarantee.
+/// Describes a violation with several causes. Disabled bug fixes ("corrections") are listed in one sentence, because the
+/// guarantee holds only if all of them are enabled.
 fn several(causes: &[BrokenAssumption]) -> Text {
     let mut names = Vec::new();
     let mut others = Text::default();

@@ -1,12 +1,11 @@
-//! What the full view (the page's detailed mode) shows of clients: sessions, requests, watches, recipes (client programs such as
-//! locks) and the external store that lock holders write to.
+//! Builds the UI's view of each client: its session, requests, watches and recipe (a program such as a lock). Also builds the
+//! view of the external store, the resource that lock holders write to.
 //!
-//! The client supplies its requests, their outcomes, its watches and the state of its recipe. The leader supplies when the
-//! session will expire, or that it has already ended.
+//! Everything comes from the client's own state, except when the session expires, which only the leader knows. The two may
+//! disagree: a paused client believes that it has a session and a lock long after the leader has ended both.
 //!
-//! The client's view and the leader's view are kept apart because they may disagree: a paused client believes that it has a
-//! session and a lock long after the leader has ended both. The leader's view comes from the newest leader that is in broadcast
-//! and not paused. While there is no such leader, no session timeout runs.
+//! The leader that is consulted is the newest one that is in the broadcast phase and not paused. While there is none, no session
+//! timeout runs.
 //!
 //! In ZooKeeper: `ClientCnxn` on one side, `SessionTrackerImpl` on the other.
 
@@ -26,7 +25,7 @@ use zablab_store::model::{ErrorCode, ReplyBody, Zx};
 
 pub use zablab_sim::world::ClientState;
 
-/// The number of a client's newest requests that are examined.
+/// How many of a client's newest requests are searched when its view is built. This bounds the cost in long runs.
 pub(super) const HISTORY: usize = 64;
 
 /// The number of watched paths that are listed by name. The rest are only counted.
@@ -80,7 +79,7 @@ pub struct SessionView {
 pub enum ClockView {
     /// The session will expire unless the leader hears from the client first.
     Runs {
-        /// The end of the expiry bucket that holds the session.
+        /// When the session expires. As in ZooKeeper's session tracker, the time is rounded up to the end of an expiry interval.
         expires_us: u64,
     },
     /// There is no leader, so the timeout does not run.
@@ -226,7 +225,7 @@ fn last_loss(writes: &Writes<'_>, client: &world::Client, logs: &mut LogIndex) -
     write.fate.gone().filter(|_| write.is_broken_promise())
 }
 
-/// The store, when the run uses it.
+/// The view of the external store that lock holders write to, or `None` if the run does not use it.
 pub(super) fn store(world: &World, step: Option<&Step>) -> Option<StoreView> {
     let store = world.store();
     let (accepted, refused) = store.counts();
@@ -290,7 +289,7 @@ fn view<'a>(
     let watches = Some(&client.watches).filter(|_| !ended);
     let watched = watches.map(|all| all.paths()).unwrap_or_default();
     let server = place(client);
-    // A local session is known only to its read-only server, and never expires there.
+    // A read-only client has a local session. The leader does not know it, so no expiry time is shown.
     let leading = own_leader(world, client).or(leading);
     let session = session(client, leading.filter(|_| !client.is_read_only));
     let over = session
@@ -331,26 +330,26 @@ fn view<'a>(
     }
 }
 
-/// Whether the link between the client and the server is cut.
+/// Whether the client cannot reach `server`: the network link is cut, or the connection is dead and the client has not noticed.
 fn is_cut_off(world: &World, client: &world::Client, server: ServerId) -> bool {
     let connected = client
         .server
         .filter(|_| client.state == ClientState::Connected);
-    // A server closes the connection of a session that is over.
+    // A server that no longer knows the session has closed its connection.
     let knows = |peer: &Peer| {
         peer.db().sessions.contains_key(&client.session)
             || client.is_read_only && peer.is_read_only()
     };
     let gone =
         connected.is_some_and(|server| !world.host(server).process.as_ref().is_some_and(knows));
-    // What a server sent before it died still arrives.
+    // Messages that the server sent earlier still arrive, so the connection is not shown as dead until they have.
     let arrives = || world.in_flight().any(|it| it.to == End::Client(client.id));
     (gone || client.holds_dead_connection()) && !arrives()
         || world.is_cut(End::Client(client.id), End::Server(server))
 }
 
-/// The server at which a client is drawn: the one it is connected to, or else the one that got its last request. A
-/// disconnected client tries one server after another, which would be too fast to follow.
+/// The server next to which the UI draws a client: the one it is connected to, or else the one that got its last request.
+/// Following a disconnected client as it tries one server after another would make the picture jump.
 pub(super) fn place(client: &world::Client) -> Option<ServerId> {
     let connected = client
         .server

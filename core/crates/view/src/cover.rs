@@ -1,9 +1,9 @@
-//! Which transactions are covered by snapshots on the disks and by backups in the vault (the simulated backup storage).
+//! Computes, for display, which transactions are covered by the servers' snapshots and by backups in the vault (the simulated
+//! backup storage).
 //!
-//! Each covers the history from its beginning up to one transaction, and is drawn as a bracket
-//! under the log columns. A snapshot taken while writes continued is *fuzzy*: it may contain
-//! effects of later transactions, and is only consistent once the log after it is replayed. The
-//! *gap* is the committed writes that no backup covers, which would be lost if all disks failed.
+//! A snapshot or backup covers the history up to one transaction. The UI draws it as a bracket under the transaction logs. A
+//! snapshot taken while writes continued is *fuzzy*: it may contain effects of later transactions, and is consistent only after
+//! those are replayed. The *gap* is the committed writes that no backup covers, which would be lost if all disks failed.
 
 use serde::Serialize;
 
@@ -149,7 +149,7 @@ fn fuzzy_to(backup: &Backup) -> Option<Zx> {
     seen.map(Zx::from)
 }
 
-/// The committed writes that would be lost if only the vault survived.
+/// The committed writes that no backup covers, or `None` if there are none. `behind` counts the committed writes after a zxid.
 pub fn gap(world: &World, committed: Zxid, behind: &dyn Fn(Zxid) -> u64) -> Option<GapView> {
     let good = world.vault().iter().filter(|(_, backup)| backup.counts());
     let reached = good.map(|(_, backup)| backup.zxid).max();

@@ -1,8 +1,8 @@
 //! Tracks one write, the *followed* write, from its client to the disks, so that the page can show its progress.
 //!
-//! A lesson selects this write, and up to two more for comparison, by naming a client and a znode: it is that client's newest
-//! write to that znode. Outside lessons, the followed write is the one that is highlighted in the full view (the page's detailed
-//! mode). A write can be followed before it has a zxid and after it is lost, so that a lesson can describe both situations.
+//! A lesson names a client and a znode, and so selects that client's newest write to that znode. It can select up to two more
+//! writes for comparison. Outside lessons, the followed write is the highlighted one. A write can be followed even before it has
+//! a zxid and after it is lost.
 
 use std::sync::Arc;
 
@@ -29,7 +29,7 @@ pub struct Follow {
     pub data: Option<String>,
 }
 
-/// The write that a [`Follow`] selects at one moment.
+/// The actual write that matches a [`Follow`] at one point in the run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Followed {
     client: ClientId,
@@ -43,21 +43,21 @@ pub struct Followed {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct FollowedView {
     pub client: ClientId,
-    /// The server at which its client is drawn, as in [`super::clients::ClientView::server`].
+    /// The server next to which the write's client is drawn, as in [`super::clients::ClientView::server`].
     pub server: Option<ServerId>,
     /// The request, like `create /orders/3`. Empty until the client has sent it.
     pub request: String,
     /// The write's zxid, once a leader has assigned one.
     pub zxid: Option<Zx>,
-    /// The index of the write's column in the log table.
+    /// The index of the write's column in the UI's table of logs, which has a row per server and a column per transaction.
     pub column: Option<usize>,
-    /// Whether the write has no column of its own, because it is among the older writes that are collapsed.
+    /// Whether the write is so old that the UI's table of logs has collapsed its column.
     pub folded: bool,
     /// When the client requested the write, in microseconds.
     pub asked_us: Option<u64>,
     /// What the client knows about the outcome.
     pub answer: ClientOutcome,
-    /// The fate of the write. The next three fields summarize it.
+    /// What has become of the write, such as committed or lost. `travels`, `is_final` and `is_gone` are derived from this.
     pub fate: Fate,
     /// Whether the request is on its way to the server that assigns its zxid.
     pub travels: bool,
@@ -167,14 +167,14 @@ fn written(request: &Request) -> Option<&Data> {
     }
 }
 
-/// The newest read of each client, if it was a read of one of these znodes.
+/// For each client, the result of its newest read of a znode in `of`. A client is left out if that read has no reply.
 pub fn reads(world: &World, of: &[Follow]) -> Vec<ReadView> {
     let read = |client: &Client| {
         let of_it = |asked: &&Arc<Invocation>| {
             let path = asked.request.path();
             !asked.request.is_write() && of.iter().any(|write| path == Some(&write.path))
         };
-        // A listing of the parent also shows the write, as long as the client has requested nothing else since.
+        // A `getChildren` of the parent also counts as a read of the znode, but only while it is the client's newest request.
         let lists = |asked: &&Arc<Invocation>| {
             let path = asked.request.path();
             let parent =
@@ -211,7 +211,7 @@ pub fn reads(world: &World, of: &[Follow]) -> Vec<ReadView> {
 }
 
 impl Followed {
-    /// The write with this zxid, including a later deletion of its znode.
+    /// Follows the write with this zxid, and also looks up the later write, if any, that deleted its znode.
     pub fn named_by(zxid: Zxid, writes: &Writes<'_>) -> Option<Self> {
         let found = Self::of(writes.named_by(zxid), writes)?;
         let body = &writes.record(found.id)?.txn.body;
@@ -243,7 +243,7 @@ impl Followed {
         })
     }
 
-    /// Builds the view. `columns` are the zxids of the frame's columns.
+    /// Builds the view of this write. `columns` are the zxids that have a column in the UI's table of logs.
     pub(super) fn view(
         self,
         writes: &Writes<'_>,
@@ -325,7 +325,7 @@ fn is_final(world: &World, write: &WriteState) -> bool {
 }
 
 impl FollowedView {
-    /// The cell that shows this write on a server.
+    /// The write's cell in one server's row of the UI's table of logs.
     pub fn cell(&self, row: &ServerRow) -> Cell {
         let told = self.told_by.map_or(Told::Nobody, Told::Ok);
         self.on(row.id)

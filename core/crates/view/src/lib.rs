@@ -7,8 +7,8 @@
 //! The main modules are:
 //!
 //! - `writes`: where each write is, what became of it, and what its client was told.
-//! - `full_view`: the [`Frame`], which is what the full view shows at one instant, including the progress of an election
-//!   (`phase`), the transfers of backups (`backup_transfers`) and the log columns that fit into a window (`strip`).
+//! - `full_view`: the [`Frame`], the data for the page's detailed mode at one instant. It includes the progress of an election
+//!   (`phase`), the transfers of backups (`backup_transfers`) and the part of the logs that fits on screen (`strip`).
 //! - `caption`: one sentence for each thing that happened in a step.
 //! - `moves`: groups of similar steps, each described by one sentence.
 //! - `stage`: the animated picture of a run, as SVG.
@@ -16,8 +16,8 @@
 //! - `breach`: which guarantee was violated, and which assumption did not hold.
 //! - `text`: captions, messages and disk writes as lines of text.
 //! - `target`: names for the things on the page that a reader can inspect.
-//! - `past_decisions`: why votes changed, and how learners were brought up to date.
-//! - `machines`: which machines are shown, because they are no longer spare.
+//! - `past_decisions`: why votes changed, and how followers and observers were synchronised.
+//! - `machines`: which machines to show. Spare ones are hidden until they are added to the run.
 //! - `followed`: the progress of one write, from its client to the disks.
 //!
 //! These are computed only when a panel asks for them:

@@ -4,8 +4,8 @@
 //! A frame needs the newest records of each log: their zxids, where they end, and whether they are
 //! readable. There is one index per log file, built with the reader of [`zablab_store::storage`].
 //! Each lookup compares the file with the content that was indexed and parses it again from the
-//! first difference, so stepping back, switching branches, a truncation or a flipped bit cannot
-//! leave stale entries. For snapshots, the cache only holds whether they are readable.
+//! first difference, so rewinding, switching to another fork of the run, a truncation or a flipped bit cannot leave stale
+//! entries. For snapshots, the cache only holds whether they are readable.
 //!
 //! A record is durable if it ends within the durable part of its file and the file's name is durable too. Unreadable records are
 //! listed separately, with the kind of damage. This example shows five records of a file, and below each how it is classified:
@@ -90,7 +90,7 @@ pub(super) struct WholeLog {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Logged {
     pub(super) zxid: Zxid,
-    /// Identifies the write that the record carries out. It is meaningless if the record is damaged.
+    /// A hash that identifies the write, whatever its zxid. It is meaningless if the record is damaged.
     pub(super) stamp: Stamp,
     pub(super) durable: bool,
     pub(super) damage: Option<Damage>,
@@ -411,8 +411,8 @@ fn durable_end(disk: &Disk, name: &FileName) -> u64 {
     file.map_or(0, |file| file.durable_end())
 }
 
-/// Whether a whole snapshot survives a power loss. Its name need not be durable if a complete
-/// snapshot was already durable under the same name.
+/// Whether the whole snapshot file survives a power loss. Its data must be fsynced. So must its directory entry, unless the file
+/// replaces a complete, durable snapshot of the same name.
 fn is_durable(disk: &Disk, name: &FileName) -> bool {
     let whole = |file: zablab_store::storage::FileView<'_>| file.durable_end() >= file.data_end();
     let had_it = || {

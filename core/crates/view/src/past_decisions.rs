@@ -1,11 +1,11 @@
-//! What the views remember of earlier steps.
+//! Records the past protocol decisions that the page needs in order to draw and explain the current state.
 //!
-//! Most of a frame (the data shown for one instant) is computed from the current world, but some of it needs history: which
-//! records a server just truncated, why a vote changed, how a learner is being synchronized, and how far a snapshot is fuzzy.
-//! These decisions are recorded with their step number as the run executes and can be queried for any step, so a frame is the
-//! same however it was reached.
+//! Most of the page is computed from the current world, but some of it needs history: which records a server just truncated, why
+//! a vote changed, how a follower is being synchronized, and which later transactions a fuzzy snapshot may contain. These are
+//! recorded with their step number and can be queried for any step, so the page looks the same whether the user played or jumped
+//! there.
 //!
-//! This module only holds the data. `phase` and `rows` turn it into text and cells.
+//! This module only holds the data. `full_view::phase` and `full_view::rows` turn it into what is displayed.
 
 use std::collections::BTreeMap;
 
@@ -18,10 +18,10 @@ use zablab_sim::world::{Actor, Cause, Outcome, Step, World};
 use zablab_store::base::{Duration, Instant, ServerId};
 use zablab_store::model::Zxid;
 
-/// The maximum number of records per truncation that are still drawn, as "ghosts".
+/// The maximum number of records that are still drawn after a truncation has removed them from a log.
 const GHOSTS: usize = 24;
 
-/// How long a truncated record stays visible, as a "ghost", when nothing else happens.
+/// How long a truncated record is still drawn, if nothing else happens.
 const LINGERS: Duration = Duration::from_s(1);
 
 /// The recorded decisions of a run.
@@ -67,13 +67,13 @@ pub(super) struct ElectionStep {
     pub(super) vote: Vote,
 }
 
-/// How a learner is brought up to date.
+/// How a leader has decided to synchronise a follower or observer.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Plan {
     at: u64,
     pub(super) leader: ServerId,
     pub(super) learner: ServerId,
-    /// The learner's last zxid.
+    /// The last zxid of the server that is being synchronised.
     pub(super) peer: Zxid,
     /// The plan with its reason.
     pub(super) plan: SyncPlan,
@@ -196,8 +196,8 @@ impl PastDecisions {
         }
     }
 
-    /// Stops drawing truncated records. They stay until their server is no longer synchronizing, and then until a notable step
-    /// occurs or `LINGERS` has passed since the truncation.
+    /// Stops drawing records that were truncated. They stay at least while their server is synchronizing. After that they go at
+    /// the first step that is `notable` or is at least `LINGERS` after the truncation.
     fn fade(&mut self, at: u64, step: &Step, world: &World, notable: bool) {
         let newest = self.cuts.iter_mut().rev();
         for cut in newest.take_while(|cut| cut.until.is_none()) {
@@ -214,7 +214,7 @@ impl PastDecisions {
         }
     }
 
-    /// A copy with only the decisions of the first `steps` steps, for a branch that forks there.
+    /// A copy with only the decisions of the first `steps` steps, for a fork of the run that continues differently from there.
     #[must_use]
     pub fn before(&self, steps: u64) -> Self {
         let mut kept = self.clone();
@@ -268,7 +268,7 @@ impl<'a> Recall<'a> {
         election_steps[..known].iter().rev()
     }
 
-    /// The leader's most recent choice of how to synchronize this learner: by DIFF, TRUNC or SNAP.
+    /// How `leader` most recently chose to synchronize `learner`, a follower or observer: by DIFF, TRUNC or SNAP.
     pub(super) fn plan(&self, leader: ServerId, learner: ServerId) -> Option<&'a Plan> {
         let plans = &self.memory.plans;
         let known = plans.partition_point(|plan| plan.at <= self.at);
@@ -284,7 +284,7 @@ impl<'a> Recall<'a> {
         lasts.map_or(0, |loss| loss.bytes)
     }
 
-    /// The end of the fuzzy range of a server's latest snapshot with this zxid, if it is fuzzy.
+    /// If the server's latest snapshot named after `zxid` is fuzzy, the last transaction whose effects it may contain.
     pub(super) fn fuzzy_to(&self, server: ServerId, zxid: Zxid) -> Option<Zxid> {
         let mut done = self.memory.snapshots.iter();
         let last = done.rfind(|s| s.at <= self.at && s.server == server && s.zxid == zxid);
@@ -292,7 +292,7 @@ impl<'a> Recall<'a> {
             .filter(|to| *to > zxid && !to.is_epoch_start())
     }
 
-    /// Maps the zxid of each fuzzy snapshot of a server to the end of its fuzzy range.
+    /// Maps the zxid of each fuzzy snapshot of a server to the last transaction whose effects it may contain.
     pub(super) fn fuzzy(&self, server: ServerId) -> BTreeMap<Zxid, Zxid> {
         let done = self.memory.snapshots.iter();
         let known = done.filter(|s| s.at <= self.at && s.server == server && s.to > s.zxid);
@@ -303,7 +303,7 @@ impl<'a> Recall<'a> {
 /// The zxids removed by truncating a log from `had` back to `to`. Only those in the epoch of `had`
 /// can be known.
 fn cut_away(had: Zxid, to: Zxid) -> Vec<Zxid> {
-    // A log that has writes of an epoch has them from counter 1 on.
+    // If the cut reaches into an earlier epoch, all writes of the epoch of `had` go. Their counters start at 1.
     let first = match had.epoch() == to.epoch() {
         true => to.counter().saturating_add(1),
         false if had > to => 1,

@@ -1,9 +1,10 @@
-//! How many voters are enough in this run: a majority, unless `strict-quorum` is off or another protocol runs.
+//! Computes quorum sizes for display. A quorum is a majority, unless the run turns off `strict-quorum` or uses a protocol other
+//! than ZAB.
 //!
 //! This is the number that the servers actually wait for, even if it is too low to be safe. The invariant checks and the Writes
 //! panel always require a real majority.
 //!
-//! Each server counts by its own member lists. A function that takes neither a list nor a server answers for the list in force.
+//! Each server uses its own member lists. A function that takes neither a list nor a server uses the ensemble's current list.
 
 use std::collections::BTreeSet;
 
@@ -83,8 +84,8 @@ pub(super) fn followers(world: &World, leader: ServerId) -> BTreeSet<ServerId> {
     voters.filter(follows).map(|host| host.id).gather()
 }
 
-/// The member list in which the servers in `have` are furthest from a majority, or the active list in a tie. They are a majority
-/// of this list exactly when they are a majority of both, so one quorum bar is enough to show the progress.
+/// Of the active and the pending member list, the one in which `have` lacks more servers for a majority (the active one in a
+/// tie). A majority in this list is a majority in both, so the UI only needs to show the progress in this one.
 pub(super) fn weakest<'a>(lists: &'a Membership, have: &[ServerId]) -> &'a Ensemble {
     let lead =
         |list: &&Ensemble| count_in(list, have).cast_signed() - list.majority_size().cast_signed();

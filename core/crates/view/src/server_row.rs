@@ -45,15 +45,15 @@ pub struct ServerRow {
     pub ballot: Option<Ballot>,
     /// The server's synchronisation with the leader, while that is in progress.
     pub sync: Option<SyncView>,
-    /// For a leader, the number of voters in broadcast, itself included.
+    /// For a leader, the number of voters that are synchronised with it and reachable, itself included.
     pub quorum: Option<u8>,
     /// The snapshot that the server is writing, if any.
     pub snapshot: Option<SnapshotView>,
     /// The server's snapshots, newest first.
     pub spans: Vec<SpanView>,
-    /// One cell per column.
+    /// The server's state for each transaction that has a column in the table.
     pub cells: Vec<Cell>,
-    /// One cell that summarizes the collapsed columns.
+    /// One cell that summarizes the older transactions, whose columns are collapsed.
     pub fold: Cell,
     /// The newest transaction in the server's log or snapshots.
     pub reaches: Option<Zx>,
@@ -143,7 +143,7 @@ pub struct Ballot {
     pub why: Text,
 }
 
-/// How a learner is being brought up to date.
+/// How a follower or observer is being synchronised with its leader.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct SyncView {
     /// DIFF, TRUNC or SNAP.
@@ -177,7 +177,8 @@ pub struct Cell {
     pub told: bool,
     /// The state of the transaction's record in this server's log.
     pub record: InLog,
-    /// Whether this server has applied this zxid, but its tree shows different data.
+    /// Whether this server disagrees about this zxid: it has a different write under it (`rival`), or it has applied transactions
+    /// up to it but its tree does not show the write.
     pub other: bool,
     /// This server has a different write with the same zxid.
     pub rival: bool,

@@ -152,9 +152,11 @@ impl DataTree {
         self.reapable.iter()
     }
 
-    /// Inserts a node from a snapshot and adds it to its parent, which must be inserted first. Any children that `node`
-    /// already lists are kept. An unknown ACL id is not counted, and the root's owner is ignored. Call
-    /// [`Self::finish_load`] after the last node.
+    /// Inserts a node from a snapshot and adds it to its parent's children, so insert parents first. Call [`Self::finish_load`]
+    /// after the last node.
+    ///
+    /// `node` keeps any children that it already lists. Its ACL's reference count is incremented only if the ACL is in the table.
+    /// The root is never indexed as an ephemeral, even if its stat names an owner.
     pub fn insert_raw(&mut self, path: &str, node: Znode) {
         self.acls.add_use(node.acl);
         let (path, owner) = (path::normal(path), node.stat.owner());
@@ -211,8 +213,9 @@ impl DataTree {
         self.nodes.range::<Arc<str>, _>(range)
     }
 
-    /// The first path at which clients could see a difference between two trees, or `None` if there is none. ACLs are
-    /// compared by content, not by id. For nodes that each server writes locally, only the ACL is compared.
+    /// The first path at which clients could see a difference between two trees, or `None` if there is none. ACLs are compared by
+    /// content, not by id. For `/zookeeper/config` and quota usage nodes, which each server writes outside of transactions, only
+    /// the ACL is compared.
     pub fn difference(&self, other: &Self) -> Option<Arc<str>> {
         let (mut ours, mut theirs) = (self.nodes.iter(), other.nodes.iter());
         loop {

@@ -58,9 +58,9 @@ impl Database {
         self.drop_orphan_ephemerals();
     }
 
-    /// Deletes all TTL nodes and the ephemerals of unknown sessions. A server without extended
-    /// types mistakes a TTL node for such an ephemeral. Releases default to
-    /// `zookeeper.extendedTypesEnabled=false`.
+    /// Deletes all TTL nodes and the ephemerals of unknown sessions, as a server does that starts with
+    /// `zookeeper.extendedTypesEnabled=false` (ZooKeeper's default). That server reads the TTL in `ephemeralOwner` as the id of
+    /// an unknown session.
     pub fn drop_extended_types(&mut self) {
         let is_ttl = |path: &&Arc<str>| {
             let node = self.tree.node(path);

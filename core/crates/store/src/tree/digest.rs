@@ -1,7 +1,7 @@
 //! The digest of a node: CRC-32 over path, data and statistics.
 //!
-//! The access control list and the names of children are not covered. Nodes below `/zookeeper/`
-//! count 0, because servers change some of them locally; `/zookeeper` itself counts.
+//! The access control list and the names of children are not covered. Nodes below `/zookeeper/` have the digest 0, because
+//! servers change some of them outside of transactions. `/zookeeper` itself has a normal digest.
 //!
 //! In ZooKeeper: `DigestCalculator`, version 2.
 

@@ -44,8 +44,8 @@ pub(super) struct Pending {
     newest: Ordered<Arc<str>, Arc<ChangeRecord>>,
 }
 
-/// An undo log. For each added record, oldest first, it holds the record that it replaced in the
-/// index.
+/// An undo log for `Pending`. Each entry, oldest first, is the path of an added change and the previous pending change to that
+/// path, if any.
 #[derive(Debug, Default)]
 pub(super) struct Undo(Vec<(Arc<str>, Option<Arc<ChangeRecord>>)>);
 

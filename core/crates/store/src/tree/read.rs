@@ -2,11 +2,11 @@
 //!
 //! A read registers its watch atomically, so no change can be missed in between.
 //!
-//! | read | permission | watch |
+//! | read | permission needed | sets a requested watch |
 //! | --- | --- | --- |
-//! | getData, getChildren | READ | when the node is there |
-//! | exists | none until 3.8.4, READ since | always |
-//! | getACL | READ or ADMIN; without ADMIN digests are masked | |
+//! | getData, getChildren | READ | only if the node exists |
+//! | exists | READ since 3.8.4, none before | even if the node is missing |
+//! | getACL | READ or ADMIN; password hashes are shown only with ADMIN | |
 //! | getAllChildrenNumber | READ | |
 //! | getEphemerals, whoAmI | none | |
 //!
@@ -58,7 +58,7 @@ impl Database {
     ) -> (ErrorCode, ReplyBody) {
         match request {
             Request::MultiRead(reads) => self.several(reads, reader, watches),
-            // A malformed multi: the error reply carries the result list that the server had started, which is still empty.
+            // For a multi that cannot be decoded, the error reply has an empty list of results as its body.
             Request::Malformed { zxid: Taken::Lost } => {
                 (ErrorCode::MarshallingError, ReplyBody::Multi(Vec::new()))
             }
@@ -119,7 +119,7 @@ impl Database {
         }
     }
 
-    /// Executes a multi-read. At a malformed read it fails, and returns the results so far.
+    /// Executes a multi-read. If one of the reads is malformed, it returns an error and the results of the earlier reads.
     fn several(
         &self,
         reads: &[Request],

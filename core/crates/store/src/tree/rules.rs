@@ -6,12 +6,12 @@
 /// How the tree behaves where releases differ.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct TreeRules {
-    /// A create checks the parent's list of children to decide whether the node exists, as in 3.8.0. If
-    /// false, it checks the whole tree (the change for ZOOKEEPER-4846 in 3.8.5 and 3.9.4), and a node
-    /// left over from a fuzzy snapshot is never reattached to its parent.
+    /// Whether a node exists is decided from its parent's list of children, as in 3.8.0, so a replayed create reattaches a node
+    /// that a fuzzy snapshot left unlisted. If false, the path is looked up in the whole tree and the node stays unlisted (3.8.5
+    /// and 3.9.4, changed for ZOOKEEPER-4846).
     pub reattach_child: bool,
-    /// A create that finds the node already there gives it the transaction's access control list,
-    /// in case the snapshot's table had none for it (ZOOKEEPER-4846).
+    /// Replaying the create of an existing node resets the node's ACL to the one in the transaction, because the snapshot's ACL
+    /// table may have lacked it (ZOOKEEPER-4846).
     pub renew_acl: bool,
     /// If a snapshot's nodes use ACL ids that its ACL table lacks, those ids are never assigned to other ACLs (ZOOKEEPER-3306,
     /// 4689).
@@ -23,7 +23,7 @@ pub struct TreeRules {
     /// The last zxid advances after a whole multi is applied, not after its first operation
     /// (ZOOKEEPER-3127).
     pub multi_moves_zxid_last: bool,
-    /// A check outside of a multi is refused (ZOOKEEPER-2623).
+    /// A `check` request outside of a multi is refused (ZOOKEEPER-2623).
     pub refuse_bare_check: bool,
     /// A version counter skips -1, which means "any version", and becomes 0 instead (ZOOKEEPER-4743).
     pub skip_version_minus_one: bool,
@@ -31,8 +31,8 @@ pub struct TreeRules {
     pub pending_acl_counts: bool,
     /// `exists` requires the READ permission (ZOOKEEPER-4799).
     pub exists_needs_read: bool,
-    /// A connection can have watches of several modes on one path, and `checkWatches` considers only its
-    /// own watches (ZOOKEEPER-4466).
+    /// A connection can have one-shot, persistent and recursive watches on the same path, and `checkWatches` ignores the watches
+    /// of other connections (ZOOKEEPER-4466).
     pub watch_modes_are_independent: bool,
     /// Notifications carry the zxid of the change, and watches can be removed by their mode (3.9).
     pub events_carry_zxid: bool,

@@ -4,12 +4,12 @@
 //! to a connection, not to a session. It exists only in one server's memory and is removed when the
 //! connection closes.
 //!
-//! | watch | data table | child table | fires |
-//! | --- | --- | --- | --- |
-//! | getData, exists | once | | once |
-//! | getChildren | | once | once |
-//! | addWatch persistent | stays | stays | until removed |
-//! | addWatch recursive | stays | 3.8 only | for the path and all below; never ChildrenChanged |
+//! | watch | stored in | fires |
+//! | --- | --- | --- |
+//! | getData, exists | data table | once |
+//! | getChildren | child table | once |
+//! | addWatch persistent | both tables | until removed |
+//! | addWatch recursive | data table (both before 3.9) | until removed, also for descendants; never ChildrenChanged |
 //!
 //! A connection is notified of a change at most once per path, however many watches it has there. Before
 //! 3.9 a connection has only one mode per path and table, so a one-shot watch replaces a persistent one
@@ -244,8 +244,9 @@ impl Watches {
         self.children.add(path, conn, Modes::ONCE, rules);
     }
 
-    /// Adds a persistent watch. Returns false in the one case in which a real server fails: before 3.9, it compares the new path
-    /// with watched paths that have the same hash, and that fails if the new path is null and the other is empty or null.
+    /// Adds a persistent or recursive watch. Returns false where a real server before 3.9 fails: `path` is null (`NOWHERE`),
+    /// and the connection already has a persistent or recursive watch on the null or empty path. Both hash alike, so the server
+    /// compares them and trips over the null.
     pub fn add(&mut self, path: &str, conn: ConnId, mode: WatchMode, rules: TreeRules) -> bool {
         let stays = |path| {
             let modes = self.data.modes(path, conn);
@@ -262,7 +263,7 @@ impl Watches {
         true
     }
 
-    /// True when such a watch is set.
+    /// True if a watch of type `kind` is set on `path` (`checkWatches`).
     pub fn has(&self, path: &str, conn: ConnId, kind: WatchKind, rules: TreeRules) -> bool {
         let (data, children) = (&self.data, &self.children);
         match kind {
@@ -276,7 +277,7 @@ impl Watches {
         }
     }
 
-    /// Removes such watches; false when there was none.
+    /// Removes the connection's watches of type `kind` from `path`. Returns false if there were none.
     pub fn remove(&mut self, path: &str, conn: ConnId, kind: WatchKind, rules: TreeRules) -> bool {
         let (data, children) = (&mut self.data, &mut self.children);
         let persistent = Modes::of(WatchMode::Persistent);
@@ -294,10 +295,11 @@ impl Watches {
         }
     }
 
-    /// Restores a client's watches on a new connection, and returns the events that it missed after
-    /// `seen`. An exists watch reports any existing node as created, and a node that was created and
-    /// deleted in between is missed. The flag is false if adding a watch fails, as in [`Self::add`].
-    /// ZooKeeper: `DataTree.setWatches`.
+    /// Restores a client's watches after it reconnects. Returns the events that the client missed since the zxid `seen`, and
+    /// false if [`Self::add`] failed for one of the watches.
+    ///
+    /// An exists watch fires `Created` if the node exists now, so it misses a node that was created and deleted while the client
+    /// was away. ZooKeeper: `DataTree.setWatches`.
     pub fn set_again(
         &mut self,
         tree: &DataTree,

@@ -72,7 +72,8 @@ pub enum NodeOwner {
 
 const CONTAINER: i64 = i64::MIN;
 const EXTENDED: i64 = 0xFF << 56;
-/// Selects the extended-type marker and the feature number. Feature 0 is TTL.
+/// The top 24 bits of `ephemeralOwner`. For a TTL node they hold the marker `0xFF` and the type number 0, and the other 40 bits
+/// hold the TTL.
 const TTL_MASK: i64 = !NodeOwner::TTL_MAX_MS;
 
 impl NodeOwner {
@@ -89,7 +90,8 @@ impl NodeOwner {
         }
     }
 
-    /// True if `owner` has an extended type other than TTL. In ZooKeeper: `EphemeralType.get`.
+    /// True if `owner` has the `0xFF` marker of an extended node type, but a type number other than TTL's. In ZooKeeper:
+    /// `EphemeralType.get`.
     pub const fn is_unknown(owner: i64) -> bool {
         owner & EXTENDED == EXTENDED && owner & TTL_MASK != EXTENDED
     }

@@ -4,7 +4,7 @@ use super::{member_list, quoted, z};
 use zablab_store::base::Text;
 use zablab_store::model::{Acl, Members, ReplyBody, Request};
 
-/// The maximum number of items that are named from a list.
+/// The maximum number of list items that a caption shows.
 const NAMED: usize = 8;
 
 /// The body in a few words, such as `"1", version 3`. Returns `None` if it adds nothing to the request.

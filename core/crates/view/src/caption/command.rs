@@ -1,4 +1,4 @@
-//! The sentences for a user's commands.
+//! The captions, in English and Chinese, for the commands that a user gives to the simulation, such as crashing a server.
 
 use super::event::moment;
 use super::{alone, from_step, members, recipe, vault, z};
@@ -18,7 +18,7 @@ fn group(ends: &[Endpoint]) -> Text {
     Text::joined(ends.iter().map(end), ", ", "、")
 }
 
-/// A few words for a mark on the timeline.
+/// The command in a few words, as the label of its mark on the timeline.
 pub(super) fn short(command: &Command) -> Text {
     match command {
         Command::Partition(groups) => match alone(groups) {
@@ -74,7 +74,8 @@ pub(super) fn sentence(command: &Command) -> Text {
             "The store outside takes every write.",
             "外部存储接受所有写入。"
         ),
-        // Used only for a crash that could not be replayed. A crash that happens is described by `died` in `event.rs`.
+        // Used only when a recorded crash command could not be carried out in a replay. `died` in `event.rs` describes actual
+        // crashes.
         Command::Crash {
             server,
             kind: CrashKind::Power,

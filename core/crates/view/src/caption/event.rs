@@ -1,4 +1,5 @@
-//! The sentences of captions. Those for commands, decisions and recipes (client programs such as locks) are in their own files.
+//! Turns each `Caption` into a sentence in English and Chinese. The sentences for user commands, protocol decisions and recipes
+//! (client programs such as locks) are in their own files.
 
 use super::{Caption, MessageRef, Run, client, command, decision, recipe, vault, z};
 use crate::{Text, findings};
@@ -104,7 +105,7 @@ pub(super) fn sentence(caption: &Caption) -> Text {
             "{s} adds {run} to its log. It is not on disk yet.", "{s} 把 {run} 写入事务日志，尚未落盘。";
             s, run = span(run)
         ),
-        // Say "reports" and not "has it on disk", because a disk may lie.
+        // The sentence says "reports" because a faulty disk can confirm an fsync without storing the data.
         Caption::Forced(s, run) => text!(
             "The disk of {s} reports that {run} is stored.", "{s} 的磁盘报告 {run} 已落盘。";
             s, run = span(run)

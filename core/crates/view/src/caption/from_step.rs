@@ -1,4 +1,4 @@
-//! Builds the captions of a step, in the order in which things happened.
+//! Builds the captions (one-sentence descriptions) of what happened in a simulation step, in order.
 //!
 //! This module reads only names and clients' requests and replies from the world. These never change later, so a step's captions
 //! are the same whenever they are built.
@@ -22,7 +22,7 @@ use zablab_sim::world::{
 use zablab_store::base::{ClientId, ServerId};
 use zablab_store::model::{ReplyBody, Request, TxnBody, Zxid};
 
-/// The captions of a step. `world` is any world of the same run at or after that step.
+/// The captions of a step. `world` is the state of the same simulation run after this step or after any later one.
 pub fn captions(step: &Step, world: &World) -> Vec<Caption> {
     let mut teller = Teller {
         step,
@@ -203,8 +203,8 @@ impl<'a> Teller<'a> {
                     self.say(Caption::Connected { client, server });
                 }
             }
-            // The step's outcome supplies the caption for a reply or an event. A reply that only concerns the client library has
-            // no outcome, so it gets the plain `Received` caption below.
+            // A reply or watch event that reaches the application is captioned from `step.outcomes`. One that the client library
+            // consumes itself has no outcome, and gets the plain `Received` caption below.
             (Payload::ToClient(ServerPacket::Reply { .. } | ServerPacket::Event(_)), ..)
                 if !self.step.outcomes.is_empty() => {}
             _ => self.say(Caption::Received(self.message_ref(message))),
@@ -243,7 +243,7 @@ impl<'a> Teller<'a> {
     fn outcome(&mut self, outcome: &Outcome) {
         match outcome {
             Outcome::Effect(effect) => self.effect(effect),
-            // The command's caption already covers this.
+            // The user command that caused this outcome already has a caption.
             Outcome::Vault(VaultEvent::CopiedBack { .. }) | Outcome::Refused(_) => {}
             Outcome::Vault(event) => self.say(Caption::Vault(event.clone())),
             Outcome::Sent(message) => self.sent(message),
@@ -444,8 +444,8 @@ impl<'a> Teller<'a> {
         self.world.hosts().len() == 1 || has_no_peer()
     }
 
-    /// Whether the acting server is an observer and was not a voter at the start of the run. Its member list alone cannot tell,
-    /// because `world` may be from a later step, after a voter has become an observer.
+    /// Whether the acting server is an observer and was not a voter at the start of the run. The second condition is needed
+    /// because `world` may be from a later step, when a server that voted in this step has since become an observer.
     fn is_observer(&self) -> bool {
         let (s, first) = (self.actor(), &self.world.config().ensemble);
         !first.is_voter(s) && self.world.host(s).ensemble().observers.contains(&s)
@@ -536,7 +536,7 @@ impl<'a> Teller<'a> {
         }
     }
 
-    /// Drops background captions if the step has a more important one.
+    /// Returns the captions. Routine ones, such as pings, are dropped if another has at least `Weight::Event`.
     fn finish(mut self) -> Vec<Caption> {
         let most = self.said.iter().map(Caption::weight).max();
         if most >= Some(Weight::Event) {
@@ -554,7 +554,7 @@ pub(crate) fn subject(word: &str, path: Option<&str>) -> String {
     }
 }
 
-/// The transactions of a caption that can cover several.
+/// The caption's range of transactions, if it is a kind of caption that has one.
 const fn run_of(caption: &mut Caption) -> Option<&mut Run> {
     match caption {
         Caption::Appended(_, run)

@@ -8,7 +8,7 @@ use zablab_sim::world::SiteChange;
 use zablab_store::base::{ServerId, Text};
 use zablab_store::model::{Ensemble, Member, MemberChange, Members, Zxid};
 
-/// A member list in a sentence, such as `{S1, S2, S3}`. Observers follow the voters.
+/// Formats a member list for use in a sentence, such as `{S1, S2, S3}`. Observers are listed after the voters.
 pub fn member_list(list: &Ensemble) -> Text {
     let names = |ids: &[ServerId]| {
         ids.iter()
@@ -64,7 +64,8 @@ fn short(member: Member) -> String {
     format!("{}{role}", member.id.0)
 }
 
-/// Whether the decision is only about the first leader assigning a version to the unchanged member list. That needs no caption.
+/// Whether the decision only records that the first leader gave the initial member list a version number. Such a decision gets no
+/// caption.
 pub(super) fn is_first_version(decision: &Decision) -> bool {
     match decision {
         Decision::NotedMembers { members }
@@ -182,7 +183,8 @@ pub(super) fn refused_read_only(s: ServerId, why: ReadOnlyRefusal) -> Text {
     }
 }
 
-/// Explains a broken guarantee that was caused by two leaders with different member lists, whose majorities need not overlap.
+/// Explains a violation that happened because two leaders had different member lists, so their majorities did not have to
+/// overlap.
 pub(crate) fn lists_differ(lists: &ListsDiffer) -> Text {
     let ((a, earlier), (b, later)) = (&lists.earlier, &lists.later);
     text!(

@@ -4,7 +4,7 @@
 //! both languages side by side, so a new event or decision does not compile without its sentence. The same sentence is
 //! used as the caption, in the event list and for screen readers.
 //!
-//! Style: write simple sentences, put the visible object first, and keep packet names in English.
+//! Style: write simple sentences that start with something visible on screen, such as a server. Keep packet names in English.
 
 mod answer;
 mod change;
@@ -46,7 +46,7 @@ pub enum Caption {
     Died {
         server: ServerId,
         kind: CrashKind,
-        /// The point at which the server crashed, if the crash was scheduled for one, such as "after the fsync".
+        /// The protocol step at which the crash was scheduled to happen, such as "after the fsync", if any.
         point: Option<CrashPoint>,
         /// Bytes its disk lost.
         lost: u64,
@@ -122,8 +122,8 @@ pub enum Caption {
         /// The protocol, which decides how many acknowledgements are enough.
         protocol: Protocol,
     },
-    /// Like [`Self::Quorum`], for a run whose membership can change. A step does not record the number of voters at that time, so
-    /// the caption names the servers that acknowledged instead.
+    /// Replaces [`Self::Quorum`] in a run that allows reconfiguration. A step does not record how many voters there were, so this
+    /// caption names the servers that acknowledged instead of saying "2 of 3".
     QuorumOf {
         zxid: Zxid,
         acks: Vec<ServerId>,
@@ -193,7 +193,7 @@ pub enum Caption {
         client: String,
         event: Arc<WatchEvent>,
     },
-    /// A client's recipe changed its state.
+    /// A client's recipe (a program such as a lock or a queue) changed its state.
     Recipe {
         client: String,
         recipe: Recipe,
@@ -201,7 +201,7 @@ pub enum Caption {
         /// The new state.
         standing: Standing,
     },
-    /// A client wrote to the store outside of the ensemble.
+    /// A client wrote to the external store, a resource outside ZooKeeper that clients protect with a lock.
     Stored {
         client: String,
         /// The fencing token that the client presented.
@@ -213,7 +213,7 @@ pub enum Caption {
     },
     /// A backup or restore made progress.
     Vault(VaultEvent),
-    /// The timer of a client's recipe expired.
+    /// A timer of a client's recipe (a program such as a lock or a queue) expired.
     Woke(String),
     /// A client issues a request.
     Asked {
@@ -251,7 +251,7 @@ pub enum Caption {
     DiskFailed(ServerId),
     /// A server's decision.
     Decided(ServerId, Decision),
-    /// A decision in a run in which half of the voters are a quorum.
+    /// Like [`Self::Decided`], in a run whose quorum rule is weakened so that exactly half of the voters is enough.
     DecidedByHalf(ServerId, Decision),
 }
 
@@ -261,7 +261,7 @@ pub enum QuorumRule {
     Majority,
     /// The ACKs are from a majority of both the old and the new member list.
     BothLists,
-    /// The run uses a protocol other than ZAB, or has switched off a quorum rule, such as that observers do not count.
+    /// The run uses a protocol other than ZAB, or a weakened quorum rule: half of the voters is enough, or observers count too.
     Other,
 }
 
@@ -301,7 +301,8 @@ impl Caption {
         event::sentence(self)
     }
 
-    /// A few words for a mark on the timeline. It falls back to the whole sentence.
+    /// The caption in a few words, as the label of a mark on the timeline. A caption without a short form gives its whole
+    /// sentence.
     pub fn short(&self) -> Text {
         match self {
             Self::Died {
@@ -338,7 +339,7 @@ impl Caption {
             Self::Decided(_, decision) | Self::DecidedByHalf(_, decision) => classify::decision(decision).weight,
             Self::Recipe { standing, .. } => classify::recipe(standing.state),
             Self::Vault(event) if event.is_progress() => Weight::Detail,
-            // The command's caption already covers this.
+            // The copy finished in the same step as the user's command, whose caption already describes it.
             Self::Vault(event) if event.is_at_once() => Weight::Event,
             Self::Stored {
                 newer: None,
@@ -355,7 +356,7 @@ impl Caption {
             | Self::Appended(..)
             | Self::Forced(..)
             | Self::Acked { .. }
-            // A quorum is not a milestone, because the commit in the same step should be the main caption.
+            // A quorum ranks low so that the commit, which happens in the same step, becomes the step's main caption.
             | Self::Quorum { .. }
             | Self::QuorumOf { .. }
             | Self::Applied(..)

@@ -244,7 +244,7 @@ pub(in crate::caption) fn event(event: &VaultEvent) -> Text {
             text!("{backup}: {all}", "{backup}：{all}"; backup, all)
         }
         VaultEvent::Retired { gone, held, .. } => retired(gone, held),
-        // The command's caption already covers this.
+        // The user command that caused this event already has a caption.
         VaultEvent::CopiedBack { .. } => Text::default(),
         VaultEvent::Declared(declared) => declaration(declared),
         VaultEvent::Staged {

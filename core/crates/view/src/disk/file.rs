@@ -1,4 +1,5 @@
-//! The view of one file: a window of its parts, one part in detail, and raw bytes.
+//! Builds the file inspector's view of one file: a scrollable list of its parts (header, log records, snapshot items), the fields
+//! of the selected part, and a hex dump.
 
 use std::ops::Range;
 
@@ -32,16 +33,17 @@ pub struct Choice {
     pub pick: Pick,
 }
 
-/// The portion of a file that a panel wants to show.
+/// Which rows and bytes of a file the UI wants to display.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct FileAsk {
     /// The selected file, and the selected part of that file.
     pub choice: Choice,
-    /// The first part in the window. By default the window is centered on the selected part.
+    /// The index of the first part (header, record or snapshot item) to list. By default the list is centered on the selected
+    /// part.
     pub first: Option<usize>,
-    /// The number of parts in the window.
+    /// The number of parts to list.
     pub rows: usize,
-    /// The offset of the raw bytes. By default they begin at the selected part.
+    /// The file offset at which the hex dump starts. By default it starts at the selected part.
     pub from: Option<u64>,
     /// The maximum number of raw bytes.
     pub bytes: u64,
@@ -58,7 +60,7 @@ pub struct FileView {
     pub records: usize,
     /// While the file is still being scanned, the bytes done and the total.
     pub reading: Option<(u64, u64)>,
-    /// The number of the first part in the window.
+    /// The index of the first part in `rows`.
     pub first: usize,
     /// The rows that are visible.
     pub rows: Vec<PartRow>,
@@ -199,7 +201,7 @@ impl Sheet<'_> {
         }
     }
 
-    /// The number of parts with content, not counting a log's header.
+    /// The number of records in a log, or of items in a snapshot. A log's header and trailing zeros or unread bytes do not count.
     fn records(&self) -> usize {
         let anatomy = self.anatomy;
         let mut parts = anatomy.len();

@@ -13,7 +13,7 @@ use zablab_store::tree::{NodeOwner, NodeStat};
 
 /// The maximum number of data bytes shown on one line.
 const SHOWN: usize = 48;
-/// Times up to this many milliseconds after the start of a run are shown as seconds.
+/// A timestamp less than this many milliseconds after the start of the run is shown as seconds since the start, not as a date.
 const SECONDS: i64 = 100_000_000;
 
 /// The group of a field. Adjacent fields of one group are shown together.
@@ -235,7 +235,7 @@ pub(super) fn meaning(reading: &Reading<'_>, field: &Field) -> Text {
     }
 }
 
-/// The text for a value that is not a number.
+/// Formats a field value that is not a number.
 fn said(value: &Value, field: &Field) -> Text {
     match value {
         Value::Sum(stored, computed) if *stored == i64::from(*computed) => {

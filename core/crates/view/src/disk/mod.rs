@@ -46,7 +46,7 @@ pub struct FileRow {
     pub zeros: u64,
     /// The number of bytes lost in this step.
     pub lost: u64,
-    /// The number of truncated bytes that a power loss would bring back.
+    /// The number of bytes removed by a truncation that is not fsynced yet. A power loss would bring them back.
     pub back: u64,
     /// Whether the file's directory entry is not fsynced yet, so that a power loss may remove the whole file.
     pub name_pending: bool,
@@ -113,7 +113,7 @@ fn vanished(names: &[FileName], loss: Option<&PowerLoss>) -> Vec<FileName> {
     gone.map(|file| file.file.clone()).collect()
 }
 
-/// What a server lost in a step.
+/// The data that `server` lost if it crashed in this step.
 fn loss(server: ServerId, step: &Step) -> Option<&PowerLoss> {
     step.outcomes.iter().find_map(|outcome| match outcome {
         Outcome::Died {

@@ -15,7 +15,7 @@ use zablab_store::storage::{Content, Finding, ReadFiles, Recovery, Stop, StopWhy
 /// The event that would lead to the recovery.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Cause {
-    /// A power loss or a process crash. Both have the same result, because nothing is pending.
+    /// A power loss or a process crash. Both have the same result, because everything on the disk is fsynced.
     Crash,
     /// A power loss, which discards all pending bytes.
     Power,
@@ -51,7 +51,7 @@ pub struct OutlookView {
     pub reading: Option<(u64, u64)>,
     /// The prediction is postponed, because it is too slow to compute during playback.
     pub later: bool,
-    /// A lesson question is open, and the prediction would give away the answer.
+    /// The prediction is hidden because it would give away the answer to the lesson's current question.
     pub asking: bool,
 }
 

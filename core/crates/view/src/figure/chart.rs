@@ -1,5 +1,7 @@
-//! Draws moves (groups of similar steps) as a sequence chart. Each message is a horizontal arrow in a numbered row. Time runs
-//! downwards, and the servers are drawn at the bottom. The legend lists the sentence that describes each move.
+//! Exports part of a run as an SVG sequence chart, with time running downwards and the servers drawn at the bottom.
+//!
+//! Each move (simulation steps of one kind that are shown together, such as all followers acknowledging) gets a numbered band
+//! with one horizontal arrow per message. The legend describes each move in a sentence.
 
 use super::layout::{MARGIN, Part, STAGE, Type, markup};
 use super::{Figure, Moment, Svg};
@@ -14,7 +16,7 @@ use zablab_sim::world::End;
 const LEGEND: Type = Type(19.0);
 /// The width of the left column that holds the move numbers.
 const GUTTER: f32 = 44.0;
-/// The distance between the lifelines of clients that have no place beside the servers.
+/// The distance between the lifelines that are added on the left, for clients that are not drawn beside the servers.
 const CLIENT: f32 = 150.0;
 /// The length of an arrowhead.
 const HEAD: f32 = 12.0;
@@ -24,7 +26,7 @@ struct Chart<'a> {
     stage: &'a Animation,
     /// The endpoint, x position and name of each lifeline, from left to right.
     lifelines: Vec<(End, f32, String)>,
-    /// The x position of the vault's lifeline, if any files are transferred.
+    /// The x position of the lifeline of the vault (the backup storage), if any files are transferred.
     vault: Option<f32>,
     /// The left and right edges of the chart.
     edges: (f32, f32),
@@ -49,8 +51,8 @@ pub(super) fn of(figure: &Figure, moments: &[Moment]) -> Option<Svg> {
     let (left, right) = chart.edges;
     let (mut words, width) = (Canvas::default(), right - left + 2.0 * MARGIN);
     let mut top = figure.head(&mut words, width) + MARGIN / 2.0;
-    // When two runs are compared, the chart shows the first, which may not follow ZooKeeper's rules. So its name is drawn even if
-    // the figure has no caption.
+    // Of two compared runs, only the first is charted. Always draw its name, even in a figure without a caption, because that run
+    // may use a protocol that differs from ZooKeeper's.
     if let Some(([name, _], _)) = &moments[0].beside {
         top += LEGEND.write(
             &mut words,
@@ -152,8 +154,8 @@ impl<'a> Chart<'a> {
         self.y - self.row_height() / 2.0
     }
 
-    /// Adds the rows of one move. A message is drawn in the move in which it arrives or is lost,
-    /// and messages still in flight are drawn only for the last move.
+    /// Adds the rows of one move (a group of steps shown together). A message is drawn where it arrives or is lost, not where it
+    /// is sent. Messages still in flight are drawn only in the last move.
     fn add_move(&mut self, shot: &Shot, nth: usize, is_last: bool, figure: &Figure) {
         let (top, (left, right), scene) = (self.y, self.edges, shot.scene());
         let (mut deeds, mut roles) = (Vec::new(), Vec::new());
@@ -251,7 +253,7 @@ impl<'a> Chart<'a> {
         }
     }
 
-    /// Draws messages. Those with the same tag and a common sender or receiver share a row.
+    /// Draws message arrows. Messages with the same label and a common sender or receiver share a row.
     fn add_messages(&mut self, shot: &Shot, is_wanted: impl Fn(&Send) -> bool) {
         let mut rows: Vec<(Tag, Vec<&Send>)> = Vec::new();
         let m = &self.stage.plan.metrics;
@@ -309,8 +311,8 @@ impl<'a> Chart<'a> {
         }
     }
 
-    /// The x positions of the message labels in one row. There is one label between each pair of neighbouring endpoints that has
-    /// room, if possible clear of other lifelines. If no pair has room, the label goes beside the arrows.
+    /// The x positions of the message labels in one row. A label goes between each two neighbouring senders or receivers if it
+    /// fits there, preferably where it covers no other lifeline. If it fits nowhere, one label goes beside the arrows.
     fn tag_places(&self, sends: &[&Send], width: f32) -> Vec<f32> {
         let all: Vec<f32> = self.lifelines.iter().map(|(_, x, _)| *x).collect();
         let is_end = |at: &usize| {
@@ -333,8 +335,7 @@ impl<'a> Chart<'a> {
         }
     }
 
-    /// Renders the chart above a picture of the servers, from which the messages and links are removed. Returns the SVG and its
-    /// height.
+    /// Renders the chart above a picture of the servers that omits their messages and links. Returns the SVG and its height.
     fn on_servers(&self) -> (String, f32) {
         let (plan, whole) = (&self.stage.plan, self.stage.area());
         let (m, mut lines) = (&plan.metrics, Canvas::default());

@@ -1,15 +1,15 @@
-//! Animates a sequence of moves (groups of similar steps), as single frames for a video or as one SVG with CSS animations.
+//! Exports part of a run as an animation: either single frames for a video, or one SVG with CSS keyframes.
 
 use super::keyframes::Tracks;
 use super::layout::{Layout, Placed, markup};
 use super::{Figure, Moment, Svg};
 
-/// The interval at which the stage is sampled. The browser interpolates between samples.
+/// The interval at which the animated picture is sampled for keyframes. The browser interpolates between samples.
 const SAMPLE_MS: usize = 40;
 /// The extra time for which the last picture stays before the animation restarts.
 const END_MS: u32 = 1_500;
 
-/// An animation of some moves.
+/// An exportable animation of consecutive moves. A move is a group of simulation steps that are shown together.
 #[derive(Debug)]
 pub struct Film {
     figure: Figure,

@@ -1,7 +1,7 @@
 //! Turns a series of pictures into one picture with CSS keyframes.
 //!
-//! Each distinct group is written once, and its opacity, its transform and the drawn length of a message's arrow are animated. A
-//! sample is omitted if linear interpolation between its neighbours comes close enough.
+//! Each distinct SVG group (`<g>`) is written once. The keyframes animate its opacity, its transform and, for a message, how much
+//! of its arrow is drawn. A keyframe is omitted if linear interpolation between its neighbours comes close enough.
 
 use std::rc::Rc;
 
@@ -9,32 +9,33 @@ use super::layout::Part;
 use super::standalone::number;
 use crate::stage::layout::geometry::{Coarse, Fine};
 
-/// The functions that an SVG transform of the stage may use, in this order. Each entry has the function's name, the index of its
-/// first argument in a `Pose`, and its number of arguments.
+/// The SVG transform functions that a picture may use, in this order. Each entry has the function's name, the index of its first
+/// argument in a `Pose`, and its number of arguments.
 const FUNCTIONS: [(&str, usize, usize); 4] = [
     ("translate", 2, 2),
     ("rotate", 4, 1),
     ("scale", 5, 1),
     ("translate", 6, 2),
 ];
-/// The animated values of a group: its opacity, the drawn length of its line, and the six arguments of its transform.
+/// The animated values of an SVG group: its opacity, how much of its arrow is drawn, and the six arguments of its transform.
 type Pose = [f32; 8];
 const AT_REST: Pose = [1.0, 0.0, 0.0, 0.0, 0.0, 1.0, 0.0, 0.0];
 /// For each number of a pose, the largest error that is not visible.
 const TOLERANCE: Pose = [0.05, 1.0, 1.0, 1.0, 1.0, 0.02, 1.0, 1.0];
 
-/// The groups of all pictures so far, in a painting order that is valid for every picture.
+/// The SVG groups of all pictures added so far, each with its animation, in a painting order that is valid for every picture.
 #[derive(Default)]
 pub(super) struct Tracks {
     tracks: Vec<Track>,
-    /// The time of each picture, and whether it is held until the next.
+    /// For each picture: its time in milliseconds, and whether it stays unchanged until the next one instead of being
+    /// interpolated.
     pictures: Vec<(u32, bool)>,
 }
 
 struct Track {
     /// The group, with only the attributes that are not animated.
     part: Part,
-    /// The index of each picture that contains the group, ascending, with its pose there.
+    /// For each picture that contains this SVG group, in order: the picture's index, and the group's opacity and transform there.
     poses: Vec<(usize, Pose)>,
 }
 
@@ -70,7 +71,7 @@ impl Tracks {
         }
     }
 
-    /// Returns the style sheet, and the groups with their poses in the last picture.
+    /// Returns the CSS with the keyframes, and the SVG groups with the opacity and transform that they have in the last picture.
     pub(super) fn finish(self, duration_ms: u32) -> (String, Vec<Part>) {
         let (mut rules, mut parts): (Vec<String>, Vec<Part>) = (Vec::new(), Vec::new());
         for track in &self.tracks {

@@ -45,8 +45,8 @@ impl Type {
         self.0 * 1.4
     }
 
-    /// Wraps a text into lines. It leaves 5% of the width unused, because text is measured for the stage's font and some serif
-    /// fonts are a little wider.
+    /// Wraps a text into lines. It leaves 5% of the width unused, because the text is measured in the page's font, and a viewer
+    /// may substitute a slightly wider serif font.
     pub(super) fn lines(self, text: &str, room: f32) -> Vec<&str> {
         wrap::lines(text, regular(self.0), room / 1.05)
     }
@@ -65,7 +65,7 @@ impl Type {
 }
 
 impl Figure {
-    /// The text, if the figure has a caption.
+    /// Returns `text`, or an empty string if the figure is drawn without a caption.
     pub(super) fn caption<'a>(&self, text: &'a str) -> &'a str {
         if self.has_caption { text } else { "" }
     }
@@ -133,7 +133,7 @@ impl Placed {
         all.max().unwrap_or(0)
     }
 
-    /// All parts at `ms` milliseconds into the move, in painting order.
+    /// The SVG groups of the figure at `ms` milliseconds into its animation, in painting order.
     pub(super) fn at(&self, ms: u32) -> Vec<Part> {
         let words = [("head", &self.head), ("text", &self.text)].map(|(key, content)| Group {
             key: key.into(),

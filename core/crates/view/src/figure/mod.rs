@@ -27,9 +27,9 @@ pub use style::Style;
 /// One position in a lesson or run, with the move (a group of similar steps) that leads to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Moment {
-    /// What the stage shows.
+    /// The data for the animated picture of the servers and clients.
     pub shot: Arc<Shot>,
-    /// If two runs are compared, the names of both runs and what the stage shows for the second.
+    /// If two runs are compared: the names of both, and the data for the picture of the second.
     pub beside: Option<([Text; 2], Arc<Shot>)>,
     /// The sentence that describes the move.
     pub line: Text,
@@ -50,7 +50,7 @@ pub struct Figure {
     pub style: Style,
     /// Whether to convert every colour to the grey of the same brightness.
     pub is_grey: bool,
-    /// Whether to draw the title and the text below the picture.
+    /// Whether to draw the title (above the picture) and the explanatory text (below it).
     pub has_caption: bool,
 }
 
@@ -74,7 +74,7 @@ impl Figure {
         }
     }
 
-    /// Draws the stage as it is after the move has finished.
+    /// Draws a still picture of `moment`, as it looks when its animation has ended.
     pub fn still(&self, moment: &Moment) -> Svg {
         let text = moment.text.get(self.lang);
         let layout = Layout::of(self, moment.beside.is_some(), &[text]);

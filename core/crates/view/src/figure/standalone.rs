@@ -41,8 +41,8 @@ impl Figure {
 
     fn with_attributes(&self, markup: &str) -> String {
         let mut out = String::with_capacity(markup.len() * 2);
-        // `path` holds the elements that are still open. `scopes` holds the number of CSS variables that were defined before
-        // each.
+        // `path` is the stack of open elements. For each of them, `scopes` has the length of `variables` when it was opened, so
+        // that its CSS variables can be dropped when it closes.
         let (mut path, mut scopes) = (Vec::<Element>::new(), Vec::new());
         let mut variables: Vec<(&str, &str)> = Vec::new();
         for (tag, text) in markup.split('<').filter_map(|it| it.split_once('>')) {
@@ -122,8 +122,8 @@ fn read(tag: &str) -> (Element, Attributes<'_>) {
     (Element { tag, classes }, attributes)
 }
 
-/// Removes the `pathLength` attribute, which few viewers support. For a message arrow it equals the real length anyway. For a
-/// timeout ring, the dash lengths are converted to real lengths.
+/// Removes the `pathLength` attribute, which few SVG viewers support. On a message arrow it equals the real length, so nothing
+/// changes. On a circle (a timeout's countdown ring), `stroke-dasharray` is rescaled to real lengths.
 fn measure_dashes(attributes: &mut Attributes<'_>) {
     let value = |name: &str| number(&attributes.iter().find(|(it, _)| *it == name)?.1);
     let unit = value("r").zip(value("pathLength"));
@@ -136,8 +136,8 @@ fn measure_dashes(attributes: &mut Attributes<'_>) {
     }
 }
 
-/// Parses a decimal number as the stage writes it. The standard float parser would add its lookup
-/// tables to the wasm binary.
+/// Parses a plain decimal number from our own SVG markup. The standard float parser would add its lookup tables to the wasm
+/// binary.
 pub(super) fn number(text: &str) -> Option<f32> {
     let (whole, part) = text.split_once('.').unwrap_or((text, ""));
     let digits: i32 = format!("{whole}{part}").parse().ok()?;

@@ -25,8 +25,8 @@ pub(super) fn plain(
             .replace(", ", ",")
             .replace('"', "'"),
         ("font-weight", _) if value.parse().is_ok_and(|it: u32| it > 500) => "bold".to_owned(),
-        // Normalizes the value, because a browser serializes rules with quoted URLs, leading zeros
-        // and commas in lists.
+        // Normalize the value, so that CSS read back from a browser gives the same output as the source file. Browsers add quotes
+        // around URLs, leading zeros and commas in lists.
         _ => {
             let value = value.replace(['"', ','], "");
             let words = value.split(' ').map(|it| match it.starts_with("0.") {

@@ -1,14 +1,14 @@
-//! The transfers between the servers and the vault (the simulated backup storage), as the page's server table draws them.
+//! Lists the data transfers between the servers and the vault (the simulated backup storage), for the page to animate.
 //!
-//! How long a transfer is drawn depends on its kind:
+//! How long a transfer is shown depends on its kind:
 //!
-//! - A piece of a backup goes from a disk to the vault, for as long as that piece is being copied.
-//! - The files of a restore go from the vault to a disk, until they are stored beside the server's old files.
-//! - A copy that takes a single step, in either direction, is drawn only in that step.
-//! - A snapshot that is streamed from the vault into a server's memory is drawn only in that step.
-//! - Log shipping is drawn at the disk while it waits for its next scheduled copy.
+//! - A chunk of a backup, from a disk to the vault: while that chunk is being copied.
+//! - The files of a restore, from the vault to a disk: until they are stored beside the server's old files.
+//! - An instantaneous copy, in either direction: only in the step in which it happens.
+//! - A snapshot streamed from the vault into a server's memory: only in the step in which it happens.
+//! - Log shipping (periodic copying of a server's log): as a waiting marker at the disk, until the next copy starts.
 //!
-//! All times and sizes come from the engine.
+//! All times and sizes come from the simulation.
 
 use serde::Serialize;
 
@@ -18,7 +18,7 @@ use zablab_store::base::{Duration, ServerId, Text};
 
 /// A bit that is set in the ids of transfers, to keep them distinct from message ids.
 const CARGO: u64 = 1 << 63;
-/// A further bit that is set in the ids of waiting transfers.
+/// A second id bit, set for a scheduled log copy that has not started yet.
 const WAITS: u64 = 1 << 62;
 
 /// A transfer of bytes to or from the vault.
@@ -47,7 +47,7 @@ pub enum Course {
     FromVault,
     /// From the vault into the memory of a running server.
     ToMemory,
-    /// Log shipping that waits for its next scheduled copy.
+    /// A periodic copy of a server's log to the vault that is waiting for its next turn.
     Waits,
 }
 
@@ -107,7 +107,7 @@ fn pieces(world: &World) -> impl Iterator<Item = CargoView> {
     })
 }
 
-/// The log shipping rules that wait for their next run. Those that are copying now are left out.
+/// One waiting transfer for each log shipping rule (a periodic copy of a server's log) that is not copying right now.
 fn ships(world: &World) -> impl Iterator<Item = CargoView> {
     let vault = world.vault();
     let idle = vault.ships.iter().enumerate().filter(|(_, (name, _))| {
@@ -200,7 +200,7 @@ fn at_once(outcome: &Outcome, step: &Step) -> Option<CargoView> {
     Some(carried(in_step(step, bytes), backup, server, course, title))
 }
 
-/// The backup and the server of the admin command `restore`, if this step runs it.
+/// If this step runs the admin command `restore`: the name of the backup, and the server that loads it.
 pub fn handed(step: &Step) -> Option<(&str, ServerId)> {
     let Cause::Command(command) = &step.cause else {
         return None;

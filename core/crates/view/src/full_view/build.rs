@@ -17,7 +17,7 @@ use zablab_sim::world::{Cause, Message, Outcome, Step, World};
 use zablab_store::base::{Gather, Order, ServerId};
 use zablab_store::model::Zxid;
 
-/// The maximum number of log columns in a frame, with one zxid per column. The page shows as many as fit.
+/// The maximum number of transactions that get their own column in the UI's table of logs. The page shows as many as fit.
 const COLUMNS: usize = 24;
 /// The maximum number of messages in a frame. A reader could not tell more messages apart.
 const MESSAGES: usize = 150;
@@ -38,7 +38,7 @@ pub struct FrameInput<'a> {
     pub reads: Vec<ReadView>,
     /// The newest transaction to show as a column, or `None` unless the reader has scrolled back.
     pub until: Option<Zxid>,
-    /// The six invariants that the page shows (`I1` to `I6`), each with whether it holds.
+    /// The six safety invariants that the page lists, each with whether it holds.
     pub lamps: Vec<InvariantView>,
 }
 
@@ -62,13 +62,13 @@ impl Frame {
             let at = zxids.binary_search(&writes.record(it.id)?.zxid()).ok()?;
             Some((at, writes.state(it.id, logs)))
         });
-        // The highlighted column and the summary (verdict) below it must be about the same write.
+        // The highlighted column must belong to the same write as `verdict`, the summary shown below the table.
         if let Some((at, _)) = named.as_ref().filter(|_| columns.lens.is_some()) {
             columns.lens = columns.open.contains(at).then_some(*at);
         }
         let newest = columns.lens.or(zxids.len().checked_sub(1));
         let judged = named.or_else(|| newest.map(|at| (at, states[at].clone())));
-        // In protocols without a leader each server assigns its own zxids, so a column is not one write and gets no verdict.
+        // Without a leader each server assigns its own zxids, so one zxid can stand for different writes. Show no summary then.
         let judged = judged.filter(|_| world.config().protocol.has_leader());
         let verdict = judged.map(|(at, write)| verdict::verdict(world, zxids[at], &write));
         let followed = input.followed.or_else(|| {
@@ -139,10 +139,10 @@ fn ensemble(world: &World) -> EnsembleView {
     }
 }
 
-/// The zxids of the columns, ascending.
+/// The zxids that get a column in the UI's table of logs, ascending.
 ///
-/// If all logs are empty, as after a restore, the zxid of the newest snapshot gets a column that stands for the snapshot's
-/// content. A write that the page tracks, or that was confirmed to a client, keeps its column even when no log holds it any more.
+/// A write that the page tracks, or that was confirmed to a client, keeps its column even when no log holds it any more. If all
+/// logs are empty, as after a restore, the newest snapshot's zxid gets a column.
 fn newest(
     input: &FrameInput<'_>,
     sources: &[Source<'_>],
@@ -175,7 +175,7 @@ fn newest(
         kept.chain(strays)
             .filter(|zxid| counts(zxid) && *zxid > first),
     );
-    // Confirmed writes can also be lost between the end of the snapshots and the first log record.
+    // Also show confirmed writes that were lost and whose zxids lie between the snapshots and the first log record.
     let before = older(sources, first).last().copied();
     for (id, zxid) in told {
         if before < Some(zxid) && zxid < first && writes.state(id, logs).fate.gone().is_some() {
@@ -206,8 +206,8 @@ fn rows(
         row.cells = columns
             .map(|(zxid, write)| source.cell(*zxid, write, logs))
             .collect();
-        // The collapsed range is shown with the state of its last write, which a server with only part of the range lacks.
-        // [`ServerRow::reaches`] says where that server's log ends.
+        // The column for the collapsed older writes takes the state of the last of them, if this server has that write. For a
+        // server that has only some of them, `ServerRow::reaches` says where its log ends.
         if let Some((zxid, write)) = &folded {
             let end = source.cell(*zxid, write, logs);
             if end.state.is_held() {
@@ -219,8 +219,9 @@ fn rows(
     sources.iter().map(row).collect()
 }
 
-/// The write whose state is shown for all collapsed columns up to `last`. If the write at `last` was dropped without being
-/// committed, servers are right not to have it, so the last committed write before it is used instead.
+/// The write whose state represents the older writes, up to `last`, that are collapsed into one column. This is normally `last`.
+/// If that write was dropped without being committed, no server is expected to have it, so the last committed write before it is
+/// used.
 fn last_that_counts(writes: &Writes<'_>, last: Zxid, logs: &mut LogIndex) -> (Zxid, WriteState) {
     let mut at = |zxid| (zxid, writes.state(writes.named_by(zxid), logs));
     let end = at(last);
@@ -300,7 +301,8 @@ fn later(sources: &[Source<'_>], until: Zxid) -> Option<Fold> {
     ))
 }
 
-/// Collapses a range into one column. Within an epoch the zxids give the count; otherwise `known` is used.
+/// Collapses the transactions from `first` to `last` into one column. Their number follows from the zxids if both are in the same
+/// epoch, and is `known` otherwise.
 fn folded_into_one(first: Zxid, last: Zxid, known: usize) -> Fold {
     Fold {
         first: first.into(),
@@ -312,7 +314,7 @@ fn folded_into_one(first: Zxid, last: Zxid, known: usize) -> Fold {
     }
 }
 
-/// The last transaction before the columns, if any server has one.
+/// The newest transaction that is too old for a column of its own, if any server has one.
 fn last_folded(sources: &[Source<'_>], zxids: &[Zxid]) -> Option<Zxid> {
     let first_shown = *zxids.first()?;
     let last = older(sources, first_shown).last().copied()?;

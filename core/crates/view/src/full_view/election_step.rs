@@ -16,7 +16,7 @@ pub(crate) fn newest_of_server(server: ServerId, recall: Recall<'_>) -> Option<T
     Some(said(newest.find(|step| step.server == server)?, recall))
 }
 
-/// Describes the latest election step of any server for which `votes` is true.
+/// Describes the latest election step among the servers that pass the filter `votes`.
 pub(crate) fn newest(recall: Recall<'_>, votes: impl Fn(ServerId) -> bool) -> Option<Text> {
     let mut steps = recall.election_steps().take(BACK);
     Some(said(steps.find(|step| votes(step.server))?, recall))
@@ -132,7 +132,7 @@ pub(crate) fn finds(who: Option<ServerId>, leader: ServerId) -> Text {
     text!("{who} looks for a leader; {leader} is already elected", "{who} 在寻找 Leader；{leader} 已经当选"; who, leader)
 }
 
-/// Why a learner gets the whole tree.
+/// Why the leader synchronises a follower or observer with SNAP (the whole tree).
 pub(crate) fn why_snap(reason: SyncReason, last: Zx) -> Text {
     match reason {
         SyncReason::OtherEpoch { entry } => {

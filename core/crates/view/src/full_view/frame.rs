@@ -60,21 +60,22 @@ pub struct Frame {
     pub groups: Vec<Vec<ServerId>>,
     /// The newest backups, oldest first.
     pub backups: Vec<BackupView>,
-    /// The writes that no backup covers.
+    /// The committed writes that no backup covers.
     pub gap: Option<GapView>,
-    /// The transfers between the servers and the vault.
+    /// The transfers between the servers and the vault (the backup storage).
     pub cargo: Vec<CargoView>,
     /// Clients, in order of creation.
     pub clients: Vec<ClientView>,
-    /// The store outside of the ensemble, when the run uses it.
+    /// The external store that lock holders write to, if the run uses it.
     pub store: Option<StoreView>,
-    /// The six invariants that the page shows (`I1` to `I6`), each with whether it holds.
+    /// The six safety invariants that the page lists, each with whether it holds.
     pub lamps: Vec<InvariantView>,
     /// Which servers hold the highlighted transaction.
     pub verdict: Option<WriteVerdict>,
     /// The write whose progress the page tracks for the reader.
     pub followed: Option<FollowedView>,
-    /// The writes that the lesson names, in the lesson's order. If it names none, these are two writes that a chapter points at.
+    /// The writes that the lesson tracks, in the lesson's order. If it tracks none but the current chapter highlights exactly two
+    /// transactions, these are those two.
     pub named: Vec<Option<FollowedView>>,
     /// What clients last read from the znodes of the `named` writes.
     pub reads: Vec<ReadView>,
@@ -129,9 +130,9 @@ pub struct Columns {
     pub shown: Vec<Zx>,
     /// Newer columns that are collapsed, because the reader has scrolled back.
     pub later: Option<Fold>,
-    /// The indexes of the columns whose writes are not decided yet.
+    /// The indexes in `shown` of the writes that are still pending: neither committed nor dropped.
     pub open: Vec<usize>,
-    /// The index of the highlighted column, whose write is not decided yet.
+    /// The index in `shown` of the highlighted column. It is always one of `open`.
     pub lens: Option<usize>,
     /// The indexes of the columns whose writes were confirmed to a client and then lost.
     pub lost: Vec<usize>,
@@ -143,8 +144,8 @@ pub struct Columns {
     pub next_epoch: Option<i64>,
 }
 
-/// The voters that count towards the quorum for a write. If the write needs quorums of two member lists, as during a
-/// reconfiguration, these are the voters of the list that is further from its quorum.
+/// The voters that count towards the quorum for a write. During a reconfiguration a write needs quorums of two member lists;
+/// these are then the voters of whichever list lacks more acknowledgements.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Deciders {
     pub voters: Vec<ServerId>,
@@ -160,7 +161,7 @@ pub struct Fold {
     pub count: u64,
 }
 
-/// The byte range that all disk bars show.
+/// The range of bytes of the log file that the UI draws as a bar for each server's disk. All bars use the same range.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct ByteScale {
     /// The name of the log file, if it is the same on all servers.
@@ -179,7 +180,7 @@ pub use InvariantView as Lamp;
 pub struct InvariantView {
     /// `I1` to `I6`.
     pub id: String,
-    /// The id of the checker's property that implements this invariant, like `S9`.
+    /// The id of the checker's property that implements this invariant: a letter and a number, like `S9` (not a server name).
     pub property: String,
     /// Whether the invariant holds, or `None` if it does not apply to this run.
     pub holds: Option<bool>,
@@ -221,8 +222,8 @@ pub struct Slot {
     pub down: bool,
 }
 
-/// Sorts the voters for which `counts` is true to the front. The quorum bar draws the voters in this order, so the counted ones
-/// reach the bar's majority line exactly when they are a quorum.
+/// Moves the voters for which `counts` is true to the front. The UI draws the voters in this order in a bar with a mark at the
+/// majority, so the counted ones reach the mark exactly when they are a quorum.
 pub fn counted_first<T>(voters: &[T], counts: impl Fn(&T) -> bool) -> Vec<&T> {
     let (mut first, rest): (Vec<&T>, Vec<&T>) = voters.iter().partition(|it| counts(it));
     first.extend(rest);
@@ -239,7 +240,7 @@ impl Slot {
         }
     }
 
-    /// Builds the slot of a server from its cell.
+    /// Builds a voter's slot from the transaction's cell in the UI's table of logs.
     pub fn new(server: ServerId, cell: Cell, down: bool) -> Self {
         let Cell { state, durable, .. } = if cell.rival { Cell::default() } else { cell };
         Self {

@@ -109,15 +109,15 @@ struct Bundle {
 }
 
 impl Bundle {
-    /// The first and last server row that the bundle's messages connect.
+    /// The first and last server row that these messages connect.
     fn rows(&self) -> (usize, usize) {
         let rows = self.to.iter().map(|(_, to)| *to).chain([self.from]);
         let first = rows.clone().min().unwrap_or(self.from);
         (first, rows.max().unwrap_or(self.from))
     }
 
-    /// Computes the bracket. Inner lanes attach to their end rows further inside than outer lanes
-    /// do, so nested brackets do not cross.
+    /// Computes the bracket-shaped path of these messages. The outer lanes attach higher in their top row and lower in their
+    /// bottom row than the inner lanes, so nested paths do not cross.
     fn bracket(&self, width: usize) -> Bracket {
         let (first, last) = self.rows();
         let port = |row: usize| {
@@ -152,8 +152,8 @@ impl Bundle {
     }
 }
 
-/// Gives each bundle the innermost lane that no overlapping bundle uses. Returns the number of
-/// lanes.
+/// Gives each bundle (messages that share a path) the innermost vertical lane that no overlapping bundle uses. Returns the number
+/// of lanes.
 fn assign_lanes(bundles: &mut [Bundle]) -> usize {
     let mut width = 0;
     for at in 0..bundles.len() {

@@ -109,7 +109,7 @@ pub(crate) fn ballot(peer: &Peer, recall: Recall<'_>) -> Option<Ballot> {
     })
 }
 
-/// How a learner is brought up to date at this moment.
+/// How a follower or observer is being synchronised with its leader at this moment.
 pub(crate) fn syncing(peer: &Peer, recall: Recall<'_>) -> Option<SyncView> {
     let status = peer.status();
     let learns = matches!(status.role, Role::Following | Role::Observing);
@@ -194,8 +194,8 @@ impl Scene<'_> {
             .filter(|row| row.role == Some(Role::Looking));
         let voting = looking.clone().filter(|row| !row.observer);
         looking.clone().next()?;
-        // A server's leader normally counts as its vote. If that leader is LOOKING, it only counts if the server has just elected
-        // it. Otherwise the server has not noticed the new election and has not voted yet.
+        // A server that has finished its election counts as voting for its leader. The exception is a server past discovery whose
+        // leader is LOOKING again: it has not noticed the new election, and has not voted in it.
         let looks = |id: ServerId| looking.clone().any(|row| row.id == id);
         let chosen = |row: &ServerRow| row.phase == Some(Phase::Discovery);
         let vote_of = |row: &ServerRow| {
@@ -299,7 +299,7 @@ impl Scene<'_> {
         bar.view(Phase::Synchronization, fact, reason)
     }
 
-    /// Describes a learner that joins an ensemble that is already in broadcast.
+    /// Describes a follower or observer that joins an ensemble whose leader is already in the broadcast phase.
     fn joining(&self, id: ServerId, leading: &Leading) -> Option<PhaseView> {
         let comes = |row: &&ServerRow| {
             let early = matches!(row.phase, Some(Phase::Discovery | Phase::Synchronization));
@@ -313,7 +313,7 @@ impl Scene<'_> {
         let bar = self.sync_bar(id, leading, |row| *row == id || serving(row));
         let (learner, epoch) = (row.id, leading.epoch.unwrap_or_default());
         let fact = match row.phase {
-            // The learner may still refuse the epoch, so the text says "contacts" instead of "joins".
+            // The joining server may still refuse the epoch, so the text says "contacts" instead of "joins".
             Some(Phase::Discovery) => {
                 text!("{learner} contacts {id}, which leads e{epoch}", "{learner} 联系 e{epoch} 的 Leader {id}"; learner, epoch, id)
             }
@@ -366,10 +366,10 @@ fn sync_view(planned: &Plan) -> SyncView {
     let (count, last) = (plan.count, Zx::from(plan.zxid));
     let sent = range(*peer, plan.zxid, count);
     let has = Zx::from(*peer);
-    // These texts have the learner as their subject, because the page also shows them on that server's label.
+    // These texts omit their subject, the server being synchronised, because the page also shows them on that server's label.
     let (what, why) = match plan.mode {
         SyncMode::Diff if count == 0 => ("DIFF".to_owned(), text!("gets no write", "无须补收")),
-        // `count` is the number of writes that the leader sends. If the leader's log has a gap, the learner lacks more than that.
+        // `count` is the number of writes that the leader sends. The receiver may lack more, if the leader's log has a gap.
         SyncMode::Diff => (
             format!("DIFF {sent}"),
             match count {
@@ -421,8 +421,8 @@ fn sync_view(planned: &Plan) -> SyncView {
     }
 }
 
-/// Formats the writes after `peer` as a range like `e1·6–e1·7`. If the zxids do not match `count`,
-/// the start is unknown and the result is like `…e2·3`.
+/// Formats the `count` writes after `peer` and up to `last`, like `e1·6–e1·7`. If their zxids are not consecutive within one
+/// epoch, the first is unknown and the result is like `…e2·3`.
 fn range(peer: Zxid, last: Zxid, count: u32) -> String {
     let end = Zx::from(last);
     let plain = peer.epoch() == last.epoch() && last.0 - peer.0 == i64::from(count);

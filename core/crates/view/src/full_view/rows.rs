@@ -18,7 +18,7 @@ use zablab_store::storage::epochs;
 /// A server with the data from which its row is built.
 pub(crate) struct Source<'a> {
     pub(crate) host: &'a Host,
-    /// The newest part of the server's log, which decides which columns the table has.
+    /// The newest records of the server's log. Their zxids become columns of the UI's table of logs.
     pub(crate) tail: Tail,
     /// The zxids that the server has only in memory, or has recently truncated from its log.
     outside_log: Vec<Zxid>,
@@ -48,8 +48,8 @@ impl<'a> Source<'a> {
             .chain(self.tail.damaged.iter().map(|(zxid, _)| *zxid))
     }
 
-    /// This server's cell in the column of `zxid`. It may hold a different write with that zxid
-    /// than the one the column is about.
+    /// This server's cell in the column of `zxid`. `column` is the write that the column stands for; this server may hold a
+    /// different write under the same zxid.
     pub(crate) fn cell(&self, zxid: Zxid, column: &WriteState, logs: &mut LogIndex) -> Cell {
         let (server, writes) = (self.host.id, self.writes);
         let place = column.on(server);

@@ -1,16 +1,14 @@
-//! Fits the log columns of a frame into the width of a window. A frame is the data that the page shows of the servers, logs and
-//! messages at one instant.
+//! Fits the UI's table of logs, which has a row per server and a column per transaction, into the width of the browser window.
 //!
-//! A frame has more columns than a small window can show. The newest are kept, and the rest join
-//! the collapsed range on the left. A server's cell for that range shows the weakest state of any
-//! write in it.
+//! The newest columns are kept, and the older ones are collapsed into a single cell per server on the left. That cell shows the
+//! least advanced state of any write in it.
 
 use std::ops::Range;
 
 use super::frame::{Cell, CellState, Columns, Fold, InLog, ServerRow, Zx};
 use zablab_store::base::ServerId;
 
-/// Columns and cells as a window shows them.
+/// The columns of the table of logs that fit on screen, and the ranges that are collapsed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Strip {
     /// The older columns, collapsed into one cell at the left.
@@ -83,8 +81,8 @@ impl Strip {
         }
     }
 
-    /// A strip for lessons that shows only the column of the tracked write (`followed`), with all earlier columns collapsed. A
-    /// write that has no column yet gets an empty one.
+    /// The layout for lessons: only the tracked write (column `followed`) is shown on its own, and all earlier writes are
+    /// collapsed. If the write has no column yet, it gets an empty one.
     pub fn around(columns: &Columns, followed: Option<usize>) -> Self {
         let skip = followed.unwrap_or(columns.shown.len());
         Self {
@@ -118,7 +116,7 @@ impl Strip {
         }
     }
 
-    /// A server's cell for the collapsed range.
+    /// The single cell that stands for all the collapsed older writes in a server's row.
     pub fn fold_of(&self, row: &ServerRow) -> Cell {
         let hidden = row.cells.iter().take(self.skip).copied();
         match hidden.reduce(weaker) {
@@ -129,7 +127,8 @@ impl Strip {
     }
 }
 
-/// The beginning of a collapsed range, if a server holds it in a safer state than the rest.
+/// The first writes of the collapsed columns, when a server has those in a safer state than the later ones, for example committed
+/// and fsynced.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Part {
     pub last: Zx,
@@ -140,7 +139,7 @@ pub struct Part {
 }
 
 impl Strip {
-    /// Splits the collapsed range for a server that does not hold all of it in the same state.
+    /// Splits a server's cell for the collapsed older writes in two, if the server does not have them all in the same state.
     pub fn part(&self, columns: &Columns, row: &ServerRow) -> Option<Part> {
         let all = self.fold_of(row);
         if !all.state.is_held() {

@@ -1,7 +1,7 @@
-//! Which steps concern a target (the inspected item, such as a server), and which of the protocol's decisions explain its state.
+//! Selects the steps for the history that the inspector panel shows of its target (the inspected item, such as a server), and the
+//! protocol decisions that explain the target's state.
 //!
-//! The history of a target is built by asking these two questions of each step. Background steps, such as pings and idle
-//! timers, concern no target.
+//! Routine steps, such as pings and idle timers, are in no target's history.
 
 use std::sync::Arc;
 
@@ -42,7 +42,7 @@ pub fn concerns(step: &Step, target: &Target, world: &World) -> bool {
         Target::Vault => step.outcomes.iter().any(|o| matches!(o, Outcome::Vault(_))),
         Target::Znode(_, path) => matches!(&step.cause, Cause::Command(command)
             if matches!(&**command, Command::Invoke { request, .. } if request.path() == Some(path))),
-        // These targets refer to their steps by number, so their history is not searched for.
+        // These targets already know the numbers of their steps, so no search is needed.
         Target::Message(_) | Target::Lamp(_) | Target::Step(_) => false,
     }
 }

@@ -17,7 +17,7 @@ use zablab_store::storage::codec;
 /// The bytes that a log adds to each record: the header and the end marker.
 const FRAME: usize = 13;
 
-/// The transaction in the log of one server.
+/// Builds the inspector panel's content for a transaction in one server's log.
 pub(super) fn on_server(server: ServerId, zx: Zx, look: &Look<'_>) -> Option<Inspection> {
     let write = look.write?;
     let place = write.places.iter().find(|it| it.server == server)?;
@@ -45,7 +45,7 @@ pub(super) fn on_server(server: ServerId, zx: Zx, look: &Look<'_>) -> Option<Ins
     Some(it)
 }
 
-/// The transaction on all servers.
+/// Builds the inspector panel's content for a transaction across all servers.
 pub(super) fn everywhere(zx: Zx, look: &Look<'_>) -> Option<Inspection> {
     let write = look.write?;
     let mut it = Inspection::new(Text::same(zx.to_string()), heading(write));

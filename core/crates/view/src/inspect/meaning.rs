@@ -1,4 +1,4 @@
-//! Explains each kind of message in a sentence, with a reference to its source.
+//! Explains each kind of message in a sentence, with a reference to ZooKeeper's code or the Zab paper.
 
 use super::source::{Paper, Source};
 use zablab_sim::protocol::zab::packet::Packet;

@@ -1,4 +1,5 @@
-//! What the inspector shows of a server's member lists and its site (data centre), and the operations that it offers on them.
+//! The inspector panel's rows for a server's member lists and its site (data centre), and the related actions for the user, such
+//! as cutting a site's power.
 
 use super::operation::{Offer, Offers};
 use super::{Inspection, words};
@@ -79,7 +80,7 @@ pub(super) fn site(server: ServerId, world: &World) -> Option<Offers> {
     Some(Offers::new(title, changes.map(offer).collect()))
 }
 
-/// Offers to add each spare machine.
+/// One user action for each spare machine, which adds that machine to the run.
 pub(super) fn spare(world: &World) -> Offers {
     let offer = |host: &Host| {
         let server = host.id;

@@ -1,8 +1,7 @@
-//! The menu of an item on the stage (the animated picture of a run). It lists the item's [offers], which are the operations that
-//! the user can perform on it. The common ones come first, and the rest are on further pages.
+//! Builds the context menu of a server, message or other item in the animated picture of a run.
 //!
-//! No operation is defined here. The first page selects offers by their ids, and leaves out those that do not apply
-//! now.
+//! The menu arranges the user actions that [offers] defines for the item. Common actions that apply now go on the first page, and
+//! the rest go into submenus.
 
 use super::operation::{Offer, Offers, Operation};
 use super::{Inspection, Look, offers, vault};
@@ -13,7 +12,8 @@ use zablab_sim::protocol::zab::state::Role;
 use zablab_sim::world::End;
 use zablab_store::base::{ServerId, Text};
 
-/// The maximum number of backups on the vault's restore page. Older ones are restored from their own menus.
+/// The maximum number of backups in the restore submenu of the vault (the backup storage). To restore an older backup, the user
+/// opens that backup's own menu.
 const RESTORES: usize = 4;
 
 /// A menu, or one of its further pages.
@@ -50,7 +50,7 @@ pub enum Press {
 /// A callback that returns the reason why an operation cannot be done now, if there is one.
 pub type Judge<'a> = &'a mut dyn FnMut(&Operation) -> Option<Text>;
 
-/// The offers that have not been placed in the menu yet.
+/// The user actions (offers) that have not been placed in the menu yet.
 struct Stock<'a> {
     groups: Vec<Offers>,
     judge: Judge<'a>,
@@ -129,7 +129,7 @@ impl Stock<'_> {
         rows
     }
 
-    /// Takes the first group of offers that contains a match for `is_it`, and returns a menu line for each of its offers.
+    /// Finds the first group with an action that matches `is_it`, removes all its actions, and returns them as menu lines.
     fn group_with(&mut self, is_it: &dyn Fn(&Offer) -> bool) -> Vec<MenuRow> {
         let group = self.groups.iter_mut().find(|it| it.all.iter().any(is_it));
         let offers = group.map(|it| std::mem::take(&mut it.all));
@@ -141,7 +141,8 @@ impl Stock<'_> {
         self.group_with(&|_| true)
     }
 
-    /// A page for all remaining offers. It lists the first group directly, and the others as further pages.
+    /// The "More" submenu, with all actions not placed yet. The first group is listed directly, and each other group gets a
+    /// submenu.
     fn rest(&mut self) -> Option<MenuRow> {
         self.groups.retain(|it| !it.all.is_empty());
         let names: Vec<Text> = self.groups.iter().map(|it| it.name.clone()).collect();

@@ -1,12 +1,12 @@
-//! The inspector: the state of a selected item, the reasons for it, its history, and the operations on it.
+//! Builds the content of the inspector panel for an item that the user has selected, such as a server or a message.
 //!
 //! A [`Target`] names the item, and a [`Look`] holds the moment shown and the item's history. From these, one file per kind of
-//! target builds an [`Inspection`]. Its `rows` list the state, `why` lists the reasons with their sources ([`source`],
-//! `meaning`), and `offers` lists the possible operations ([`offers`], [`operation`]).
+//! target builds an [`Inspection`]. Its `rows` list the item's state, `why` explains that state with references ([`source`],
+//! `meaning`), and `offers` lists what the user can do to the item ([`offers`], [`operation`]).
 //!
-//! Everything is read from the world that is shown, so the inspector cannot contradict the server table. The history of a target
-//! needs a replay, which the `zablab-lab` crate does with the help of [`concern`]. That crate also fills in, for each offered
-//! operation, its script line or the reason why it cannot be done.
+//! Everything is read from the simulation state on display, so the inspector cannot contradict the rest of the page. A target's
+//! history needs a replay, which the `zablab-lab` crate does with the help of [`concern`]. That crate also fills in, for each
+//! offered action, the equivalent script line or the reason why it cannot be done.
 
 mod client;
 pub mod concern;
@@ -102,15 +102,15 @@ pub struct Near {
     pub target: Target,
 }
 
-/// The data from which a target is inspected.
+/// The input from which the inspector panel's content is built.
 pub struct Look<'a> {
     /// The world that is shown.
     pub world: &'a World,
-    /// The frame that is shown.
+    /// The display data of `world`, from which the page draws the servers, logs and messages.
     pub frame: &'a Frame,
     /// The number of steps up to the moment shown.
     pub at: u64,
-    /// Set if the target is a message.
+    /// The history of the inspected message, or `None` if the target is not a message.
     pub trace: Option<&'a MessageTrace>,
     /// Set if the target is a step.
     pub step: Option<Seen<'a>>,

@@ -1,5 +1,5 @@
-//! Lists the operations on a target (the inspected item, such as a server). Whether each is possible at the moment shown is
-//! checked later, against the simulated world.
+//! Lists the actions that the user can perform on a selected item, such as crashing a server. Whether each is possible at the
+//! moment shown is checked later, against the simulated world.
 
 use std::sync::Arc;
 
@@ -20,7 +20,7 @@ const RETAIN: u32 = 3;
 /// The delays that are offered for a message.
 const LATE_MS: [u64; 3] = [20, 200, 2_000];
 
-/// The operations for a target, in groups.
+/// The actions that the user can perform on `target`, in groups.
 pub fn for_target(target: &Target, look: &Look<'_>) -> Vec<Offers> {
     let mut groups = match target {
         Target::Server(id) => server(*id, look),
@@ -129,7 +129,7 @@ fn server(id: ServerId, look: &Look<'_>) -> Vec<Offers> {
     groups
 }
 
-/// Offers to schedule a crash of the server at each crash point, such as "after the fsync".
+/// One user action for each crash point (a protocol step such as "after the fsync"), which schedules a crash of the server there.
 fn points(name: Text, server: ServerId, kind: CrashKind) -> Offers {
     let trap = |point: &CrashPoint| {
         let word = caption::moment(*point);
@@ -157,7 +157,7 @@ fn file(server: ServerId, name: &str, look: &Look<'_>) -> Offers {
     Offers::new(text!("File", "文件"), all)
 }
 
-/// The offers for the [`FAULTS`] that belong in one menu section. Faults that need a file are left out if `file` is `None`.
+/// The user actions that inject the [`FAULTS`] of one menu section. Faults that need a file are left out if `file` is `None`.
 fn faults(
     section: MenuSection,
     server: ServerId,
@@ -185,7 +185,7 @@ fn faults(
     all
 }
 
-/// A bit ten bytes before the end of a file's data, which in a log is inside the last record.
+/// The bit to corrupt in `file`. It is ten bytes before the end of the data, so in a log it damages the last record.
 fn bit_near_end<'a>(server: ServerId, file: &'a str, look: &Look<'_>) -> Option<Argument<'a>> {
     let host = machines::find(look.world, server)?;
     let offset = host.disk.file(file)?.content().data_end().checked_sub(10)?;
@@ -376,8 +376,8 @@ fn what_if(message: u64) -> Offers {
     Offers::new(text!("What if …", "如果……"), all)
 }
 
-/// Offers what-if branches in which this server loses power at each crash point of this transaction. The crash is scheduled just
-/// before the transaction is proposed.
+/// One "What if" action for each point in this transaction's handling at which the server could lose power, such as after the
+/// fsync. Each replays the run with that crash, scheduled just before the transaction is proposed.
 fn fates(server: ServerId, zx: Zx, look: &Look<'_>) -> Vec<Offers> {
     let Some(seen) = look.write.and_then(|write| write.proposed_in) else {
         return Vec::new();

@@ -1,4 +1,4 @@
-//! Operations on an inspected item, as data.
+//! Data types for the actions that the user can perform on a selected item, such as crashing a server or dropping a message.
 //!
 //! The `zablab-lab` crate executes an operation, explains why it cannot be done, and writes it as a line of script.
 
@@ -10,7 +10,8 @@ use zablab_store::model::Request;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Operation {
-    /// Performs a command at the moment shown. If that moment is in the past, this starts a branch without the later commands.
+    /// Performs a command at the moment shown. If the user has rewound, the run forks there, and the fork omits the later
+    /// commands.
     Do(Command),
     /// Cuts all links of a server.
     Isolate(ServerId),
@@ -20,7 +21,7 @@ pub enum Operation {
     Ask(ServerId, Arc<Request>),
     /// A new client connects to the given server.
     Connect(ServerId),
-    /// Changes one thing in the past. This starts a branch that keeps the later commands.
+    /// Forks the run with one past event changed, and replays the user's later commands in the fork.
     WhatIf(Change),
 }
 
@@ -86,7 +87,7 @@ impl Offer {
         Self::new(id, label, Operation::Do(command))
     }
 
-    /// Disables the offer with this reason, even if the world would accept its command.
+    /// Disables this action with the reason `why`, even if the simulation would accept its command.
     pub(super) fn refused(self, why: Text) -> Self {
         Self {
             refusal: Some(why),

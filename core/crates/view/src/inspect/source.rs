@@ -1,4 +1,5 @@
-//! The source of each reason: a class and method of ZooKeeper, and a part of the paper.
+//! The references that the inspector panel cites for a protocol decision: a Java method of ZooKeeper, and a part of the Zab
+//! paper.
 //!
 //! The `match` over [`Decision`] is exhaustive, so a new decision does not compile without its source. Names are those
 //! of release 3.9. The paper is *Zab: High-performance broadcast for

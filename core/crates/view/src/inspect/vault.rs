@@ -1,4 +1,4 @@
-//! Inspects the vault (the simulated backup storage), and lists the operations on it and on its backups.
+//! The inspector panel's content for the vault (the simulated backup storage), and the user's actions on it and on its backups.
 
 use std::sync::Arc;
 
@@ -24,7 +24,7 @@ const FULL: Duration = Duration::from_s(8);
 const INCREMENT: Duration = Duration::from_s(2);
 /// The number of full backups that the policy keeps.
 const KEEP: u32 = 2;
-/// The maximum number of writes that a sentence names.
+/// The maximum number of discarded writes that the description of a restore lists by name.
 const NAMED: usize = 2;
 
 pub(super) fn vault(look: &Look<'_>) -> Inspection {
@@ -45,7 +45,7 @@ pub(super) fn vault(look: &Look<'_>) -> Inspection {
     it
 }
 
-/// Says which features of the vault ZooKeeper lacks, so that no operator relies on them.
+/// Says which backup features exist only in ZabLab, so that no operator expects them from ZooKeeper.
 pub fn vault_is_ours() -> Text {
     text!(
         "The vault, incremental backups, policies, verification and the restore of all servers to a zxid are ZabLab's own. With ZooKeeper, you copy version-2 or stream a snapshot, and you restore each server by hand.",
@@ -53,7 +53,7 @@ pub fn vault_is_ours() -> Text {
     )
 }
 
-/// The offers for the vault: each way to back up each server, and the vault's faults.
+/// The user's actions on the vault: each way to back up each server, and the faults that can be injected into the vault.
 pub(super) fn all(look: &Look<'_>) -> Vec<Offers> {
     let servers = machines::in_service(look.world).map(|host| ways_to_take(host, look));
     servers.chain([faults(look)]).collect()
@@ -132,7 +132,7 @@ fn ways_to_take(host: &Host, look: &Look<'_>) -> Offers {
     Offers::new(text!("from {from}", "取自 {from}"; from), operations)
 }
 
-/// The offers that continue a server's newest backup: an incremental backup, and continuous log shipping.
+/// The user actions that build on a server's newest backup: an incremental backup, and continuous log shipping.
 fn following(look: &Look<'_>, from: ServerId, take: impl Fn(Arc<str>) -> Command) -> [Offer; 2] {
     let parent = newest_of(look, from);
     let after = parent.as_ref().map_or_else(
@@ -177,7 +177,7 @@ fn newest_of(look: &Look<'_>, server: ServerId) -> Option<Arc<str>> {
     newest.map(|(name, _)| Arc::clone(name))
 }
 
-/// The first unused name of the form `b1`, `b2`, … for this stem.
+/// The first unused name that consists of `stem` and a number, such as `b1` or `b2`.
 fn free_name(look: &Look<'_>, stem: &str) -> String {
     let vault = look.world.vault();
     let names = (1_u32..).map(|n| format!("{stem}{n}"));
@@ -226,7 +226,7 @@ fn faults(look: &Look<'_>) -> Offers {
     Offers::new(text!("Backup storage", "备份存储"), operations)
 }
 
-/// The offers for a backup: verify, restore, resume, copy to one server, or damage it.
+/// The user's actions on a backup: verify, restore, resume, copy to one server, or damage it.
 pub(super) fn backup(name: &str, look: &Look<'_>) -> Vec<Offers> {
     let servers: Vec<ServerId> = machines::in_service(look.world)
         .map(|host| host.id)

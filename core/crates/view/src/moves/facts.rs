@@ -1,5 +1,5 @@
-//! The summary of a move (a group of similar steps): the servers and clients that act, the writes concerned, and the protocol's
-//! decisions.
+//! Collects the facts from which the sentence for a move (simulation steps of one kind that are shown together) is written: who
+//! acts, which writes are involved, and what the protocol decides.
 
 use std::sync::Arc;
 
@@ -28,7 +28,7 @@ pub(super) struct Facts {
     pub(super) zxids: Option<(Zxid, Zxid)>,
     /// The last request that arrived, from a client or forwarded.
     pub(super) request: Option<Arc<Request>>,
-    /// Whether any request or reply is not for a write.
+    /// Whether the move has a request or a reply other than for a write, such as a read.
     pub(super) has_reads: bool,
     /// What the last proposal does, such as `create /p`.
     pub(super) proposed: String,
@@ -62,7 +62,7 @@ pub(super) struct Facts {
     /// The leaders that assign zxids in this move. `committers` has the leaders that commit.
     pub(super) proposers: Vec<End>,
     pub(super) committers: Vec<End>,
-    /// The next leader, as named by a leader that a reconfiguration has removed from the voters.
+    /// The successor that a leader designates when a reconfiguration removes that leader from the voters.
     pub(super) successor: Option<ServerId>,
     /// The first and last record that is proposed, fsynced or applied.
     records: Option<(Zxid, Zxid)>,
@@ -263,8 +263,8 @@ impl Facts {
         self.lists = self.lists.take().or_else(|| later.lists.clone());
         if self.established.is_none() {
             self.established = later.established;
-            // Keep the leader of the learners that are catching up: the later move may be by servers with a different member list
-            // and a different leader.
+            // If the later move is by servers with a different member list, they may have a different leader. Keep the leader
+            // that this move's followers and observers are synchronising with.
             let is_aside = self.spans_lists && !self.learners.is_empty() && !later.catches_up;
             self.leader = later.leader.filter(|_| !is_aside).or(self.leader);
         }

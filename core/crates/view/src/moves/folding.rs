@@ -1,5 +1,6 @@
-//! Folding shortens the parts of a run that a lesson is not about. In those parts, all moves (groups of similar steps) of a
-//! write, an election or a synchronisation are merged into one move, and repeated events are shown once.
+//! Shortens the playback of a lesson by merging ("folding") moves. A move is a group of simulation steps that is shown as one
+//! animation. A write, election or synchronisation that the lesson is not about becomes a single move, and repeated events are
+//! shown once.
 //!
 //! Only consecutive moves are joined, so folding cannot put an effect before its cause.
 
@@ -10,13 +11,13 @@ use super::grouping::Draft;
 use super::subject::{Subject, Topic, decided};
 use zablab_store::model::Zxid;
 
-/// If there are more moves than this between two stops (such as chapters), more of them are merged, because a reader would not
-/// watch them all.
+/// If there are more moves than this between two points at which playback stops (such as chapters), less detail is shown, because
+/// a user would not watch them all.
 pub(super) const WAY_MAX: usize = 18;
 /// This many consecutive moves that have all occurred before count as a repetition.
 const REPEATS_MIN: usize = 6;
 
-/// Which parts of a run are shown message by message. Each other part is folded, which means merged into a single move.
+/// Which parts of a run are shown message by message. Any part that is not selected here is merged into a single move.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Focus {
     /// The writes to show in detail, or `None` for all.
@@ -31,11 +32,11 @@ pub struct Focus {
     pub preparations: bool,
     /// Read requests of clients. If false, only the answer is shown.
     pub reads: bool,
-    /// Turns off the extra folding of repetitions and of long stretches between two stops.
+    /// Merge only what the fields above exclude. If false, repetitions and long sequences of moves are merged as well.
     pub is_strict: bool,
 }
 
-/// How folding treats a move.
+/// Whether a move (a group of steps shown together) is shown as it is, merged with its neighbours, or skipped.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Treatment {
     Shown,
@@ -45,7 +46,7 @@ enum Treatment {
 }
 
 impl Focus {
-    /// Nothing is folded.
+    /// Shows every part of a run in detail.
     pub const EVERYTHING: Self = Self {
         writes: None,
         elections: true,
@@ -56,8 +57,8 @@ impl Focus {
         is_strict: true,
     };
 
-    /// A focus that shows less detail, or `None` if the moves in `way` cannot be folded further. If several writes are shown in
-    /// detail, the first one is the last to be folded.
+    /// The next less detailed `Focus` for the moves in `way`, or `None` if there is no detail left to drop. Of several writes
+    /// that are shown in detail, the first keeps its detail longest.
     fn narrowed(&self, way: &[Draft]) -> Option<Self> {
         let mut next = self.clone();
         let is_start =
@@ -92,7 +93,7 @@ impl Focus {
         Some(next)
     }
 
-    /// How folding treats the move at index `at`.
+    /// Whether the move `way[at]` is shown as it is, merged with its neighbours, or skipped.
     fn treatment(&self, way: &[Draft], at: usize) -> Treatment {
         let (earlier, drafts) = way.split_at(at);
         // An ACK does not say what kind of write it is for, but the earlier proposal does.
@@ -121,7 +122,7 @@ impl Focus {
             }
             Topic::Session => self.preparations,
             Topic::Repetition => true,
-            // A request has no zxid yet, so it is treated like the next move that has one.
+            // A client's request has no zxid yet, so take the zxids from the first move from here on that has any.
             Topic::Write => match (drafts.iter().find_map(|it| it.facts.writes()), &self.writes) {
                 (Some(writes), _) if is_of_sessions(writes) => self.preparations,
                 (Some(writes), Some(shown)) => shown.iter().any(|it| writes.contains(*it)),
@@ -136,7 +137,7 @@ impl Focus {
     }
 }
 
-/// Folds the moves between two stops.
+/// Merges the moves that `focus` does not show in detail. `way` holds the moves between two points at which playback stops.
 pub(super) fn fold(mut way: Vec<Draft>, focus: &Focus) -> Vec<Draft> {
     if focus.is_strict {
         return joined(grouped(&way, focus), way);
@@ -186,8 +187,8 @@ fn joined(groups: Vec<(Treatment, usize)>, way: Vec<Draft>) -> Vec<Draft> {
     moves
 }
 
-/// Groups consecutive moves by their treatment under `focus`. Clients connect at any time, so
-/// folded session moves join a neighbouring group of any topic.
+/// Finds the runs of consecutive moves that are to be merged under `focus`, as pairs of treatment and length. Clients connect at
+/// any time, so a move that opens a session can merge with neighbours of any topic.
 fn grouped(way: &[Draft], focus: &Focus) -> Vec<(Treatment, usize)> {
     let mut groups: Vec<(Treatment, usize)> = Vec::new();
     for at in 0..way.len() {
@@ -205,7 +206,7 @@ fn grouped(way: &[Draft], focus: &Focus) -> Vec<(Treatment, usize)> {
             (_, treatment) => groups.push((treatment, 1)),
         }
     }
-    // A folded group that has only the leftovers of a write, such as a late ACK, is not shown.
+    // Skip a merged group of write moves that neither proposes nor commits anything, such as a late ACK.
     let mut start = 0;
     for (treatment, count) in &mut groups {
         let is_news = |it: &Draft| {
@@ -245,7 +246,8 @@ fn repetitions(way: &[Draft]) -> Vec<(Treatment, usize)> {
     repeats.chunk_by(|a, b| a == b).flat_map(group).collect()
 }
 
-/// Whether the same servers do the same in both moves. Rounds and epochs may differ, but the winner may not.
+/// Whether the same servers do the same thing in both moves. Election rounds and epochs are ignored, but the elected leader must
+/// be the same.
 fn is_like(one: &Draft, other: &Draft) -> bool {
     one.facts.actors == other.facts.actors
         && match (&one.subject, &other.subject) {

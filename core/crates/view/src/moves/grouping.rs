@@ -1,5 +1,7 @@
-//! Assigns steps to moves, which are groups of similar steps that one sentence describes. A step joins the newest move with the
-//! same subject that is not before any of its causes, or else starts a new move.
+//! Sorts the simulation's steps into moves. A move is a group of steps that playback shows at once and describes in one sentence.
+//!
+//! Each step has a `Subject`, its kind of event, such as "an ACK reaches leader S3". The step joins the newest move with that
+//! subject, unless this would show the step before one of its causes. Otherwise it starts a new move.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -15,8 +17,8 @@ use zablab_sim::world::{Actor, Cause, Command, Outcome, Step, World};
 use zablab_store::base::{ClientId, Duration, Instant, Order, StepId};
 use zablab_store::model::Zxid;
 
-/// A recovery is split into several moves only if that leaves at most `WAY_MAX` plus this many moves between two playback stops,
-/// such as chapters.
+/// How many moves beyond `WAY_MAX` are allowed between two playback stops (such as chapters) in order to show a server's recovery
+/// in several moves. A recovery that does not fit is shown in one.
 const RECOVERY_ROOM: usize = 6;
 
 /// Builds the moves of a run, one step at a time.
@@ -24,23 +26,23 @@ const RECOVERY_ROOM: usize = 6;
 pub(super) struct Grouping<'a> {
     focus: &'a Focus,
     subjects: Subjects,
-    /// The step count at the last playback stop (such as a chapter), and the time of the step before that stop.
+    /// The last point at which playback stops, such as a chapter: the number of steps up to it, and the time of the last of them.
     stop: (u64, Option<Instant>),
     /// The time of the last step.
     now: Instant,
     drafts: Vec<Draft>,
-    /// The index of the earliest move that a new step may join. A fault or a chapter separates the earlier moves from new steps.
+    /// The index of the earliest move that a new step may join. It advances at each fault and chapter, so that no move spans one.
     floor: usize,
-    /// The move of each actor's last step.
+    /// For each server or client, the index in `drafts` of the move that holds its last step.
     last_move: BTreeMap<Actor, usize>,
-    /// Steps that get no move of their own. They are queued here, and later added to the first move that shows one of their
-    /// effects.
+    /// Steps that need no sentence of their own, such as sending a message. Each waits here until a move shows one of its
+    /// effects, and then joins that move.
     waiting: BTreeMap<Actor, VecDeque<Waiting>>,
     /// The move of each step that has one.
     places: BTreeMap<StepId, Place>,
     /// For each client, the last step in which a server closed its connection.
     closed_by: BTreeMap<ClientId, Origin>,
-    /// The recovery parts of each step in which a server starts.
+    /// For each step in which a server starts, the stages of its recovery, such as loading a snapshot.
     recoveries: BTreeMap<StepId, Vec<Part>>,
 }
 
@@ -52,12 +54,12 @@ pub(super) struct Draft {
     told: Vec<StepId>,
     kind: Kind,
     pub(super) subject: Subject,
-    /// The write that the move's messages are about. Different writes get different moves, because a sentence that names several
-    /// servers and writes must be true for every combination.
+    /// The write that the move's messages are about. Different writes get different moves, because "S1 and S2 acknowledge writes
+    /// 3 and 4" would be false if each server acknowledged only one of them.
     write: Option<Zxid>,
     /// Whether this is the first move after a fault or a chapter.
     is_first: bool,
-    /// If the move ends at a stop, such as a chapter, the step count of that stop.
+    /// If playback stops after this move, for example at a chapter, the number of steps up to that point.
     stop: Option<u64>,
     pub(super) facts: Facts,
 }
@@ -77,7 +79,7 @@ impl Draft {
         self.stop = self.stop.or(other.stop);
     }
 
-    /// Whether the move is a fault, or shows the beginning of a step that ends in a fault.
+    /// Whether this move shows a fault, or the message or fsync that a server was handling when it failed.
     pub(super) const fn is_fault(&self) -> bool {
         matches!(self.kind, Kind::Fault | Kind::BeforeFault)
     }
@@ -90,8 +92,8 @@ impl Draft {
             .filter(|_| !self.is_fault() && self.facts.list_change.is_none())
     }
 
-    /// If this move is caused by a timeout, returns an extra move to put before it, which shows the
-    /// timeout running down.
+    /// If this move is caused by a timeout, returns an extra move to put before it, in which the user sees the timeout count
+    /// down.
     fn silence(&self) -> Option<Self> {
         let client = match self.subject {
             Subject::Expiry(client) => Some(client),
@@ -106,8 +108,8 @@ impl Draft {
         })
     }
 
-    /// Returns one move per part of a recovery, to put before this move. This move's sentence then only reports the end of the
-    /// recovery.
+    /// Returns one move for each stage of a server's recovery, to be played before `self`. `self` is changed to report only the
+    /// end of the recovery.
     fn split(&mut self, parts: Vec<Part>) -> Vec<Self> {
         if let (Subject::Recovered { zxid, .. }, false) = (&self.subject, parts.is_empty()) {
             self.subject = Subject::EndOfRecovery(*zxid);
@@ -136,8 +138,8 @@ impl Draft {
 #[derive(Clone, Copy, Debug)]
 struct Place {
     index: usize,
-    /// Whether the move's sentence describes this step. If so, the arrival of a message that the step sent must be described in a
-    /// later move.
+    /// Whether the move's sentence describes this step. If so, and the step sends a message, only a later move may describe that
+    /// message's arrival.
     is_told: bool,
 }
 
@@ -158,7 +160,7 @@ enum Origin {
 }
 
 impl<'a> Grouping<'a> {
-    /// Starts after `steps` steps.
+    /// Starts grouping at the point in the run where `steps` steps have already happened.
     pub(super) fn new(steps: u64, focus: &'a Focus) -> Self {
         Self {
             focus,
@@ -238,8 +240,8 @@ impl<'a> Grouping<'a> {
         );
     }
 
-    /// Stores the recovery parts if a server starts in this step. `world` must be the state right
-    /// after the step, because the parts are read from its disks.
+    /// If a server starts in this step, stores the stages of its recovery. They are read from the server's disk, so `world` must
+    /// be the state right after the step.
     pub(super) fn note_recovery(&mut self, step: &Step, world: &World) {
         if let (Cause::Boot, Actor::Server(id), true) =
             (&step.cause, step.actor, self.focus.recoveries)
@@ -249,9 +251,9 @@ impl<'a> Grouping<'a> {
         }
     }
 
-    /// Marks a stop, such as a chapter. All queued steps go into the last move, and no later step may join an existing move. If
-    /// there has been no move since the last stop, a move in which nothing happens is added, so that every stop has a move
-    /// leading to it.
+    /// Marks a point at which playback stops, such as a chapter. All waiting steps go into the last move, and later steps may
+    /// only join new moves. If there has been no move since the previous stop, an idle move is added, so that every stop ends a
+    /// move.
     pub(super) fn stop_at(&mut self, steps: u64) {
         let (last_stop, since) = self.stop;
         if steps <= last_stop {
@@ -301,8 +303,7 @@ impl<'a> Grouping<'a> {
                 for mut draft in folded {
                     let is_folded = matches!(draft.subject, Subject::Folded(_));
                     let kind = if is_folded { Kind::Folded } else { draft.kind };
-                    // A leader that drops one follower after another gets only one move for the
-                    // timeout.
+                    // If a leader times out several followers in a row, show the countdown only once.
                     let silence = draft
                         .silence()
                         .filter(|it| kind == Kind::Plain && it.facts.actors != waited);
@@ -361,8 +362,8 @@ impl<'a> Grouping<'a> {
             .for_each(|it| self.drafts[place].facts.add_lists(step, it));
     }
 
-    /// Finds the newest move with this subject and write, from index `earliest` on. Old moves are
-    /// not joined, or a late message would appear to be on time.
+    /// Finds the newest move, at index `earliest` or later, with this subject and write. A move that began much earlier than `at`
+    /// does not qualify, or a delayed message would appear to arrive together with the punctual ones.
     fn like(
         &self,
         (subject, write): (&Subject, Option<Zxid>),
@@ -380,8 +381,8 @@ impl<'a> Grouping<'a> {
         })
     }
 
-    /// Removes the step and all waiting steps that caused it from the queues. Returns them with the
-    /// index of the earliest move that may contain them.
+    /// Removes `step`, and all waiting steps that led to it, from `waiting`. Returns them, and the index of the earliest move
+    /// that they can join without being shown before their causes.
     fn take_causes(&mut self, actor: Actor, step: StepId) -> (Vec<(Actor, StepId)>, usize) {
         let mut taken = Vec::new();
         let mut earliest = self.floor;
@@ -449,9 +450,8 @@ impl<'a> Grouping<'a> {
     }
 }
 
-/// Computes the position of each move, which is right after the newest step that the move or an earlier one shows. If several
-/// moves end at the same step, only the last gets that position. The others get positions inside the step, numbered by
-/// `Position::part`.
+/// Computes where in the run playback stands after each move: right after the newest step shown so far. If that is the same for
+/// several moves, only the last of them gets it. The earlier ones stand one step back, and `Position::part` numbers them.
 fn positions(drafts: &[Draft]) -> Vec<Position> {
     let mut newest = 0;
     let end = |draft: &Draft| {
@@ -477,7 +477,8 @@ fn positions(drafts: &[Draft]) -> Vec<Position> {
     drafts.iter().enumerate().map(position).collect()
 }
 
-/// The server or client that a step belongs to when steps are ordered. A command to a client counts as a step of that client.
+/// The server or client in whose sequence of steps this step must keep its place. A user's command to a client counts as a step
+/// of that client.
 pub(crate) fn acts(step: &Step, world: &World) -> Actor {
     let Cause::Command(command) = &step.cause else {
         return step.actor;
@@ -490,8 +491,7 @@ pub(crate) fn acts(step: &Step, world: &World) -> Actor {
     }
 }
 
-/// The longest time between similar events when there is no fault: twice the time for a message and
-/// an fsync.
+/// How far apart in time the steps of one move may be: twice the sum of the longest message latency and the longest fsync.
 fn spread(world: &World) -> Duration {
     let config = world.config();
     (config.latency.hi + config.fsync.hi).times(2)

@@ -1,25 +1,24 @@
-//! Moves group the events of a run into units that a reader can follow one at a time.
+//! Groups the steps of a simulation run into moves, which a user can follow one at a time.
 //!
-//! A move is one cause with its similar effects: the arrivals of one broadcast, the answers to it, the fsyncs of the same
-//! records, one comparison of votes, or one fault. It has one line that says what happens and why.
+//! A step is a single event, such as one message arriving at one server. A move is a group of steps that playback shows at once:
+//! the arrivals of one broadcast, the answers to it, the fsyncs of the same records, one comparison of votes, or one fault. Each
+//! move has one sentence that says what happens and why.
 //!
 //! Moves are built by four modules, in this order:
 //!
-//! - `subject` decides what each step is about. Similar steps have equal subjects.
-//! - `grouping` adds each step to a move, but never to a move before the step's causes.
+//! - `subject` classifies each step by its kind of event. Steps of the same kind can share a move.
+//! - `grouping` assigns each step to a move, so that no step is shown before its causes.
 //! - `folding` merges the moves that the [`Focus`] does not show in detail.
 //! - `line` writes the sentence for each move.
 //!
-//! Similar steps are grouped even if other steps happened between them, unless one of those caused
-//! the later step. So the moves are a reordering of the run in which each server and client keeps
-//! the order of its own steps, and no message arrives before it is sent. A step that only sends
-//! something goes into the first move that shows one of its effects. Heartbeats and other
-//! background steps ([`is_background`](zablab_sim::history::classify::is_background)) are in no
-//! move.
+//! Similar steps are grouped even if unrelated steps happened between them. So the moves are a reordering of the run in which
+//! each server and client keeps the order of its own steps, and no message arrives before it is sent. A step that only sends
+//! something goes into the first move that shows one of its effects. Heartbeats and other background steps
+//! ([`is_background`](zablab_sim::history::classify::is_background)) are in no move.
 //!
-//! One step can be split into several moves. For example, a timeout runs down before the server gives up, a message arrives
-//! before the power fails, and a starting server loads a snapshot before it replays records. A [`Position`] in a run therefore
-//! has two numbers: the completed steps, and the parts already shown of the next step.
+//! A single step can also take several moves to show. For example, a starting server loads a snapshot in one move and replays its
+//! log in the next. A [`Position`] in a run therefore has two numbers: the completed steps, and the moves already shown of the
+//! next step.
 
 mod facts;
 mod folding;
@@ -44,7 +43,7 @@ use lists::ListTracker;
 use zablab_sim::history::{Beat, Timeline};
 use zablab_store::base::{Instant, StepId, Text};
 
-/// How many steps before a span are also read, because a move's sentence may refer to a decision made in those steps.
+/// How many steps before the requested range are read too, because a sentence may refer to a decision made in those steps.
 const LEAD_IN: u64 = 512;
 
 /// A group of similar steps that is shown at once and described by one sentence, such as all arrivals of one broadcast.
@@ -58,13 +57,13 @@ pub struct Move {
     pub steps: Vec<StepId>,
     /// The steps that the move's sentence describes. The other steps only lead up to these.
     pub told: Vec<StepId>,
-    /// How the move relates to the steps in `told`.
+    /// Whether the move shows the steps in `told` in full, only one stage of them, or as a summary.
     pub kind: Kind,
     /// What happens and why, in at most 25 words. Only sentences about backups may be longer.
     pub line: Text,
 }
 
-/// How a move relates to the steps that it describes.
+/// Whether a move (a group of steps shown at once) shows its simulation steps in full, only one stage of them, or as a summary.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// The move shows its steps completely.
@@ -73,16 +72,19 @@ pub enum Kind {
     Fault,
     /// The move shows timeouts running down. The steps in which they expire are in the next move.
     Silence,
-    /// The move shows the message or fsync that begins a step in which a server fails. The failure itself is the next move.
+    /// The move shows a message arriving, or an fsync finishing, at a server that fails in the same step. The next move shows the
+    /// failure.
     BeforeFault,
-    /// The move shows one part of a recovery. The step in which the server starts belongs to the move after the last part.
+    /// The move shows one stage of a server's recovery. The whole start is a single simulation step, which counts as completed
+    /// only in the move after the last stage.
     Recovery(RecoveryPart),
     /// The move summarizes several moves that the [`Focus`] does not show in detail.
     Folded,
 }
 
 impl Kind {
-    /// Whether the move shows only the beginning of steps that belong to a later move.
+    /// Whether the move shows an early stage of a simulation step, such as a timeout counting down. A later move completes that
+    /// step.
     pub const fn is_part(self) -> bool {
         matches!(self, Self::Silence | Self::BeforeFault | Self::Recovery(_))
     }
@@ -93,7 +95,7 @@ impl Kind {
 pub struct Position {
     /// The number of completed steps.
     pub steps: u64,
-    /// The number of moves already shown that belong to the next step.
+    /// How many moves of the next step have been shown. It is 0 unless that step takes several moves to show, as a recovery does.
     pub part: u32,
 }
 
@@ -104,7 +106,7 @@ impl Position {
     }
 }
 
-/// Replays a whole run and returns its moves, without folding. No move spans a chapter boundary.
+/// Replays a whole run and returns its moves (groups of steps shown at once) in full detail. No move spans a chapter boundary.
 pub fn of(timeline: &Timeline) -> Vec<Move> {
     let chapters = timeline.recording().beats.iter().map(|it| it.at_step);
     let stops: Vec<u64> = chapters.collect();

@@ -1,5 +1,5 @@
-//! Splits a recovery into parts. For the engine a start is one step, but a reader should see the
-//! snapshot being loaded and the records being replayed.
+//! Splits a server's recovery into parts for playback. The simulation starts a server in a single step, but the user should see
+//! the snapshot being loaded and the records being replayed.
 //!
 //! The files used, the number of replayed records and the end of the log come from the report of
 //! the server's own recovery. Only the intermediate trees are computed here, from the same bytes.
@@ -15,7 +15,7 @@ use zablab_store::model::{Record, Zxid};
 use zablab_store::storage::{Finding, Found, ReadFiles, StopWhy, scan, snapshot};
 use zablab_store::tree::{DataTree, Database};
 
-/// This many of the newest records are replayed in one move each, because they have their own rows in the picture.
+/// The last this many log records are each shown being replayed on their own, because each has its own row in the picture.
 const SINGLY: usize = 3;
 /// A recovery with more znodes or records than this is not split, to avoid repeating a large
 /// recovery just to draw it.
@@ -44,8 +44,7 @@ pub(crate) struct Part {
     pub(crate) last: Option<Arc<Record>>,
 }
 
-/// The parts of the recovery that a server has just run. If the recovery failed, these are the
-/// parts before the failure.
+/// The stages of the recovery that `host` has just run, such as loading a snapshot. If it failed, only those before the failure.
 pub(crate) fn parts(host: &Host, config: &Config) -> Vec<Part> {
     let report = host.recovery.as_deref().map_or(&[][..], Vec::as_slice);
     let is_loaded = |it: &Finding| matches!(it, Finding::SnapshotLoaded { .. });
@@ -198,8 +197,7 @@ const fn is_of_log(finding: &Finding) -> bool {
     matches!(finding, Finding::LogEnds(_) | Finding::Replayed { .. })
 }
 
-/// Describes a skipped snapshot. It omits the offset of the damage, which is too much detail for a
-/// line.
+/// Describes a skipped snapshot. The offset of the damage is omitted, to keep the sentence short.
 fn skip(finding: &Finding) -> Text {
     match finding {
         Finding::SnapshotCorrupt(why) if let Some(file) = &why.file => {

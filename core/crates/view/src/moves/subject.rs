@@ -1,4 +1,5 @@
-//! Classifies each step by its subject. Steps with equal subjects can share one move, and so be described by one sentence.
+//! Gives each simulation step a `Subject`, its kind of event, such as "an ACK reaches leader S3". Steps with equal subjects can
+//! form one move, which means that playback shows them at once and describes them in one sentence.
 
 use std::collections::BTreeMap;
 
@@ -19,12 +20,12 @@ use zablab_sim::world::{
 use zablab_store::base::{ClientId, Duration, ServerId, Text};
 use zablab_store::model::{Epoch, Zxid};
 
-/// What a move is about. An unnamed `ServerId` field is usually the leader.
+/// The kind of event that a move (a group of steps shown at once) describes. An unnamed `ServerId` field is usually the leader.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Subject {
     /// Requests of one client reach its server.
     Request(End),
-    /// A learner forwards writes to its leader.
+    /// A follower or observer forwards writes to its leader.
     Forward(ServerId),
     Proposal(ServerId),
     /// The records in this range of zxids become durable.
@@ -38,8 +39,8 @@ pub(super) enum Subject {
     LastAck(ServerId),
     Commit(ServerId),
     Inform(ServerId),
-    /// A COMMITANDACTIVATE or INFORMANDACTIVATE (`word` says which) from `leader` reaches learners. It names `next` as the leader
-    /// for the new member list.
+    /// A COMMITANDACTIVATE or INFORMANDACTIVATE (`word` says which) from `leader` reaches followers or observers. It names `next`
+    /// as the leader for the new member list.
     Activate {
         word: &'static str,
         leader: ServerId,
@@ -81,7 +82,8 @@ pub(super) enum Subject {
     LeaderInfo(ServerId, Epoch),
     AckEpoch(ServerId),
     EmptyDiff(ServerId),
-    /// The DIFF, TRUNC or SNAP for this learner, with the writes that follow it. The caption says why the leader chose that mode.
+    /// The DIFF, TRUNC or SNAP for this follower or observer, with the writes that follow it. The caption says why the leader
+    /// chose that mode.
     CatchUp(ServerId, Caption),
     /// Proposals that follow an empty DIFF, because they are not committed yet.
     History(ServerId),
@@ -107,7 +109,7 @@ pub(super) enum Subject {
     Folded(Topic),
 }
 
-/// The topics under which moves can be folded.
+/// The activities whose consecutive moves can be merged into one summary, to shorten playback.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Topic {
     Write,
@@ -117,7 +119,7 @@ pub(super) enum Topic {
     Repetition,
 }
 
-/// The role that a step plays in the moves.
+/// How a step is shown in playback: only as part of what it causes, as an event of its own, or as an interruption.
 pub(super) enum Reading {
     /// The step gets no move of its own, because it only sends, connects or repeats something.
     LeadsUp,
@@ -131,10 +133,10 @@ pub(super) enum Reading {
 pub(super) struct Subjects {
     /// The latest vote of each server.
     votes: BTreeMap<ServerId, Vote>,
-    /// Why each learner gets the DIFF, TRUNC or SNAP that is on its way.
+    /// For each server that a DIFF, TRUNC or SNAP is on its way to, the caption that says why the leader chose that mode.
     plans: BTreeMap<ServerId, Caption>,
-    /// Whether each server's latest snapshot is written while writes continue. Other snapshots are part of a start or a
-    /// synchronisation, and their completion is not described.
+    /// For each server, whether its latest snapshot is a background one, written while writes continue. Only those get a sentence
+    /// when they complete; a snapshot taken during a start or a synchronisation does not.
     walks: BTreeMap<ServerId, bool>,
     /// The candidate and vote count of each server's last `TooFewVotes` in this round, so that a repetition is not described
     /// again.
@@ -266,7 +268,7 @@ impl Subjects {
         reading
     }
 
-    /// Whether the subject is a minor event that gets no move under this focus.
+    /// Whether `subject` is too minor an event to be shown at the level of detail that `focus` selects.
     fn is_minor(&self, subject: &Subject, focus: &Focus) -> bool {
         match subject {
             Subject::KeptVote => !focus.elections,
@@ -409,7 +411,7 @@ impl Subjects {
             Packet::Proposal(_) => Subject::Proposal(from),
             Packet::Commit { .. } => Subject::Commit(from),
             Packet::Inform(..) => Subject::Inform(from),
-            // A learner repeats this ACK after UPTODATE, and the leader ignores it.
+            // A follower or observer sends the ACK of NEWLEADER again after UPTODATE, and the leader ignores it.
             Packet::Ack { zxid }
                 if zxid.is_epoch_start() && is_serving && step.outcomes.is_empty() =>
             {
@@ -448,8 +450,8 @@ impl Subjects {
         })
     }
 
-    /// The subject for the last vote that a voter adopts in this step. Votes that arrived while it
-    /// was starting are compared with its initial vote.
+    /// Classifies a step in which a voter changes its vote, by the last such change. If the election round begins in the same
+    /// step, the server's vote for itself counts as the previous vote.
     fn adopted(&self, step: &Step, world: &World) -> Option<Subject> {
         let config = world.config();
         let Actor::Server(server) = step.actor else {
@@ -523,7 +525,7 @@ fn vote(step: &Step, said: &[Caption], is_voter: bool) -> Option<Subject> {
         subject = match decision {
             Decision::QuorumOfVotes { vote } => Some(Subject::QuorumOfVotes(vote.leader)),
             Decision::KeptVote { .. } if is_voter => Some(Subject::KeptVote),
-            // `of_members` handles a member list with different members, so here only the list's version has changed.
+            // A change of members is handled by `of_members`, so an `ActivatedMembers` here only changes the list's version.
             Decision::ActivatedMembers { .. }
             | Decision::IgnoredOldRound { .. }
             | Decision::KeptVote { .. }
@@ -706,9 +708,9 @@ fn looking(step: &Step, is_voter: bool) -> Option<Subject> {
     }
 }
 
-/// Finds the caption of a decision that changes the course of the run, such as leaving a leader. The move then describes that
-/// decision instead of the message or timer that caused it. If a leader drops its learners and steps down in one step, stepping
-/// down is chosen.
+/// Finds the caption of a decision that changes the course of the run, such as leaving a leader. Playback describes that decision
+/// instead of the message or timer that caused it. If a leader drops its followers and steps down in the same step, this returns
+/// the caption for stepping down.
 fn turn(said: &[Caption]) -> Option<&Caption> {
     let is_drop = |it: &&Caption| matches!(decided(it), Some(Decision::DroppedLearner { .. }));
     said.iter().filter(|it| is_turn(it)).min_by_key(is_drop)
@@ -730,8 +732,8 @@ const fn is_turn(caption: &Caption) -> bool {
     )
 }
 
-/// Whether a caption is worth a move of its own. Connections and repetitions are not, nor are events that are described when
-/// their message arrives.
+/// Whether an event deserves its own sentence in playback. Opening a connection and repeating a vote do not. Neither does a
+/// decision that is described later, when the resulting message arrives.
 const fn is_news(caption: &Caption) -> bool {
     match caption {
         Caption::Decided(_, decision) | Caption::DecidedByHalf(_, decision) => !matches!(

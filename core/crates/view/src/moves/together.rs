@@ -1,7 +1,7 @@
-//! Merges faults and operator actions into one move, which is a group of steps that one sentence describes.
+//! Shortens playback by merging related faults or operator actions into one move (a group of steps that one sentence describes).
 //!
-//! The same event on several servers at one instant, such as a power cut in their room, is one move. If there are too many
-//! moves between two stops, a whole backup is also one move.
+//! The same event on several servers at one instant, such as a power cut in their room, becomes one move. So does a whole backup,
+//! if a chapter would otherwise have too many moves.
 
 use super::folding::WAY_MAX;
 use super::grouping::Draft;
@@ -26,8 +26,7 @@ pub(super) enum Alike {
     EndSnapshot(Zxid),
 }
 
-/// The combined subject of two consecutive moves at one instant, if they describe the same event on
-/// different servers.
+/// If `first` and `next` are the same kind of event on different servers, such as two crashes, one `Subject` that covers both.
 pub(super) fn joined(first: &Subject, next: &Subject) -> Option<Subject> {
     let ((what, mut servers), (other, more)) = (alike(first)?, alike(next)?);
     let is_further = what == other && more.iter().all(|it| !servers.contains(it));
@@ -69,8 +68,8 @@ fn alike(subject: &Subject) -> Option<(Alike, Vec<ServerId>)> {
     Some((what, vec![*server]))
 }
 
-/// If there are too many moves between two stops, merges the moves of each uninterrupted backup into one move, which uses the
-/// sentence of the last.
+/// If `way`, the moves between two playback stops, is longer than `WAY_MAX`, merges the consecutive moves of each backup into
+/// one. The merged move keeps the last move's sentence.
 pub(super) fn with_short_backups(way: Vec<Draft>) -> Vec<Draft> {
     if way.len() <= WAY_MAX {
         return way;

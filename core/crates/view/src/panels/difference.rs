@@ -115,8 +115,8 @@ impl TreeDifference {
         })
     }
 
-    /// Compares two trees, which may be from different moments. `world` is the later one, and
-    /// supplies the names of clients. Returns the rows and the number left out.
+    /// Compares two trees, which may be from different moments. Client names are looked up in `world`, which must be from the
+    /// later moment. Returns the differing rows, and how many more were left out.
     pub fn rows_between(world: &World, trees: [&DataTree; 2]) -> (Vec<DifferenceRow>, u64) {
         let mut differing = side_by_side(trees).filter(|(_, nodes)| !is_same(trees, *nodes));
         let row = |(path, nodes): (&str, _)| DifferenceRow {

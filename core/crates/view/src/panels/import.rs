@@ -1,4 +1,5 @@
-//! An imported data directory: its files, and how a server of a given release recovers from them.
+//! Builds the report on a real data directory that the user has imported: its files, and what a given ZooKeeper release would
+//! recover from them.
 //!
 //! [`DiskView`] lists the names and sizes of the files. [`VerdictView`] says whether a server starts from them and at which zxid,
 //! and contains the recovery report.
@@ -71,7 +72,7 @@ pub struct ReportLine {
 }
 
 impl DiskView {
-    /// Lists the files of an image, without a verdict.
+    /// Lists the files of a disk image. `verdict`, the result of recovery, is left as `None`.
     pub fn of(image: &Image, myid: Option<u8>) -> Self {
         let file = |(name, content): (&FileName, &Content)| FileView {
             name: name.to_string(),
@@ -88,8 +89,8 @@ impl DiskView {
 }
 
 impl VerdictView {
-    /// Summarises a recovery. If `resume` is set, the log may be in a later epoch than `currentEpoch`, as after a crash during
-    /// synchronisation, provided that `acceptedEpoch` covers it.
+    /// Summarises a recovery. `resume` relaxes the check of the epoch files: the log's epoch may then exceed `currentEpoch`, as
+    /// after a crash during synchronisation, as long as it does not exceed `acceptedEpoch`.
     pub fn of(image: &Image, recovery: &Recovery, resume: bool) -> Self {
         let found = &recovery.report;
         let zxid = crate::disk::ends_of(recovery);

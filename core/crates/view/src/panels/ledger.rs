@@ -147,7 +147,8 @@ fn listed(world: &World) -> Vec<Listed<'_>> {
 }
 
 fn row(world: &World, listed: &Listed<'_>, write: &WriteState) -> LedgerRow {
-    // A server that has replayed its log has the write in its tree before it learns of the commit.
+    // A restarted server has replayed its whole log into its tree, including uncommitted writes. So being in the tree only counts
+    // if the write was committed, or if the server serves it to clients.
     let has_applied = |it: &&Place| {
         it.in_data && it.state != CellState::Stray && write.fate.was_committed()
             || it.is_served(world)

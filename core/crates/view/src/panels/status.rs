@@ -1,9 +1,8 @@
 //! A server's answers to the four-letter words, such as `srvr` and `mntr`.
 //!
-//! The lines and their order match a real server. Values that the engine lacks, like latencies and
-//! packet counts, are omitted. A connection is shown with its client's name instead of an address.
-//! Every word is allowed, as with a whitelist of `*`, but most are only answered while the server
-//! is serving.
+//! The lines and their order match a real server. Values that are not simulated, like latencies and packet counts, are omitted. A
+//! connection is shown with its client's name instead of an address. Every word is allowed, as with `4lw.commands.whitelist=*`,
+//! but most are only answered while the server is serving clients.
 //!
 //! The query is not simulated: no client connects, and it is not a step of the run.
 //!
@@ -170,8 +169,8 @@ impl Status<'_> {
         Moment::of_ms(ms + (at.0 / 1_000).cast_signed())
     }
 
-    /// Only the leader tracks session expiry. A learner lists the sessions that it has heard from
-    /// since it last reported to the leader.
+    /// The answer to `dump`. Only the leader tracks session expiry, so a follower or observer lists the sessions that it has
+    /// heard from since it last reported to the leader.
     fn dump(&self) -> Vec<String> {
         let mut lines = vec!["SessionTracker dump:".to_owned()];
         match self.peer.part() {

@@ -64,7 +64,7 @@ pub struct TreeRow {
     pub touched: Option<Touch>,
 }
 
-/// How a step changed a node. If several apply, the first is used.
+/// How a step changed a node. If several variants apply, the one declared first is used.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Touch {
     Created,

@@ -158,12 +158,12 @@ pub struct DisasterCostView {
     pub lost: Vec<Zx>,
     /// The number of lost writes that no restore had announced it would discard.
     pub undeclared: u64,
-    /// The recovery point: the time from the last kept write to the last lost one, in microseconds.
+    /// The amount of data lost (RPO): the time from the last surviving write to the last lost one, in microseconds.
     pub rpo_us: Option<u64>,
-    /// The recovery time: from the last confirmed write before the recovery to the first after it,
-    /// in microseconds. `None` until a write has succeeded.
+    /// The downtime (RTO): the time from the last confirmed write before the recovery to the first one after it, in microseconds.
+    /// `None` until a write has succeeded again.
     pub rto_us: Option<u64>,
-    /// A description of the RPO and RTO.
+    /// The data loss (RPO) and the downtime (RTO) in words.
     pub words: Text,
 }
 
@@ -373,7 +373,7 @@ fn writes(count: usize) -> Text {
     }
 }
 
-/// Describes the RPO and the RTO of a disaster, in one sentence each.
+/// Describes the data loss (RPO) and the downtime (RTO) of a disaster, in one sentence each.
 fn cost(toll: &DisasterCost) -> Text {
     let count = toll.lost.len();
     let lost = match (count, toll.rpo()) {

@@ -16,7 +16,7 @@ pub(super) fn sentence(step: &Step, world: &World) -> Text {
     caption::main(&said).map(Caption::text).unwrap_or_default()
 }
 
-/// The short label beside the mark of a crash or of an event of the whole world.
+/// The short label that the diagram shows beside a crash, or beside an event that belongs to no single server or client.
 pub(super) fn label(step: &Step, world: &World, mark: Mark) -> Option<Text> {
     let said = || caption::captions(step, world);
     match mark {
@@ -36,7 +36,7 @@ pub(super) fn label(step: &Step, world: &World, mark: Mark) -> Option<Text> {
     }
 }
 
-/// The lane of a step. A command to a client is on that client's lane.
+/// The server or client on whose line the diagram draws a step. A user's command to a client is drawn on that client's line.
 pub(super) fn who(step: &Step, actor: Actor, world: &World) -> Option<EndView> {
     if let Some(known) = actor.end() {
         return Some(known);

@@ -1,8 +1,8 @@
-//! Lays out the lanes (the horizontal lines of the space-time diagram) from top to bottom: the clients of the upper half of the
-//! servers, the servers in id order, and the other clients.
+//! Computes the vertical positions of the lanes, the horizontal lines of the space-time diagram.
 //!
-//! Lanes move only when a client is added. If a side has too many clients, the last ones share a lane, which shows the
-//! first name and their number.
+//! The servers are in the middle, in id order. A client goes above them if its first server is in the upper half, and below them
+//! otherwise. Lanes move only when a client is added. If there are too many clients above or below, the last ones share a lane,
+//! labelled with the first one's name and a count.
 
 use super::Lane;
 use crate::full_view::frame::EndView;

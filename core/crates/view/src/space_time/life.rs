@@ -125,14 +125,14 @@ impl Life {
         self.station(step.id.0, done);
     }
 
-    /// Adds the step from which a server's snapshot contains the write.
+    /// Records that from `step` on, the snapshot of `server` that is named after the zxid `file` contains the write.
     pub fn snapshot(&mut self, step: u64, server: ServerId, file: Zxid) {
         let file = format!("snapshot.{:x}", file.0);
         let text = text!("in {file} of {server}", "{server} 的 {file} 包含它"; file, server);
         self.station(step, vec![(StationKind::Snapshot, text)]);
     }
 
-    /// Adds the step from which a backup contains the write.
+    /// Records that from `step` on, the backup `name` contains the write.
     pub fn backup(&mut self, step: u64, name: &str) {
         let text = text!("in backup {name}", "备份 {name} 包含它"; name);
         self.station(step, vec![(StationKind::Backup, text)]);

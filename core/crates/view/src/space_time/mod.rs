@@ -1,4 +1,5 @@
-//! The space-time view: a line per server and client, a column per event, an arrow per message.
+//! Computes the space-time diagram of a run: time runs to the right, with a horizontal line per server and client and an arrow
+//! per message.
 //!
 //! All values are integers, so the diagram is the same at any width. Each event gets one cell of the time axis, and positions on
 //! that axis are counted in half cells: cell `c` reaches from `2c` to `2c + 2`, and its event is at `2c + 1`. Vertical positions
@@ -12,8 +13,8 @@
 //! - [`ConeView`]: the events that led to a step, and the events that followed from it.
 //! - [`Life`]: the path of one transaction from its client to a backup.
 //!
-//! Background steps such as pings ([`zablab_sim::history::classify`]) get no column. An idle stretch of more than three
-//! ticks is collapsed into one cell. The page keeps the selection and the scroll position.
+//! Background steps such as pings ([`zablab_sim::history::classify`]) get no cell. An idle stretch of more than three ticks
+//! (`tickTime`) is collapsed into one cell. The selection and the scroll position are stored by the page, not here.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -31,25 +32,25 @@ pub mod tile;
 pub use life::{Life, Station, StationKind};
 pub use tile::Weaver;
 
-/// The number of cells in a tile.
+/// The number of cells (slots on the time axis, one per event) in a tile, the unit in which the diagram is computed.
 pub const TILE: u64 = 16;
 
 /// The visible part of the diagram.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SpaceTime {
-    /// The number of cells in the whole run.
+    /// The length of the whole run on the time axis, in cells. Each event takes one cell.
     pub cells: u64,
     /// The lines, from top to bottom.
     pub lanes: Vec<Lane>,
     /// The moment that is shown.
     pub now: Now,
-    /// The visible tiles that are already computed, in ascending order and without gaps.
+    /// The visible sections of the diagram that are already computed, in time order and without gaps.
     pub tiles: Vec<Arc<Tile>>,
     /// The messages in flight at the end of the last tile.
     pub open: Vec<Arrow>,
     /// False if a visible tile is not computed yet. The caller should then ask again.
     pub complete: bool,
-    /// Where this branch of the run diverges from the branch that it is compared with, in half cells.
+    /// If two forks of the run are compared, the position on the time axis at which they diverge, in half cells.
     pub parts_at: Option<u64>,
 }
 
@@ -78,7 +79,7 @@ pub struct Lane {
     pub disk: Option<u32>,
 }
 
-/// A section of the diagram that is sixteen cells wide. The diagram is computed one tile at a time.
+/// A section of the space-time diagram, sixteen cells wide (one cell per event). The diagram is computed one tile at a time.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Tile {
     /// The tile's number. The tile begins at cell `16 × index`.
@@ -106,11 +107,11 @@ pub struct Column {
     /// The step's number. Its result is visible after `step + 1` steps.
     pub step: u64,
     pub at_us: u64,
-    /// The server or client on whose line the event is drawn, or `None` for an event of the whole world.
+    /// The server or client on whose line the event is drawn, or `None` for a global event such as a partition.
     pub who: Option<EndView>,
     pub mark: Mark,
     pub text: Text,
-    /// A short label beside the symbol, for crashes and for events of the whole world.
+    /// A short label beside the symbol, for crashes and for global events such as a partition.
     pub label: Option<Text>,
 }
 
@@ -119,7 +120,7 @@ pub struct Column {
 pub enum Mark {
     /// An ordinary event.
     Dot,
-    /// An event of the whole world, such as a partition. It is drawn across all lines.
+    /// A global event, such as a partition. It is drawn across all lines.
     Fence,
     Start,
     /// A server starts looking for a leader.
@@ -226,7 +227,7 @@ pub enum DiskWork {
     Snapshot(Zx),
 }
 
-/// What becomes of written bytes at the end of a span.
+/// What has become of a disk's unsynced records where their `DiskSpan` ends in the diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Written {
     /// The bytes are still not fsynced at the end of the tile.
@@ -268,7 +269,8 @@ pub enum ArrowEnd {
     Flying,
 }
 
-/// The causal past and future of an event. Positions are in half cells.
+/// The events that led to a given event (its causal past) and those that followed from it (its causal future). Events are given
+/// by their positions on the time axis, in half cells.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ConeView {
     pub of: u64,
@@ -302,7 +304,7 @@ impl ConeView {
 }
 
 impl Arrow {
-    /// Whether the message is in flight at this position.
+    /// Whether the message is in flight at position `now` on the time axis.
     pub const fn crosses(&self, now: u64) -> bool {
         self.leaves <= now && now < self.ends
     }

@@ -1,4 +1,5 @@
-//! Places the symbol of each message on its arrow: in the middle, or where it overlaps no other.
+//! Places the symbol of each message on its arrow in the space-time diagram: in the middle, unless it would overlap another
+//! symbol there.
 
 use super::{Arrow, ArrowEnd};
 use crate::full_view::frame::EndView;

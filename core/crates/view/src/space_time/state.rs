@@ -15,7 +15,7 @@ use zablab_sim::world::{Host, Message, World};
 use zablab_store::base::{ServerId, StepId};
 use zablab_store::model::Zxid;
 
-/// The state of all lines.
+/// What the space-time diagram needs to know about the servers and the messages in flight, between two events.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct State {
     pub(super) servers: BTreeMap<ServerId, Server>,
@@ -24,7 +24,7 @@ pub(super) struct State {
     pub(super) wire: BTreeMap<u64, Flying>,
 }
 
-/// The state of one server's line.
+/// A server's role and disk activity, as its line in the diagram shows them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Server {
     pub(super) life: Standing,

@@ -1,8 +1,8 @@
-//! Builds a tile, which is sixteen cells of the space-time diagram, from its steps.
+//! Builds the space-time diagram one tile at a time. A tile is a section of sixteen cells on the time axis, one cell per event.
 //!
-//! A `Weaver` holds the state of all lanes (the lines of servers and clients) and is fed the steps that are not background, one
-//! by one. The world after a step gives the new state, and the step gives the messages. The tile can be read at any time, so the
-//! last tile grows with the run.
+//! A `Weaver` is fed the steps one by one, except background steps such as pings. It takes the servers' new state from the world
+//! after each step, and the messages from the step itself. A tile can be read before it is full, so the last one grows with the
+//! run.
 
 use std::collections::BTreeMap;
 
@@ -19,7 +19,7 @@ use zablab_sim::world::{Actor, Cause, Message, Outcome, Step, World};
 use zablab_store::base::{Instant, ServerId};
 use zablab_store::model::Zxid;
 
-/// Builds consecutive tiles.
+/// Builds consecutive tiles (sections of the space-time diagram) from the steps of a run.
 #[derive(Clone, Debug)]
 pub struct Weaver {
     tile: Tile,
@@ -67,7 +67,7 @@ impl Weaver {
         }
     }
 
-    /// Adds a step that is not background. `world` is the world after it.
+    /// Adds a step to the diagram. `world` is the state after it. Do not pass background steps such as pings.
     pub fn add_step(&mut self, step: &Step, world: &World, index: &StepIndex) {
         let (Some(cell), Some(brief)) = (index.cell(step.id.0), index.get(step.id.0)) else {
             return;
@@ -90,7 +90,7 @@ impl Weaver {
         }
     }
 
-    /// The tile so far. `cells` is the number of cells in the whole run.
+    /// The section of the diagram built so far. `cells` is the length of the whole run on the time axis.
     pub fn tile(&self, cells: u64) -> Tile {
         let to = ((self.tile.index + 1) * TILE).min(cells) * 2;
         let mut tile = self.tile.clone();

@@ -136,7 +136,7 @@ impl Animation {
             .collect()
     }
 
-    /// The area below each server for its buttons. Empty unless the overlay asks for buttons.
+    /// The area below each server that is reserved for its buttons. Empty if `Overlay::buttons`, the number of buttons, is 0.
     pub fn button_areas(&self) -> Vec<(ServerId, Area)> {
         let (plan, m) = (&self.plan, &self.plan.metrics);
         let columns = self.columns.servers.iter().filter(|_| plan.buttons > 0.0);
@@ -186,11 +186,11 @@ impl Animation {
             let forces = scene
                 .servers()
                 .any(|(server, it)| it.forces && mark.owner == Some(End::Server(server.id)));
-            // The label of an fsync appears before its effects, and an old label disappears at
-            // once.
+            // The label that announces an fsync does not wait for the fsync to end, and a label that goes away does so at once.
             let is_name = matches!(mark.shape, Shape::Pill(..)) && (forces || change.to.is_none());
             let awaits_files = !scene.transfers.is_empty() && mark.entrance != Entrance::Travels
-                // Marks below the disks that disappear do not wait for a file transfer, because its arrow needs their space.
+                // An element that disappears from below the disks goes at once, because the file transfer's arrow needs its
+                // space.
                 && (change.to.is_some() || mark.area.y < self.plan.disk_bottom);
             let cause = cause
                 .or(awaits_files.then_some(timing.arrived))

@@ -12,7 +12,7 @@ use super::marks::{Entrance, Mark};
 use super::svg::{Group, Label};
 use zablab_store::base::Order;
 
-/// A mark with its rendered SVG.
+/// A mark (a drawn element of the picture) with its rendered SVG.
 #[derive(Clone, Debug)]
 pub(crate) struct Drawn {
     pub(crate) mark: Mark,
@@ -20,8 +20,7 @@ pub(crate) struct Drawn {
     pub(crate) labels: Vec<Label>,
 }
 
-/// The transition of one mark during a move. `from` is `None` if it appears, and `to` if it
-/// disappears.
+/// How one mark (a drawn element) changes during an animation. `from` is `None` if it appears, and `to` if it disappears.
 #[derive(Debug)]
 pub(crate) struct Change {
     pub(crate) from: Option<Drawn>,
@@ -33,7 +32,7 @@ pub(crate) struct Change {
     pub(crate) source: Option<Area>,
 }
 
-/// Renders the marks. An optional mark is dropped if its text would overlap another.
+/// Renders the marks (drawn elements) to SVG. An optional mark is dropped if its text would overlap another mark's text.
 pub(crate) fn drawn(marks: Vec<Mark>, plan: &Plan) -> Vec<Drawn> {
     let (mut all, mut optional) = (Vec::new(), Vec::new());
     for mark in marks {
@@ -62,7 +61,8 @@ pub(crate) fn drawn(marks: Vec<Mark>, plan: &Plan) -> Vec<Drawn> {
     all
 }
 
-/// Pairs the marks by key, in painting order. The changes are not scheduled yet.
+/// Matches each drawn element in `before` with the one in `after` that has the same key. Returns their transitions in painting
+/// order, without start times yet.
 pub(crate) fn paired(before: Vec<Drawn>, after: Vec<Drawn>) -> Vec<Change> {
     let mut before: Vec<Option<Drawn>> = before.into_iter().map(Some).collect();
     let change = |from: Option<Drawn>, to: Option<Drawn>| Change {

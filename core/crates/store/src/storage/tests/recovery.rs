@@ -247,8 +247,8 @@ fn an_empty_newest_log_is_removed_since_3_9_3() {
     );
 }
 
-/// A hot copy that took the logs before the snapshot, so the log ends before the snapshot's digest
-/// zxid.
+/// A backup of a running server copies the logs first and the snapshot later. The snapshot then contains a transaction that the
+/// copied logs lack, so replay never reaches the zxid at which the snapshot's digest can be verified.
 #[test]
 fn a_snapshot_that_the_log_does_not_repair_is_not_used() {
     let mut server = three_logs();
@@ -273,7 +273,7 @@ fn a_snapshot_that_the_log_does_not_repair_is_not_used() {
     let unrepaired = |f: &&Finding| matches!(f, Finding::SnapshotUnrepaired { .. });
     assert_eq!(ours.report.iter().filter(unrepaired).count(), 1);
 
-    // The log continues with another leader's history, so the digest's transaction never appears.
+    // The log continues in a new epoch, so it never contains the transaction at which the snapshot's digest was taken.
     let mut later = Server {
         db: db_at_copy,
         disk: copy,

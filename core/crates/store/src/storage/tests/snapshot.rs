@@ -88,8 +88,8 @@ fn any_flipped_bit_and_any_cut_is_noticed() {
     for at in 0..bytes.len() {
         let mut bad = bytes.clone();
         bad[at] ^= 1 << (at % 8);
-        // One damaged byte goes unnoticed: the length of the string after the digest's checksum, since that string is not checked.
-        // A larger length makes the reader skip the last section and its checksum, which does not affect the tree.
+        // Damage goes unnoticed in one byte: the length of the unchecked string that follows the digest's checksum. A larger
+        // length makes the reader skip the last section of the file, which the tree does not depend on.
         let in_text = at == bytes.len() - 23;
         let whole = read(&bad, &name).is_ok_and(|s| !differs(&s.database, &server.db));
         assert_eq!(whole, in_text, "byte {at} of {}", bytes.len());
@@ -173,9 +173,9 @@ fn a_fuzzy_snapshot_of_no_state_that_ever_was_recovers_exactly() {
     assert_eq!(db.last_zxid, zxid(8));
 }
 
-/// The snapshot visits /p after it was deleted and recreated, and finds /p/k in it. Replay deletes and recreates /p, and then finds
-/// that /p/k already exists. A release that looks for an existing znode in the whole tree never adds /p/k back to the children of
-/// /p, and no digest detects that.
+/// A fuzzy snapshot visits /p after /p was deleted and recreated, so it contains the new child /p/k. Replay deletes and recreates
+/// /p, and then finds that /p/k already exists. ZooKeeper 3.9.4 therefore never adds /p/k back to the children of /p. The digest
+/// does not cover lists of children, so it misses this.
 #[test]
 fn a_child_that_outlived_its_parent_is_attached_again() {
     let mut server = Server::new();

@@ -75,9 +75,10 @@ pub struct Applied {
     pub list_missing: bool,
 }
 
-/// True for a transaction that makes a server exit when it is applied, and again at every start. Real releases can log two such
-/// kinds: an invalid TTL and a quota on the root. The third kind, a path without a slash, occurs only in logs that no ZooKeeper
-/// server wrote.
+/// True if applying `txn` makes a server exit. The transaction stays in the log, so the server exits again at every start.
+///
+/// Real ZooKeeper can log two such transactions: a create with an invalid TTL, and a quota on the root. Others, such as one with
+/// a path that has no slash, occur only in logs that ZooKeeper did not write.
 pub fn is_poison(txn: &Txn, rules: TreeRules) -> bool {
     let nowhere = |path: &str| !path.contains('/');
     let one = |body: &TxnBody| match body {
@@ -101,7 +102,7 @@ pub fn is_poison(txn: &Txn, rules: TreeRules) -> bool {
     }
 }
 
-/// The operations of a multi before the first one that the simulated ZooKeeper release cannot decode.
+/// The operations of a multi, cut off where the simulated ZooKeeper release first fails to decode one.
 fn readable(operations: &[TxnBody], rules: TreeRules) -> &[TxnBody] {
     let unread = operations.iter().position(|body| match body {
         TxnBody::Unread { .. } => true,
@@ -128,8 +129,8 @@ impl Database {
         }
     }
 
-    /// Applies only the first operations of a multi, to simulate what a snapshot may see while it is
-    /// being applied. Call this on a clone.
+    /// Applies only the first `operations` operations of a multi, to simulate a snapshot that sees a half-applied multi. Call
+    /// this on a clone of the database.
     pub fn apply_prefix(&mut self, txn: &Txn, operations: usize, rules: TreeRules) {
         let TxnBody::Multi(all) = &txn.body else {
             return;

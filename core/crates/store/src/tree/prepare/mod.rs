@@ -7,19 +7,20 @@
 //! later ones become `RuntimeInconsistency` errors. A server that finds an error in a multi applies
 //! none of it.
 //!
-//! One deliberate difference: ZooKeeper has two names for the root and keeps a change record for
-//! each, so it may compute a wrong digest for a write to `/` after a create under it. Here the root
-//! has one name.
+//! One deliberate difference: ZooKeeper knows the root as both `/` and the empty path, and keeps a change record for each. It may
+//! therefore compute a wrong digest for a write to `/` that follows a create of a top-level node. Here the root has one name.
 //!
 //! # Order of the checks
 //!
-//! - create: time to live, session, slash and NUL, access list, parent, CREATE on the parent,
-//!   suffix, path, node exists, ephemeral parent.
-//! - delete: session, slash and NUL and special nodes, parent, DELETE on the **parent**, node,
-//!   version, children.
-//! - setData: session, path, node, WRITE, version.
-//! - setACL: session, path, access list, node, ADMIN, aversion.
-//! - check: session, path, node, READ, version.
+//! The first check that fails determines the error code. Words in capitals are ACL permissions.
+//!
+//! - create: valid TTL, session, path has a slash and no NUL, valid ACL, parent exists, CREATE on the parent, valid path
+//!   (including any sequence number), node does not exist, parent is not ephemeral.
+//! - delete: session, not a system node, path has a slash and no NUL, parent exists, DELETE on the **parent**, node exists,
+//!   version matches, no children.
+//! - setData: session, valid path, node exists, WRITE, version matches.
+//! - setACL: session, valid path, valid ACL, node exists, ADMIN, aversion matches.
+//! - check: session, valid path, node exists, READ, version matches.
 //!
 //! In ZooKeeper: `PrepRequestProcessor`.
 
@@ -85,7 +86,7 @@ impl Prep {
         };
         let body = match request {
             Request::Multi(operations) => work.multi(operations),
-            // A check that is logged outside a multi can never be read back (ZOOKEEPER-2623).
+            // A `check` outside a multi would be logged as a transaction that ZooKeeper cannot decode (ZOOKEEPER-2623).
             Request::Check { .. } if ctx.rules.refuse_bare_check => Err(ErrorCode::Unimplemented),
             _ => work.operation(request),
         };

@@ -58,7 +58,8 @@ impl Fuzzy {
     }
 }
 
-/// Reproduces the known bug: `/p` is deleted, recreated and given a child during the snapshot.
+/// Sets up the case in which 3.9.4 loses a child: `/p` is deleted, recreated and given a child during a snapshot. Returns the
+/// leader and the database recovered from that snapshot.
 fn known_hole(rules: TreeRules) -> (Leader, Database) {
     let mut leader = Leader::with_rules(rules);
     leader.run(&create("/p"));
@@ -98,8 +99,8 @@ fn list(user: &str) -> Vec<Acl> {
     }]
 }
 
-/// `/y` is copied with an ACL id that the snapshot's table lacks and that replay assigns to the ACL
-/// of `/w`.
+/// Recovers from a snapshot in which `/y` has an ACL id that is missing from the ACL table. Unless that id is reserved, replay
+/// assigns it to the different ACL of `/w`.
 fn dangling_list(rules: TreeRules) -> (Leader, Database) {
     let mut leader = Leader::with_rules(rules);
     leader.ids = vec![AuthId::superuser()];

@@ -23,8 +23,8 @@ impl Line<'_> {
         text.or_else(|| self.of_operator(subject))
     }
 
-    /// The sentence for a summary of writes during a split brain, in which several leaders with different member lists are
-    /// active.
+    /// The sentence that summarizes several writes during a split brain, when leaders with different member lists are active at
+    /// once.
     fn of_two_leaders(&self, subject: &Subject) -> Option<Text> {
         let facts = self.facts;
         if *subject != Subject::Folded(Topic::Write) || !facts.spans_lists {

@@ -1,4 +1,5 @@
-//! Writes the line of a move (a group of similar steps), which is the sentence that says what happens and why.
+//! Writes the sentence that tells the user what happens in a move, and why. A move is a group of simulation steps that playback
+//! shows at once.
 
 mod members;
 mod storage;
@@ -54,7 +55,7 @@ impl Names {
     }
 }
 
-/// The sentence that describes a move with this subject.
+/// Writes the sentence for a move (a group of steps shown at once) from its kind of event, `subject`, and its `facts`.
 pub(super) fn of(subject: &Subject, facts: &Facts, world: &World) -> Text {
     let line = Line {
         facts,

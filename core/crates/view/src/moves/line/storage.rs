@@ -1,8 +1,8 @@
 //! The sentences for moves (groups of similar steps) about recoveries, backups and restores, and about events on several machines
 //! at once.
 //!
-//! A backup must always be written as `backup NAME`, because the animated picture searches for that form to insert the lesson's
-//! name for it.
+//! Always write a backup as `backup NAME`. The animated picture searches the sentence for that form, to substitute the name that
+//! the lesson gives to the backup.
 
 use super::{Line, NAMED_MAX, Names};
 use crate::Text;
@@ -80,8 +80,8 @@ impl Line<'_> {
         }
     }
 
-    /// The sentence for a hot backup. The step also writes a snapshot to the server's disk, but the sentence names the backup
-    /// first.
+    /// The sentence for a hot backup, in which a server streams a snapshot of its tree. The server also saves that snapshot on
+    /// its own disk, which the sentence mentions second.
     pub(super) fn of_stream(&self) -> Option<Text> {
         match &self.facts.first.as_ref()?.cause {
             Cause::Command(command)
