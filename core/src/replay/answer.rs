@@ -1,7 +1,8 @@
-//! Converts the simulated server's replies to the format of a recorded trace. They are encoded as a server sends them, and then
-//! decoded in the same way as by the program that recorded the trace (the recorder).
+//! Converts the simulated server's replies to the JSON of a trace recorded from a real ZooKeeper server, so that the two can be
+//! compared.
 //!
-//! Going through bytes is deliberate: where the recorder kept only a length, that length must match.
+//! Each reply is encoded to wire bytes and then decoded as the recorder (the client that recorded the trace) does. The detour is
+//! deliberate: for some replies the trace has only the length in bytes, and that length must match.
 
 use data_encoding::BASE64;
 use serde_json::{Map, Value, json};
@@ -135,7 +136,7 @@ fn stat(out: &mut Writer, stat: &Stat) {
     out.long(stat.pzxid.0);
 }
 
-/// Decodes the body of a reply as the recorder does. `word` is the step's op.
+/// Decodes the body of a reply to JSON, as the client that recorded the trace does. `word` is the request's name in the trace.
 pub(super) fn read(word: &str, body: &[u8]) -> Map<String, Value> {
     let mut reader = Reader::new(body);
     if reader.remaining() == 0 {
@@ -182,7 +183,7 @@ pub(super) fn on_the_wire(text: &str) -> String {
     String::from_utf8_lossy(&out.bytes()[4..]).into_owned()
 }
 
-/// Decodes a whoAmI reply. The older recorder kept only its length.
+/// Decodes a whoAmI reply. Older traces contain only the length of this reply.
 pub(super) fn identities(body: &[u8]) -> Option<Value> {
     let mut reader = Reader::new(body);
     let pair = |r: &mut Reader<'_>| Ok(json!([r.string()?, r.string()?]));

@@ -1,7 +1,6 @@
-//! The bytes that the recording client sent for a step.
+//! Encodes a step of a recorded trace (one client request, in JSON) to the bytes that the recording client sent to the server.
 //!
-//! Arguments that a step leaves out get the recorder's defaults: empty data, an open ACL, version -1, no watch and
-//! empty lists.
+//! Arguments that the step leaves out get that client's defaults: empty data, an open ACL, version -1, no watch and empty lists.
 
 use data_encoding::BASE64;
 use serde_json::{Map, Value};
@@ -10,13 +9,13 @@ use crate::model::acl::perms;
 use crate::protocol::wire::op;
 use crate::storage::jute::Writer;
 
-/// Arguments of a step, or of an operation of a multi.
+/// The JSON arguments of a request in a recorded trace, or of one operation in a multi.
 pub(super) type Args = Map<String, Value>;
 
 /// Why a step cannot be encoded.
 pub(super) type BodyError = String;
 
-/// The op code for the recorder's name of a request.
+/// ZooKeeper's op code for the request that a recorded trace calls `word`.
 pub(super) fn code(word: &str) -> Option<i32> {
     Some(match word {
         "create" => op::CREATE,
@@ -205,7 +204,7 @@ fn string(out: &mut Writer, args: &Args, key: &str) -> Result<(), BodyError> {
     Ok(())
 }
 
-/// The bytes of a string. The recorder writes a lone surrogate as `\ud800`.
+/// The bytes of a JSON string. In a recorded trace, a lone surrogate is written as `\ud800`.
 fn text_bytes(value: &Value, what: &str) -> Result<Option<Vec<u8>>, BodyError> {
     match value {
         Value::Null => Ok(None),

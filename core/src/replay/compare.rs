@@ -1,10 +1,10 @@
-//! Compares recorded and actual values, field by field.
+//! Compares the replies recorded from a real server with those of the simulated server, field by field, and lists the
+//! differences.
 //!
-//! Values must be equal, except for those that a replay cannot reproduce:
+//! Values must be equal, except for two kinds that a replay cannot reproduce.
 //!
-//! - Times: on each side a zxid must have the same time wherever it appears, and a time is 0 on both sides or on
-//!   neither.
-//! - Session ids: `ephemeralOwner` matches if both sides mean the same session.
+//! Timestamps need only be consistent: on each server a zxid must have the same time wherever it appears, and a time must be 0 on
+//! both servers or on neither. A session id in `ephemeralOwner` matches if it stands for the same session on both servers.
 
 use std::collections::BTreeMap;
 
@@ -86,7 +86,7 @@ impl Differences {
                 }
             }
             (e, a) if e == a => {}
-            // An older recorder wrote null as an empty string inside a multi.
+            // Older traces have an empty string in place of null in the results of a multi.
             (Value::String(e), Value::Null) if e.is_empty() && field.contains("results[") => {}
             (e, a) => self.add(field, e.clone(), a.clone()),
         }

@@ -44,7 +44,7 @@ pub struct Lone {
 }
 
 impl Lone {
-    /// A server with an empty disk, as the recorder starts it.
+    /// A server with an empty disk, set up like the real server from which the traces were recorded.
     pub fn new(profile: Profile, enforce_quota: bool) -> Self {
         let config = Config {
             ensemble: Ensemble::majority(1, 0),
@@ -78,7 +78,7 @@ impl Lone {
         self.peer.db().last_zxid
     }
 
-    /// The tree rules of its release.
+    /// The data tree's rules in the ZooKeeper release that this server simulates.
     pub fn rules(&self) -> TreeRules {
         self.peer.config().tree_rules()
     }

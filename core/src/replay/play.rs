@@ -1,7 +1,9 @@
-//! Plays a trace request by request, and runs the server's timers where the recorded zxid is ahead.
+//! Sends the requests of a recorded trace to the simulated server one by one, and collects the differences from the recorded
+//! replies.
 //!
-//! The recording does not say which session expired. A session that is used later in the trace is kept alive. Any other
-//! one expires after its timeout, the shortest first.
+//! If a recorded zxid is ahead of the simulated server's, the real server did background work, such as expiring a session. The
+//! simulated server's timers are then run until it catches up. The trace does not say which session expired, so sessions that it
+//! uses later are kept alive, and the rest expire in the order of their timeouts.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
@@ -32,7 +34,8 @@ pub struct Outcome {
     pub mismatches: Vec<Mismatch>,
 }
 
-/// Plays a trace against a server of this release. A step that cannot be encoded as a request is an error.
+/// Plays a trace against a simulated server of the ZooKeeper release `profile`. A step that cannot be encoded as a request is an
+/// error.
 pub fn play(trace: &Trace, profile: Profile) -> Result<Outcome, TraceError> {
     let mut player = Player::new(trace, profile);
     let mut steps = 0;
@@ -66,7 +69,7 @@ struct Player {
     lines: BTreeMap<String, Line>,
     next_conn: u64,
     next_cxid: i32,
-    /// The last step in which each recorded session is used.
+    /// For each recorded session id, the index of the last step that uses the session.
     used_until: BTreeMap<i64, usize>,
     /// True if the program that recorded the trace collected the watch events of every client after every step.
     asks_everybody: bool,

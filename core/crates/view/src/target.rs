@@ -19,11 +19,11 @@ pub enum Target {
     Message(u64),
     /// A transaction in the log of one server.
     Entry(ServerId, Zx),
-    /// A transaction across all servers, which is one column of the log table.
+    /// A transaction across all servers. In the page's table of logs, which has a row per server, this is one column.
     Transaction(Zx),
     /// A file on the disk of a server, by its name.
     File(ServerId, String),
-    /// An invariant, `I1` to `I6`.
+    /// One of the six invariants whose status the page shows, by its id (`I1` to `I6`).
     Lamp(String),
     /// A step of the run, by its zero-based index. It is shown after `step + 1` steps.
     Step(u64),
@@ -38,12 +38,18 @@ pub enum Target {
 }
 
 impl Target {
-    /// Parses the word with which a lesson points at something, or returns `None` if this frame has no such target. These are the
-    /// forms, each with what it names below it:
+    /// Parses the name by which a lesson refers to a target. Returns `None` if the target does not exist in `frame`. The forms
+    /// are:
     ///
     /// ```text
-    ///   S2      e1·3      S2/e1·3      S2/log.100000001      S1-S3      a      I1         b1
-    ///   server  its column  its cell   a file on its disk    a link     client invariant  backup
+    ///   S2                 a server
+    ///   e1·3               a transaction on all servers, by its zxid
+    ///   S2/e1·3            a transaction in one server's log
+    ///   S2/log.100000001   a file on a server's disk
+    ///   S1-S3              the link between two servers
+    ///   a                  a client
+    ///   I1                 an invariant
+    ///   b1                 a backup
     /// ```
     pub fn named(word: &str, frame: &Frame) -> Option<Self> {
         if frame.backups.iter().any(|it| it.name == word) {

@@ -17,7 +17,7 @@ use zablab_store::base::{ServerId, SessionId};
 use zablab_store::model::{Acl, Zxid};
 use zablab_store::tree::{NodeOwner, Znode};
 
-/// The maximum number of data bytes shown in the full view of a znode. The rest are only counted.
+/// The maximum number of data bytes in a `ZnodeView`. The rest are only counted.
 const DATA: usize = 16 * 1024;
 /// The maximum number of data bytes shown in a one-line preview.
 const PREVIEW: usize = 64;
@@ -26,7 +26,7 @@ const HEX_LINE: usize = 8;
 /// Digits that the server appends to the name of a sequential node.
 const SUFFIX: usize = 10;
 
-/// A znode in full.
+/// The details of one znode: its kind, stat, access control list and data.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ZnodeView {
     pub path: String,

@@ -1,4 +1,4 @@
-//! `zablab diff`: two data directories, recovered and compared node by node.
+//! `zablab diff`: recovers the data trees of two data directories and prints how their znodes differ.
 
 use std::collections::BTreeSet;
 

@@ -1,4 +1,5 @@
-//! `zablab export`: a simulated disk as a directory that a real server starts from.
+//! `zablab export`: runs a script and writes one simulated server's disk as a data directory that a real ZooKeeper server can
+//! start from.
 
 use std::collections::BTreeMap;
 use std::fs::{self, File};

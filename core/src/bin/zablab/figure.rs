@@ -99,8 +99,8 @@ fn open_lesson(paths: &LessonPaths) -> Result<(Lab, Text, bool), Failure> {
     Ok((lab, lesson.title().clone(), failed.is_none()))
 }
 
-/// Returns the lab, its title, and whether the expectations hold. A script that equals that of a bundled lesson gets
-/// the lesson's texts.
+/// Opens a lesson, a script or a bundled scenario. Returns the `Lab` that runs it, its title, and whether its expectations hold.
+/// If a script is identical to the script of a bundled lesson, that lesson's texts are used.
 fn open(source: &Path) -> Result<(Lab, Text, bool), Failure> {
     let built_in =
         |scenario: &Scenario| (Lab::open_story(Some(scenario.id)), scenario.title(), true);

@@ -1,4 +1,4 @@
-//! `zablab inspect`: what is in logs and snapshots, one record or node a line.
+//! `zablab inspect`: prints the contents of logs and snapshots, one record or znode per line.
 //!
 //! It continues past damage where it can. Where it cannot, it reports why it stopped.
 
@@ -160,7 +160,8 @@ fn inspect(path: &Path, content: Content, filter: &Filter<'_>) -> InspectedFile 
     let (start, packing) = (content.read(0..4), Packing::of_bytes(&content));
     let is_snapshot = start == snapshot::MAGIC || packing != Packing::Plain;
     if start != log_writer::MAGIC && (is_snapshot || name.starts_with("snapshot.")) {
-        // A snapshot from the admin server may have any name, but the reader picks the compression by the extension.
+        // The snapshot reader picks the compression by the file extension, but a snapshot downloaded from ZooKeeper's AdminServer
+        // may have any name. So pass a name that matches the content.
         let name = match packing {
             packing if packing == Packing::of_name(&name) => &*name,
             Packing::Plain => "snapshot",

@@ -1,4 +1,4 @@
-//! `zablab shrink`: the smallest script that still fails in the same way.
+//! `zablab shrink`: reduces a failing script to a minimal one that still fails in the same way, and prints it.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;

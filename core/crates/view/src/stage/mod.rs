@@ -1,29 +1,30 @@
-//! The stage: an animated picture that shows how a run works, one move at a time. A move is a group of similar steps that one
-//! sentence describes. In this sketch of three servers, S1 has fsynced write 6 and acknowledges it to the leader S3, while S2 has
-//! that write only in memory:
+//! The stage: an animated SVG picture that shows a run one move at a time. A move is a group of similar simulation steps that one
+//! caption describes.
+//!
+//! In the sketch below, server S1 has fsynced write 6 and acknowledges it to the leader S3, while S2 has it only in memory:
 //!
 //! ```text
-//!        ╭──( ACK 6 )──────────────╮        the network: messages travel along wires
+//!        ╭──( ACK 6 )──────────────╮        the network: messages travel along lines (wires)
 //!     ┌─[S1]──┐   ┌─[S2]──┐   ┌─[S3]──┐
-//!     │ tree  │   │ ┄ 6 ┄ │   │ ■ □│□ │     memory: one card, and records that are not forced yet
+//!     │ tree  │   │ ┄ 6 ┄ │   │ ■ □│□ │     memory: the tree or a quorum count, and records not yet fsynced
 //!     ├───────┤   ├───────┤   ├───────┤
-//!     │   6   │   │       │   │   6   │     the disk: the log is a pile, and its n-th record
-//!     │  1–5  │   │  1–5  │   │  1–5  │     has the same height on every server
+//!     │   6   │   │       │   │   6   │     the disk: the log grows upwards, and its n-th record
+//!     │  1–5  │   │  1–5  │   │  1–5  │     is in the same row on every server
 //!     └───────┘   └───────┘   └───────┘
 //! ```
-//! The code first collects the facts, then lays them out, and then animates them. None of these steps depends on a particular
-//! scenario or on a browser. Each line below shows the inputs of a step, its result, and what the result contains (a mark is one
-//! drawn element):
+//!
+//! The code collects the data, lays it out and then animates it. None of this depends on a particular scenario or on a browser.
+//! Each line below shows the inputs of one phase, its result, and what the result contains:
 //!
 //! ```text
-//!   Timeline, Story ──► Stage        the moves, and a Scene after each: facts without any position
+//!   Timeline, Story ──► Stage        the moves, and after each a Scene: the state to draw, without coordinates
 //!   Stage, Overlay  ──► Shot         one move, with the scenes before and after it
-//!   Shot, a box     ──► Animation    plan, columns and rows give keyed marks; wires carry the messages
-//!   Animation, time ──► Picture      keyed SVG groups, which a page mounts and a file can hold
+//!   Shot, a size    ──► Animation    the positioned elements (marks), and the wires of the messages
+//!   Animation, time ──► Picture      SVG groups with stable keys, for a web page or an SVG file
 //! ```
-//! Text is measured with a table of widths, so the same run gives the same picture everywhere. A
-//! label uses the longest of its forms that fits, and is omitted if none does. The classes of the
-//! SVG are styled in `static/stage.css`.
+//!
+//! Text is measured with a table of widths, so the same run gives the same picture everywhere. A label uses the longest of its
+//! forms that fits, and is omitted if none does. The classes of the SVG are styled in `static/stage.css`.
 
 mod animation;
 mod change;

@@ -16,7 +16,7 @@ use crate::moves::{self, Move, Position};
 use crate::writes::{Notes, Writes};
 use zablab_sim::history::Timeline;
 
-/// A span of a run, ready to be shown.
+/// A range of a run's steps, prepared for animation: its moves (groups of similar steps) and the state to draw after each.
 #[derive(Clone, Debug)]
 pub struct Stage {
     span: Range<u64>,
@@ -84,7 +84,8 @@ impl Stage {
         last.unwrap_or(Position::after(self.span.start))
     }
 
-    /// The animation of the last of the first `moves` moves (groups of steps). For zero, it is the initial state without motion.
+    /// The animation of move number `moves`, counted from 1. A move is a group of similar steps. For 0, the result is the initial
+    /// state without motion.
     pub fn shot(&self, moves: usize, overlay: Overlay) -> Shot {
         let line = moves.checked_sub(1).map(|at| self.moves[at].line.clone());
         Shot {

@@ -11,7 +11,7 @@ use zablab_sim::history::Timeline;
 use zablab_store::base::ServerId;
 use zablab_store::model::{Record, Zxid};
 
-/// The settings that apply to a whole run.
+/// A lesson's settings for the animated picture that apply to the whole run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Story {
     /// Which parts of the protocol are shown message by message, instead of being summarized.
@@ -23,7 +23,8 @@ pub struct Story {
     /// For each chapter, its position in steps and the servers, clients, backups, messages and
     /// files (`S1/log.100000001`) that it points at.
     pub pointed: Vec<(u64, Vec<String>)>,
-    /// The server whose files are listed, unless the vault or the store occupies that space.
+    /// The server whose files are listed at the right edge of the picture. The list is omitted if the backup vault or the
+    /// external store is drawn there.
     pub lists_files_of: Option<ServerId>,
     /// Display names for clients, by their names in the script.
     pub people: Vec<(String, Text)>,
@@ -77,7 +78,7 @@ impl Default for Story {
     }
 }
 
-/// The maximum number of writes to mentioned znodes that are looked up in backups. The newest are kept.
+/// The maximum number of records that `mentioned_records` returns. The newest are kept.
 const MENTIONED_MAX: usize = 64;
 
 impl Story {
@@ -87,7 +88,8 @@ impl Story {
         chapter.map_or(&[], |(_, paths)| paths)
     }
 
-    /// The names of the things that the next chapter points at. That is the first chapter positioned at or after `steps`.
+    /// The names of the servers, clients and other things that the next chapter points at. The next chapter is the first one
+    /// positioned at or after `steps`.
     pub(crate) fn pointed_at(&self, steps: u64) -> impl Iterator<Item = &String> {
         let chapter = self.mentions.iter().find(|(at, _)| steps <= *at);
         let all = self.pointed.iter();
@@ -114,7 +116,7 @@ impl Story {
         records
     }
 
-    /// All records of the story's writes, from anywhere in the run.
+    /// All log records of the writes in `self.writes`, from anywhere in the run.
     pub fn records(&self, timeline: &Timeline) -> Vec<Arc<Record>> {
         let world = timeline.world();
         let mut requests = Vec::new();
@@ -145,7 +147,7 @@ impl Story {
     }
 }
 
-/// A write that a story is about.
+/// A write that a lesson is about, with the texts that label it in the picture.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NamedWrite {
     /// How the write is identified in the run.
@@ -169,18 +171,18 @@ pub enum Which {
     Zxid(Zxid),
 }
 
-/// The settings that apply to one moment of a story.
+/// A lesson's settings for the animated picture that change from moment to moment, such as whether a question is open.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Overlay {
     /// Whether the lesson is asking a question. If so, the picture does not reveal that a write is lost.
     pub asks: bool,
     /// Whether a later question is still unanswered. If so, the picture does not reveal that a guarantee is broken.
     pub asks_later: bool,
-    /// Whether a guarantee was broken earlier, but all the writes that this put at risk are safe again.
+    /// Whether a broken guarantee put committed writes at risk earlier, but all of those writes are safe again.
     pub is_safe_again: bool,
     /// Whether the lesson is asking what the servers hold. If so, the picture hides the trees and the state labels.
     pub is_quiet: bool,
-    /// The servers that an explanation points at, and its text.
+    /// A bracket to draw below the servers that an explanation refers to: those servers, and the bracket's label.
     pub bracket: Option<(Vec<ServerId>, Text)>,
     /// The number of buttons below each server.
     pub buttons: usize,

@@ -1,4 +1,5 @@
-//! The picture as keyed SVG groups, and the canvas on which the content of a group is written.
+//! The SVG output: `Picture` is one frame of the animation as a list of `<g>` elements, and `Canvas` builds the markup inside one
+//! of them.
 
 use std::fmt::{self, Write};
 use std::rc::Rc;
@@ -6,7 +7,7 @@ use std::rc::Rc;
 use super::layout::geometry::{Area, Coarse, Fine, Point, area};
 use super::layout::width::Font;
 
-/// The stage at one instant.
+/// One frame of the animated picture.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Picture {
     /// The `viewBox` attribute of the picture's `<svg>` element.

@@ -27,8 +27,8 @@ pub(crate) struct Wire {
     /// The distances along the route at which the motion starts and ends. `times` says when.
     distances: (f32, f32),
     pub(crate) times: (f32, f32),
-    /// The time at which the last message in this arrow's group of similar messages arrives. The final label fades in from then
-    /// on.
+    /// The time at which the arrow's final label starts to fade in. That is when the last message of its bundle (a group of
+    /// similar messages) arrives.
     rests_from: f32,
     line: Rc<str>,
     /// The SVG for the end of the arrow: an arrowhead, a cross for a lost message, or the dotted rest of the way for one in
@@ -60,7 +60,7 @@ pub(crate) fn of(
             .sends
             .iter()
             .filter_map(|it| Some((*it, columns.route(plan, (it.from, it.to), bundle.lane)?)));
-        // Omit a message that is still in flight if its arrow would overlap that of a message that the caption describes.
+        // Omit a message that is still in flight if its arrow would overlap the arrow of a message that arrives or is lost now.
         let is_taken = |route: &Route| {
             let told = wires.iter().filter(|it| it.send.course != Course::UnderWay);
             told.into_iter()

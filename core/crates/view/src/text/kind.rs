@@ -1,4 +1,5 @@
-//! The kinds of lines, and the filter that selects them.
+//! The categories of lines in the text trace of a run (as printed by `zablab run`), and the filter that selects which are
+//! printed.
 
 use crate::caption::Caption;
 use zablab_sim::history::classify::is_background_message;
@@ -34,7 +35,7 @@ pub enum Kind {
     Disk,
     /// A server applied a transaction.
     Apply,
-    /// A minor decision, such as a kept vote, a late ACK or a group commit.
+    /// A minor decision, for example that a server keeps its vote, receives a late ACK or fsyncs several records at once.
     Choice,
     /// A message between a client and its server.
     Request,
@@ -90,7 +91,7 @@ impl Kind {
     }
 }
 
-/// A set of kinds.
+/// The set of line kinds to print.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Filter(u32);
 
@@ -149,7 +150,7 @@ pub fn of_lost(payload: &Payload) -> Kind {
     }
 }
 
-/// The kind of the line that gives a reason.
+/// The kind of the line that reports `decision`.
 const fn of_decision(decision: &Decision) -> Kind {
     match decision {
         Decision::StartedRound { .. }

@@ -157,8 +157,8 @@ impl Page<'_> {
         }
     }
 
-    /// Traces one outcome, together with any following ones that belong to it. Returns the number
-    /// of outcomes consumed.
+    /// Prints the outcome `first`, together with any outcomes in `rest` that share its line. Returns the number of outcomes
+    /// consumed.
     fn outcome(&mut self, first: &Outcome, rest: &[Outcome]) -> usize {
         match first {
             Outcome::Sent(m) => return self.sent(m, rest),
@@ -182,7 +182,7 @@ impl Page<'_> {
         1
     }
 
-    /// Traces a send. Consecutive sends of the same payload share one line. Returns their number.
+    /// Prints a sent message. Consecutive sends of the same payload share one line. Returns the number of sends on that line.
     fn sent(&mut self, message: &Message, rest: &[Outcome]) -> usize {
         let what = packet::payload(&message.payload);
         let same = |m: &Message| m.from == message.from && packet::payload(&m.payload) == what;
@@ -198,7 +198,7 @@ impl Page<'_> {
         to.len()
     }
 
-    /// Traces a write that a full disk refused. Other refused effects get no line.
+    /// Prints a write that failed because the disk is full. Other refused effects get no line.
     fn refused(&mut self, effect: &Effect) {
         let what = match effect {
             Effect::Append { record, ops } => {
@@ -227,7 +227,7 @@ impl Page<'_> {
         }
     }
 
-    /// Traces a change of the server's role, leader or phase.
+    /// Prints a change of the server's role, leader or phase.
     fn transition(&mut self) {
         let (Actor::Server(server), Some(now)) = (self.step.actor, self.step.after) else {
             return;

@@ -1,4 +1,4 @@
-//! Messages, transactions and replies in a few words.
+//! Formats messages, transactions and replies as short phrases for the text trace of a run.
 
 use crate::caption;
 use zablab_sim::protocol::zab::election::Vote;
@@ -34,7 +34,7 @@ pub fn payload(payload: &Payload) -> String {
     format!("{word} {rest}").trim_end().to_owned()
 }
 
-/// Formats an event like `NodeDeleted /a`, with the zxid if the release sends one.
+/// Formats a watch event like `NodeDeleted /a`, with the zxid if the simulated ZooKeeper version sends one.
 pub fn event(event: &WatchEvent) -> String {
     let zxid = event.zxid.map_or_else(String::new, |z| format!(" by {z}"));
     format!("{} {}{zxid}", event.kind.name(), event.path)

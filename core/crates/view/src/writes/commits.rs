@@ -16,10 +16,11 @@ pub struct Commits {
     commits: Vec<(u64, Zxid)>,
     /// The subset of `commits` that opens or closes a session.
     sessions: Vec<(u64, Zxid)>,
-    /// One entry per restore of the whole ensemble: the step count after the restore, and the new epoch and restored zxid of
-    /// every restore up to then.
+    /// One entry per restore of the whole ensemble. It holds the step count after the restore, and all restores so far, each as
+    /// the epoch that it started and the zxid that it restored to.
     restores: Vec<(u64, vault::HistoryForks)>,
-    /// If the run began with imported disks, the step count at which their history counted as committed, and its last zxid.
+    /// If the run began with imported disks: the step count from which the transactions on them count as committed, and their
+    /// last zxid.
     inherited: Option<(u64, Zxid)>,
 }
 
@@ -55,7 +56,7 @@ impl Commits {
         }
     }
 
-    /// Whether a restore within the first `steps` steps has left this transaction discarded.
+    /// Whether, as of step count `steps`, this transaction is discarded by a restore.
     fn has_ended(&self, zxid: Zxid, steps: u64) -> bool {
         let by_then = self.restores.up_to(steps).last();
         by_then.is_some_and(|(_, turns)| !turns.stand(zxid))
@@ -82,7 +83,7 @@ impl Commits {
         self.sessions[sessions..].reverse();
     }
 
-    /// The last committed transaction after `steps` steps.
+    /// The newest committed transaction as of step count `steps`.
     pub fn newest(&self, steps: u64) -> Zxid {
         let newest = self.commits.up_to(steps).iter().rev();
         let mut standing = newest.map(|(_, zxid)| *zxid);
@@ -90,13 +91,14 @@ impl Commits {
         last.unwrap_or_else(|| self.inherited_by(steps))
     }
 
-    /// The last zxid of the history on imported disks, or zero if that history was not committed yet after `steps` steps.
+    /// The last zxid on the imported disks that the run began with, or zero if it does not count as committed within `steps`
+    /// steps.
     pub(super) fn inherited_by(&self, steps: u64) -> Zxid {
         let known = self.inherited.filter(|(at, _)| *at <= steps);
         known.map_or(Zxid::ZERO, |(_, origin)| origin)
     }
 
-    /// Whether this transaction was committed after `steps` steps, and not discarded by a restore.
+    /// Whether this transaction was committed within the first `steps` steps, and not discarded by a restore.
     pub fn is_committed(&self, zxid: Zxid, steps: u64) -> bool {
         if zxid <= self.inherited_by(steps) {
             return true;
@@ -110,7 +112,8 @@ impl Commits {
         found.ok().map(|at| self.commits[at].0)
     }
 
-    /// The number of transactions in `(from, to]` that were committed after `steps` steps.
+    /// The number of transactions in `(from, to]` that were committed within the first `steps` steps, and not discarded by a
+    /// restore.
     pub fn committed_between(&self, from: Zxid, to: Zxid, steps: u64) -> u64 {
         let known = self.commits.up_to(steps);
         let start = known.partition_point(|(_, zxid)| *zxid <= from);

@@ -245,9 +245,9 @@ impl<'a> Writes<'a> {
         }
     }
 
-    /// The member lists whose quorums a write needs. Until its commit, these are the lists under which it was proposed.
-    /// Afterwards it is the ensemble's current list, unless the proposing leader still leads that epoch with a list that an
-    /// operator wrote into `zoo.cfg`. Then it is that leader's list.
+    /// The member lists in which a write needs a quorum. For an uncommitted write, these are the lists under which it was
+    /// proposed. For a committed write, it is the ensemble's current list, with one exception: if the leader that proposed the
+    /// write still leads the same epoch, with a list that an operator wrote into `zoo.cfg`, that leader's list applies.
     fn lists_for(&self, id: WriteId, is_committed: bool) -> Membership {
         let proposed = self.notes.records(id, self.steps()).first();
         let proposed = proposed.map(|(_, it)| it);
@@ -284,7 +284,8 @@ impl<'a> Writes<'a> {
         };
         match &asked.outcome {
             RequestOutcome::Pending => Told::Waiting,
-            // A read-only server ends its local session by itself, so that request never was a write of the ensemble.
+            // An OK without a transaction: a read-only server has closed a local session on its own, so the ensemble saw no
+            // write.
             RequestOutcome::Told {
                 reply, txn: None, ..
             } if reply.error == ErrorCode::Ok => Told::Nobody,
@@ -331,8 +332,8 @@ impl<'a> Writes<'a> {
         self.leads_to(&self.txn(record), backup.zxid) && !(is_shared && has_another())
     }
 
-    /// Among the newest `most` committed writes, those that were confirmed to a client, plus all confirmed writes that a
-    /// restore discarded.
+    /// The writes that were confirmed to a client. Only the newest `most` committed writes and the writes that a restore
+    /// discarded are considered.
     pub fn confirmed(&self, most: usize) -> Vec<WriteId> {
         let newest = self
             .notes
@@ -351,8 +352,8 @@ impl<'a> Writes<'a> {
         self.leads_to_under(txn, end, None)
     }
 
-    /// Whether the history that ends at `end` contains `txn`. If two servers have led the epoch of `end`, `leader` selects whose
-    /// history is meant. If it names neither, the later one counts.
+    /// Whether the history that ends at the zxid `end` contains `txn`. If two servers have led the epoch of `end`, `leader` says
+    /// whose history to use. If `leader` is neither of them, the history of the more recent leader is used.
     pub(super) fn leads_to_under(
         &self,
         txn: &Txn<'_>,

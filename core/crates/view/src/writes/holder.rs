@@ -106,8 +106,9 @@ impl<'a> Holder<'a> {
         newest.find(|it| it.zxid() == zxid)
     }
 
-    /// Like [`has_in_data`], but also handles a `createSession`, by looking for the session. A session does not store its zxid,
-    /// so its presence counts as evidence only if the log has no record with that zxid.
+    /// Whether the server's memory contains the effect of `record`, or `None` if that cannot be told. It extends [`has_in_data`]
+    /// to `createSession` by looking for the session. A session does not store its zxid, so finding it only counts if the log has
+    /// no record with that zxid.
     pub(super) fn shows(&self, record: &Record) -> Option<bool> {
         let peer = self.peer()?;
         match record.txn.body {
@@ -148,7 +149,8 @@ fn queued(peer: &Peer) -> BTreeMap<Zxid, Arc<Record>> {
 /// this one or because this kind of write leaves no trace in the tree.
 pub(super) fn has_in_data(peer: &Peer, record: &Record) -> Option<bool> {
     let (header, body) = (&record.txn.header, &record.txn.body);
-    // A server overwrites `/zookeeper/config` with the list in its files, whether or not it has the transaction.
+    // The tree cannot tell about a reconfig: a server overwrites `/zookeeper/config` with the member list from its configuration
+    // files, whether or not it has the transaction.
     let data = body
         .data()
         .filter(|_| !matches!(body, TxnBody::Reconfig { .. }))?;

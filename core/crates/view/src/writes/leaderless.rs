@@ -1,11 +1,12 @@
-//! The state of a write on a server in protocols without a leader, where each server makes its own transaction for the write. In
-//! this example, S1 has your write, S2 has overwritten it with a concurrent write, and S3 has not received it:
+//! Determines the state of a write on a server in protocols without a leader, where each server makes its own transaction for the
+//! write. This example shows three servers' logs, and the resulting state of the write A:
 //!
 //! ```text
-//!   S1   … 4 your write                 stands
-//!   S2   … 4 your write │ 5 another      the other knew nothing of it: displaced
-//!   S3   … 4 another                     not here
+//!   S1   … 4 write A                 A is in effect
+//!   S2   … 4 write A │ 5 write B     A is displaced: B overwrote it without knowing of it
+//!   S3   … 4 write B                 A has not arrived
 //! ```
+//!
 //! A later write is a normal overwrite if the server that accepted it already knew the earlier write. Otherwise the two are
 //! concurrent: the later write *displaces* the earlier one, and no client is told.
 

@@ -1,8 +1,9 @@
-//! Records the history that is needed to judge writes at any step.
+//! Records the past events (proposals, commits, new leaders, restores) that are needed to tell, for any step of a run, whether a
+//! write was committed or lost.
 //!
-//! The monitor (the invariant checker) at the end of a run cannot answer every question about an earlier step. It forgets a
-//! leader whose epoch is reused, and a loss that a later restore undoes. So each fact is recorded here with the step count from
-//! which it holds.
+//! The final state of the monitor (the invariant checker) is not enough for that. The monitor forgets a leader when its epoch is
+//! reused, and it forgets a lost write when a restore brings the write back. So each fact is recorded here with the step count
+//! from which it holds.
 
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
@@ -29,7 +30,7 @@ use zablab_store::model::{Epoch, Record, TxnHeader, Zxid};
 /// Identifies a transaction by its zxid and by the write that it carries out.
 pub(super) type Key = (Zxid, Stamp);
 
-/// The facts about a run's history that are needed to judge its writes. They are recorded step by step.
+/// The facts about a run's history that are needed to tell whether a write was committed or lost. They are recorded step by step.
 #[derive(Clone, Debug, Default)]
 pub struct Notes {
     decisions: PastDecisions,
@@ -59,9 +60,8 @@ pub(super) struct Numbered {
     pub(super) record: Arc<Record>,
 }
 
-/// Records that an operator loaded an older tree into a server, which then lacks the writes after
-/// the first zxid, up to and including the second. `None` means that the server's data has been
-/// replaced again since.
+/// A server into which an operator loaded an older data tree, and the range `(after, to]` of the zxids that this undid. The range
+/// is `None` if the entry says that the server's data was replaced again, by a wipe, a copied backup or a SNAP.
 type Undone = (ServerId, Option<(Zxid, Zxid)>);
 
 /// An established leader and the history that it began with.
@@ -265,7 +265,7 @@ impl Notes {
         }
     }
 
-    /// A copy with only the notes of the first `steps` steps, for a branch that forks there.
+    /// A copy with only the notes of the first `steps` steps, for a run that is rewound to that point and continues differently.
     #[must_use]
     pub fn before(&self, steps: u64) -> Self {
         let mut kept = Self {
@@ -291,7 +291,7 @@ impl Notes {
         kept
     }
 
-    /// The committed sequence by zxid.
+    /// The committed zxids in order, each with the step of its commit.
     pub const fn commits(&self) -> &Commits {
         &self.commits
     }

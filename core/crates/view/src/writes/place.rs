@@ -33,7 +33,8 @@ pub struct Place {
     pub record: InLog,
     /// Whether the tree in memory contains the write. After a restart this can be true before the server learns of the commit.
     pub in_data: bool,
-    /// Whether the server has applied transactions up to this zxid, although its tree does not show the write.
+    /// Whether the write is committed and the server has applied this zxid or a later one, but the write's effect is missing from
+    /// the server's tree.
     pub contradicted: bool,
     /// Whether a concurrent write has overwritten this one. This only happens in protocols without a leader.
     pub displaced: bool,
@@ -53,7 +54,7 @@ pub struct ServerLog {
 /// A write that a server has, or has a damaged record of.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct HeldWrite {
-    /// If the zxid was used twice, this is the write that this server has.
+    /// The id of the write. If two writes have had the same zxid, it identifies the one on this server.
     pub id: WriteId,
     /// The write's zxid on this server.
     pub zxid: Zxid,
@@ -90,7 +91,7 @@ impl Place {
         self.in_data && peer.is_some_and(serves)
     }
 
-    /// The cell that shows this state in the server's row of the log table.
+    /// Converts this state to a cell of the page's log table, which has a row per server and a column per zxid.
     pub(crate) fn cell(&self, told: Told) -> Cell {
         Cell {
             state: self.state,
@@ -144,7 +145,7 @@ impl<'a> Writes<'a> {
         }
     }
 
-    /// The state of a write on a server. `zxid` is only used for a [`HeldWrite`] without a record.
+    /// The state of a write on a server. `zxid` is only used if the write's transaction is unknown.
     pub fn place(&self, server: ServerId, id: WriteId, zxid: Zxid, logs: &mut LogIndex) -> Place {
         let holder = &self.holder(server, logs);
         match self.record(id) {
@@ -233,8 +234,8 @@ impl<'a> Writes<'a> {
         let is_shared = self.with_zxid(zxid).nth(1).is_some();
         let is_own = !is_shared || self.own_txn(holder, zxid).is_some_and(|it| it.id == txn.id);
         let undone = self.notes.undone(holder.host.id, self.steps());
-        // After an operator loads an older tree into a server, the server's snapshot is still named after its newest zxid. That
-        // snapshot nevertheless lacks the writes that the older tree lacks.
+        // When an operator loads an older tree into a server, the snapshot of that tree is named after the server's newest zxid.
+        // So a snapshot can seem to cover this write although the load has undone it.
         let is_undone = |end: Option<Zxid>| {
             undone.is_some_and(|(after, to)| after < zxid && zxid <= to && Some(to) <= end)
         };
@@ -249,8 +250,8 @@ impl<'a> Writes<'a> {
         };
         let logged = holder.logged(zxid).filter(|it| is_it(it.stamp));
         let was_logged = logged.is_some();
-        // Recovery never reads a record if a newer snapshot from a different history covers its
-        // zxid.
+        // Ignore the log record if the server has a different write under this zxid and its snapshot covers the zxid. Recovery
+        // never reads such a record.
         let is_passed = !is_own && holder.log.snapshot() >= Some(zxid);
         let logged = logged.filter(|_| !is_passed && !is_undone(holder.log.snapshot()));
         let in_snapshot = covers(holder.log.snapshot());
@@ -263,7 +264,8 @@ impl<'a> Writes<'a> {
             in_snapshot,
             in_durable_snapshot: covers(holder.durable_snapshot),
             queued: holder.queued.get(&zxid).is_some_and(is_record),
-            // A server that received a whole tree knows only its last zxid, not its transactions, so check that zxid too.
+            // After receiving a whole tree, a server knows the tree's last zxid but not the transactions in it. So a match with
+            // the last applied zxid counts too.
             applied: logged.is_none()
                 && !in_snapshot
                 && (holder.applied(zxid).is_some_and(is_record) || is_own && is_last_applied),
@@ -292,8 +294,8 @@ struct Evidence {
 impl Evidence {
     fn place(&self, holder: &Holder<'_>, txn: &Txn<'_>) -> Place {
         let has_passed = holder.status.is_some_and(|it| it.applied >= txn.zxid);
-        // A server that continued without a write has not applied it, even if it has applied higher
-        // zxids.
+        // If the newest leader's history lacks the write, a higher applied zxid does not prove that this server applied it. It
+        // then only counts as committed here if the server's tree shows it.
         let committed = txn.is_committed && (txn.overruled.is_none() || self.shown == Some(true));
         let state = match (self.state(holder, txn.zxid, committed), self.shown) {
             (CellState::Applied, Some(false)) => CellState::Committed,

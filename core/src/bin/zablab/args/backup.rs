@@ -1,4 +1,4 @@
-//! The verbs and options of `backup`.
+//! The subcommands and options of `zablab backup`.
 
 use std::path::{Path, PathBuf};
 

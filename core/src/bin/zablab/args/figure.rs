@@ -9,11 +9,11 @@ use super::values;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FigureKind {
-    /// The stage at one moment.
+    /// A still picture of the servers and clients at one moment.
     Moment,
-    /// The moves up to that moment, as a sequence chart.
+    /// A sequence chart of the events that lead up to the chosen moment.
     Chart,
-    /// The same moves, as an animation.
+    /// An animation of the events that lead up to the chosen moment.
     Animation,
 }
 

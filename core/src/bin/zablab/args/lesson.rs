@@ -1,4 +1,4 @@
-//! The verbs and options of `lesson`.
+//! The subcommands and options of `zablab lesson`.
 
 use std::path::PathBuf;
 

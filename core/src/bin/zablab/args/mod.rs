@@ -1,4 +1,5 @@
-//! The verbs and options of the command line. clap turns the doc comments in this folder into the help texts.
+//! The subcommands (called verbs here) and options of the command line. clap turns the doc comments in this folder into the help
+//! texts.
 
 mod backup;
 mod disks;
@@ -89,7 +90,7 @@ pub fn parse(mut args: Vec<OsString>) -> Result<Verb, clap::Error> {
     }
 }
 
-/// Turns `-- run FILE` into `run -- FILE`, because clap looks for no verb after `--`.
+/// Turns `-- run FILE` into `run -- FILE`, because clap does not recognize a subcommand after `--`.
 fn move_dashes_behind_verbs(command: &Command, args: &mut [OsString]) {
     let at = usize::from(args.first().is_some_and(|arg| arg == "--"));
     if let Some(verb) = args.get(at).and_then(|name| command.find_subcommand(name)) {
@@ -133,8 +134,8 @@ fn with_common_settings(command: Command) -> Command {
         .mut_subcommands(with_common_settings)
 }
 
-/// Lifts two restrictions of clap. The value of an option may begin with `-`, as session ids and server numbers can,
-/// and a path may be empty, which stands for the current directory where files are written.
+/// Lifts two restrictions of clap. An option's value may begin with `-`, because session ids and server ids can be negative. A
+/// path may be empty; as an output directory, that means the current directory.
 fn with_any_value(arg: Arg) -> Arg {
     let is_option = !arg.is_positional() && arg.get_action().takes_values();
     let arg = arg.allow_hyphen_values(is_option);
@@ -145,7 +146,7 @@ fn with_any_value(arg: Arg) -> Arg {
     arg.value_parser(path).value_hint(ValueHint::AnyPath)
 }
 
-/// The verb that was used, such as `backup restore`, so that an error shows its usage.
+/// The innermost subcommand that was given, such as `backup restore`, with its matches. An error shows that subcommand's usage.
 fn innermost<'a>(
     command: &'a mut Command,
     matches: &'a ArgMatches,

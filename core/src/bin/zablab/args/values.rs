@@ -96,7 +96,8 @@ pub fn rate(word: &str) -> Parsed<u64> {
 }
 
 pub fn max_buffer(word: &str) -> Parsed<i32> {
-    // The server doubles this limit. From 1G on, the result overflows to a negative number, and the server can read nothing.
+    // ZooKeeper doubles `jute.maxbuffer` in an `int`. From 1G on, that overflows to a negative limit, and the server can read
+    // nothing.
     let bytes = size(word).filter(|bytes| *bytes < 1 << 30);
     let bytes = bytes.and_then(|bytes| i32::try_from(bytes).ok());
     bytes.ok_or("expected bytes below 1G, like 4194304 or 4M")

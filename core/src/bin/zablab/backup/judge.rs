@@ -1,4 +1,5 @@
-//! `backup verify` and `backup list`.
+//! `backup verify`, which tries a restore in memory and prints which zxids each backup can reach, and `backup list`, which prints
+//! the backups without checking them.
 
 use serde::Serialize;
 use zablab_core::model::{Epoch, Zxid};

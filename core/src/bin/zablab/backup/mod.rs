@@ -1,14 +1,16 @@
-//! `zablab backup`: the backup engine on real directories. The diagram shows where each verb writes, first under a
-//! temporary name and then under the final one, with its submodule in parentheses. `DIR` is a data directory, and
-//! `VAULT` is the directory that holds the backups.
+//! `zablab backup`: takes, verifies and restores backups of real ZooKeeper data directories.
+//!
+//! The diagram shows where each subcommand writes, first under a temporary name and then under the final one. The module that
+//! implements it is in parentheses. `DIR` is a data directory, and `VAULT` is the directory that holds the backups.
 //!
 //! ```text
-//!   full, incremental   DIR ──► VAULT/ID.taking ──► VAULT/ID     (take)
-//!   verify, list        what can be restored, and to where       (judge)
+//!   full, incremental   DIR ──► VAULT/ID.taking ──► VAULT/ID                    (take)
+//!   verify, list        only read VAULT                                         (judge)
 //!   restore             VAULT ──► DIR/version-2.restoring ──► DIR/version-2     (restore)
 //! ```
-//! The source is never written to, and its server may be running. An interrupted command leaves nothing under the final
-//! name. Running it again resumes a backup, and starts a restore from the beginning.
+//!
+//! The directory being backed up is never written to, and its server may be running. An interrupted command leaves nothing under
+//! the final name. If it is run again, a backup resumes, but a restore starts from the beginning.
 
 mod bar;
 mod failures;

@@ -55,7 +55,7 @@ pub fn restore(options: &RestoreOptions) -> Result<bool, Failure> {
     Ok(done.is_ok())
 }
 
-/// The newest backup. It fails if the vault has backups of several sources, because the choice is then unclear.
+/// The newest backup. It fails if the vault has backups of several data directories, because the choice is then unclear.
 fn newest(vault: &Vault) -> Result<BackupId, Failure> {
     let sources = vault.sources();
     let all = sources.iter().filter_map(|source| vault.newest(source));
@@ -226,8 +226,8 @@ fn next(to: &Path) -> Vec<String> {
     steps
 }
 
-/// Gives the restored files to the owner of the target directory, so that a service can use a restore made by root. If
-/// the user may not change owners, [`next`] reports that.
+/// Changes the owner of the restored files to the owner of the directory `to`, so that the server can use them even if root ran
+/// the restore. A failure is ignored here; [`next`] then tells the user to change the owner.
 #[cfg(unix)]
 fn give_to_owner(staging: &Path, to: &Path) {
     use std::os::unix::fs::{MetadataExt, chown};
@@ -255,7 +255,7 @@ fn is_of_one_owner(_to: &Path) -> bool {
     true
 }
 
-/// Refuses a chain of backups that is too large, because its files are held in memory.
+/// Refuses a backup that, together with the backups it builds on, is too large. A restore holds all their files in memory.
 fn fits(vault: &Vault, id: &BackupId) -> Result<(), Failure> {
     vault.too_long(id).map_or(Ok(()), |why| Err(refused(&why)))
 }

@@ -53,8 +53,8 @@ impl Source for SourceDir {
         let mut names = listed(&self.snapshots, |name| {
             name.starts_with("snapshot.") || name.ends_with("Epoch")
         })?;
-        // Leave out snapshots that are not regular files, as a server does. Keep such logs in the list, because a server fails on
-        // them.
+        // A snapshot that is not a regular file is left out, because a server skips it too. A log that is not a regular file
+        // stays in the list, because it makes a server fail.
         names.retain(|name| self.path(name).is_file());
         names.extend(listed(&self.logs, |name| name.starts_with("log."))?);
         names.sort();

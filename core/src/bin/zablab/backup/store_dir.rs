@@ -1,15 +1,16 @@
-//! Writes a backup or a restored data directory into a real directory, with a pipeline of threads. The caller sends orders to the
-//! digester, which hashes the bytes. The writer writes them and returns the buffers for reuse, and the forcer fsyncs the files.
+//! Writes a backup or a restored data directory into a real directory, with a pipeline of three threads. The digester hashes the
+//! bytes, the writer writes them and returns the buffers for reuse, and the forcer fsyncs the files.
 //!
 //! ```text
-//!   whoever copies ──orders──► digester ──orders──► writer ──files──► forcer ──► on the disk
-//!                  ◄──────────spent buffers────────────┘
+//!   caller ──orders──► digester ──orders──► writer ──files──► forcer ──► on the disk
+//!          ◄──────────used buffers─────────────┘
 //! ```
-//! Reading, hashing, writing and fsync ("forcing") overlap. A long file is synced repeatedly while it is written, so
-//! that little is left for the last fsync. Only backups are hashed. The queues between the threads are bounded.
 //!
-//! A file is durable once [`StoreDir::settle`] has returned. Manifests go through the same pipeline without blocking
-//! the caller, so a manifest is written only after all files that it names are on disk.
+//! Reading, hashing, writing and fsync overlap. A long file is synced repeatedly while it is written, so that little is left for
+//! the last fsync. Only backups are hashed. The queues between the threads are bounded.
+//!
+//! A file is durable once [`StoreDir::settle`] has returned. Manifests go through the same pipeline without blocking the caller,
+//! so a manifest is written only after all files that it names are on disk.
 
 use std::fs::{self, File};
 use std::io::{ErrorKind, Write};

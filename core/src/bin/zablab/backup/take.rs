@@ -23,8 +23,8 @@ use crate::output::{self, Failure};
 use crate::server_files::data_dir::version_2;
 use crate::server_files::layout;
 
-/// The manifest is saved at the end of a file once this many more bytes are copied, so that a resumed backup repeats
-/// little.
+/// The manifest is saved again after the first file that ends at least this many bytes after the last save. That limits how much
+/// a resumed backup has to copy again.
 const NOTED_EVERY: u64 = 256 << 20;
 
 /// What is printed with `--json`.
@@ -162,8 +162,8 @@ fn begin(
     Ok((Work { taking, store }, false))
 }
 
-/// Records in the new backup `taking` which full backup the chain of `parent` starts with. If a backup of that chain is missing,
-/// `taking` is returned unchanged, and `backup verify` reports the problem later.
+/// Records in the incremental backup `taking` the full backup that it builds on, found by following the parent links from
+/// `parent`. If one of those backups is missing, `taking` is returned unchanged, and `backup verify` reports the problem later.
 fn on_its_base(taking: Taking, vault: &Vault, parent: Option<&BackupId>) -> Taking {
     let chain = parent.and_then(|parent| chain_of(parent, |id| vault.get(id).cloned()).ok());
     match chain.as_deref() {
@@ -255,7 +255,8 @@ impl Work {
     }
 }
 
-/// Warns if logs seem to be missing or left out. The backup would then end early, and nothing else can detect that.
+/// Warns if the log directory has no logs, or if the snapshot directory holds logs that will not be copied. The backup would then
+/// lack the newest writes, and no later check can detect that.
 fn tell_of_logs(source: &SourceDir, snapshots: &Path, logs: &Path) -> Result<(), Failure> {
     let names = source.names().map_err(|e| words(&e))?;
     if !names.iter().any(|name| name.starts_with("log.")) {
@@ -275,7 +276,8 @@ fn tell_of_logs(source: &SourceDir, snapshots: &Path, logs: &Path) -> Result<(),
     Ok(())
 }
 
-/// Warns if the chain has become too large to restore, so that the user learns this before a restore is needed.
+/// Warns if the backup, together with those it builds on, has become too large to restore, so that the user learns this before a
+/// restore is needed.
 fn tell_of_size(vault: &Path, id: &BackupId) -> Result<(), Failure> {
     if let Some(why) = Vault::read(vault)?.too_long(id) {
         eprintln!("{why}");

@@ -243,7 +243,7 @@ impl Vault {
         names.find(free).expect("numbers do not end")
     }
 
-    /// Removes the backups of this source that were given up, because they can never be completed.
+    /// Removes the permanently failed backups of the data directory `source`. They can never be completed.
     pub fn clear(&mut self, source: &str) -> Result<(), Failure> {
         let given_up = |kept: &Kept| {
             let broken = matches!(kept.manifest.state, State::Broken(_));
@@ -339,7 +339,7 @@ impl Vault {
         })
     }
 
-    /// Returns a message if the chain is too large to hold in memory for a verify or a restore.
+    /// Returns a message if the backup and its ancestors together are too large to hold in memory for a verify or a restore.
     pub fn too_long(&self, id: &BackupId) -> Option<String> {
         let bytes = self.chain_bytes(id);
         (bytes > CONTENT_MAX).then(|| {

@@ -1,12 +1,13 @@
-//! Measures a backup of one gigabyte, and compares it with `cp` followed by `sync` in the same run. A vault, in the
-//! layout below, is a directory that holds backups.
+//! Measures a backup of one gigabyte, and compares it with `cp` followed by `sync` in the same run. It works in this directory,
+//! which is removed at the end:
 //!
 //! ```text
-//!   DIR/zablab-bench/  source/version-2  a small base, then a gigabyte of log, in the page cache
-//!                      base/             a vault with a backup of the base: what an increment goes on from
-//!                      vault/, copy/     made anew for each measurement
+//!   DIR/zablab-bench/  source/version-2  a snapshot and a small log, then a gigabyte of log; all in the page cache
+//!                      base/             a backup taken before the gigabyte was written, as the parent of incremental backups
+//!                      vault/, copy/     the targets of the backup and of `cp`, made anew for each measurement
 //! ```
-//! Each measurement starts with no writes pending. The directory is removed at the end.
+//!
+//! Each measurement starts with no writes pending.
 
 use std::fs::{self, File};
 use std::io::{BufWriter, Read, Write};
@@ -97,7 +98,8 @@ fn measured(room: &Path, runs: usize) -> std::io::Result<Vec<Figure>> {
         speed(("verify", "verifying it"), verify),
         speed(("restore", "restoring it"), restore),
         mebibytes(("backup-memory", "memory of a backup"), memory, Some(64.0)),
-        // Verify and restore hold the files and the tree in memory, so they have no budget.
+        // Verify and restore hold the files and the tree in memory, so their memory use is only reported and has no limit to
+        // meet.
         mebibytes(
             ("verify-memory", "memory of verifying it"),
             verify_memory,

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-/// One measured number with its budget and its goal.
+/// One benchmark result, with the limit that it must meet (its budget) and the value that it aims for (its goal).
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Figure {

@@ -1,11 +1,13 @@
-//! `zablab bench`: measures the engine's speed and memory use, and prints each result beside its budget.
+//! `zablab bench`: measures the simulator's speed and memory use, and prints each result beside its budget (the limit to meet).
 //!
-//! The page is measured by `cargo xtask bench-page` instead: time per frame, sizes, and wasm against native. This is
-//! not a test. A slow machine misses budgets and the output says so, but the exit code is still 0.
+//! A missed budget is reported, but the exit code is still 0, because the machine may just be slow. The web page is measured
+//! separately by `cargo xtask bench-page`: time per frame, sizes, and wasm against native.
 //!
-//! Speeds are medians of several interleaved runs. For a seek or an edit the fastest repetition counts, because other
-//! load on the machine can only add time. The cost of history is the extra memory of a run with history over the same
-//! run without. It is shown beside the engine's own estimate, which decides when checkpoints are thinned out.
+//! Speeds are medians of several interleaved runs. For a seek (a jump to another step) or an edit (a command inserted at a past
+//! step), the fastest repetition counts, because other load on the machine can only add time.
+//!
+//! The memory cost of history is measured by running the same simulation with and without keeping its past steps. It is shown
+//! beside the simulator's own estimate of that cost, which decides when checkpoints are thinned out.
 
 mod backups;
 mod disks;
@@ -36,14 +38,14 @@ const WRITES: u64 = 5_000;
 const FLOOD: u64 = 2_000;
 /// The number of seeks that are measured, enough for a 99th percentile.
 const LOOKS: usize = 1_000;
-/// The number of edits that are measured. An edit inserts a command at a past step, which starts a new branch.
+/// The number of edits that are measured. An edit inserts a command at a past step, so the run forks there into a new branch.
 const EDITS: usize = 100;
 /// How often each seek and each edit is repeated.
 const REPEATS: usize = 3;
 
-/// The budget and the goal for history, in bytes per event.
+/// The required limit and the goal for the memory that a run's recorded history takes, in bytes per event.
 const BYTES: [Option<f64>; 2] = [Some(200.0), Some(64.0)];
-/// The budget and the goal for a seek, in milliseconds.
+/// The required limit and the goal for the time to jump to a step, in milliseconds.
 const SEEK: [Option<f64>; 2] = [Some(5.0), Some(5.0)];
 
 /// Runs the benchmarks and prints the results. Always returns true, because a missed budget does not fail the command.
@@ -77,7 +79,7 @@ pub fn run(options: &BenchOptions) -> Result<bool, Failure> {
     Ok(true)
 }
 
-/// The memory that history costs in an idle run, with a steady writer, and with a burst of writes.
+/// Measures the memory needed to keep a run's past steps: in an idle run, with a steady writer, and with a burst of writes.
 fn histories() -> Vec<Figure> {
     let mut kept = Vec::new();
     let mut figures = Vec::new();
@@ -245,7 +247,7 @@ fn replays(runs: usize) -> Vec<Figure> {
     ]
 }
 
-/// The time from an edit in the past to the first frame of the new branch.
+/// Measures the time from inserting a command at a past step, which forks the run, to the first frame of the new branch.
 fn edits() -> Vec<Figure> {
     let lab = runs::lab(LONG);
     let times = fastest(REPEATS, || runs::edits(&lab, EDITS));

@@ -157,7 +157,8 @@ pub fn lab(events: u64) -> Lab {
     Lab::new(&script).expect("the script is correct")
 }
 
-/// The milliseconds from an edit at a random past step to the first frame of the new branch. The old branch is kept.
+/// Inserts a crash at a random past step, `edits` times, each time on a fresh copy of `lab`. That forks the run and keeps the old
+/// branch. Returns the milliseconds until the first frame of each new branch.
 pub fn edits(lab: &Lab, edits: usize) -> Vec<f64> {
     let mut dice = Dice::new(1, Subject::Generator);
     let total = lab.transport().total;

@@ -62,7 +62,8 @@ pub fn read(places: &[ServerDirs]) -> Result<(Numbers, Vec<Disk>), Failure> {
     Ok((numbers, disks))
 }
 
-/// Every directory is simulated as a voter of a simple majority. Returns a warning if a configuration says otherwise.
+/// The simulation makes each directory one voter and uses majority quorums. Returns a warning if a server's configuration lists
+/// different voters or uses quorum groups.
 pub fn other_members(places: &[ServerDirs], numbers: &Numbers) -> Option<String> {
     let configs = places.iter().filter_map(|place| place.config.as_ref());
     let mut configs = configs.filter(|config| config.is_member);

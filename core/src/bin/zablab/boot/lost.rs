@@ -16,7 +16,7 @@ use zablab_core::tree::{DataTree, NodeOwner, NodeStat, Znode, path};
 /// The maximum number of paths that are listed for each kind of loss.
 const NAMED: usize = 20;
 
-/// What a directory held before the start.
+/// What a data directory held before the simulated ensemble was started from it.
 pub struct Before {
     pub number: i64,
     /// `None` if a server cannot start from the directory.
@@ -158,7 +158,8 @@ fn changed(old: &Znode, new: &Znode, history: &History) -> Option<Kind> {
 fn never_deleted(path: &str, old: &NodeStat, now: &DataTree) -> bool {
     let above = path::ancestors(path).find_map(|path| Some((path, now.node(path)?)));
     above.is_some_and(|(path, node)| {
-        // The stored `cversion` counts the creates of children. `/zookeeper` exists without a create, so leave it out for the root.
+        // The stored `cversion` counts the children ever created. `/zookeeper` exists without having been created, so do not
+        // count it among the root's children.
         let children = node
             .children
             .size()

@@ -1,7 +1,8 @@
-//! `zablab boot`: real data directories as the disks of a simulated ensemble, which then starts.
+//! `zablab boot`: starts a simulated ensemble from real data directories, and reports how the servers synchronize, whether they
+//! end up with the same tree, and which data is lost.
 //!
-//! Without `--order` all servers start at once. With it, the first servers start one right after the other until they
-//! form a quorum. Each later one starts when those before it are serving.
+//! Without `--order` all servers start at once. With it, the first servers start one right after the other until they form a
+//! quorum. Each later one starts when those before it are serving.
 
 mod disks;
 mod lost;

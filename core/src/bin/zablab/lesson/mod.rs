@@ -72,8 +72,8 @@ impl Checked {
         Self::of(own.id.to_owned(), &own.check()).with_homework(Some(own.lesson()))
     }
 
-    /// The result for a Markdown lesson. If the lesson cannot be shown, or claims something that does not happen, all its problems
-    /// fail the check. Otherwise they are warnings.
+    /// The result of checking a Markdown lesson. `holds` is false if the lesson cannot be shown or claims something that does not
+    /// happen in its run. Then all of its `problems` fail the check. Otherwise they are only warnings.
     fn of_markdown(
         paths: &LessonPaths,
         Report {

@@ -27,7 +27,8 @@ impl Source for Folder<'_> {
     }
 }
 
-/// Checks a Markdown file. For a unit, the reports of its lesson files follow that of the unit.
+/// Checks a Markdown file, which is a lesson or a unit (a sequence of lessons). For a unit, the result has the unit's own report
+/// first and then one for each lesson file.
 pub fn check(paths: LessonPaths) -> Result<Vec<(LessonPaths, Report)>, Failure> {
     let files = paths.files()?;
     if !is_unit(&files.lesson) {

@@ -60,7 +60,7 @@ pub fn script_bytes(path: &Path) -> Result<Vec<u8>, Failure> {
     Ok(bytes)
 }
 
-/// Reads and parses a script, or that of a lesson; errors look like `file:line:column: message`.
+/// Reads and parses a script file, or the script inside a Markdown lesson. Errors look like `file:line:column: message`.
 pub fn read_script(path: &Path) -> Result<Script, Failure> {
     let (program, text) = if is_markdown(path) {
         let lesson = LessonPaths::of(path).read()?;

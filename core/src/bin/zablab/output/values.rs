@@ -1,5 +1,5 @@
-//! Prints whole values of znodes, so that users can recover them. The engine's lines show only the beginning of a
-//! value.
+//! Prints the complete values of znodes, so that users can salvage them. The one-line description of a record or znode shows only
+//! the beginning of a value.
 
 use data_encoding::{BASE64, HEXLOWER};
 use serde::Serialize;

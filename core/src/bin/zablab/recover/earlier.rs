@@ -1,7 +1,7 @@
-//! The tree that a directory had at an earlier transaction, for `recover --until`.
+//! Rebuilds the data tree as it was at an earlier transaction, for `recover --until`.
 //!
-//! A server may start despite a gap in its log, or from a snapshot that contains later writes. An earlier tree is only
-//! useful if it is exact, so neither is accepted here, under any release.
+//! That tree must be exact. So a gap in the log is an error, and a snapshot that contains later writes is skipped, even if the
+//! chosen ZooKeeper release would start from such files.
 
 use zablab_core::model::Zxid;
 use zablab_core::storage::purge::whole_snapshots;
@@ -50,8 +50,9 @@ pub fn recovered(
     )))
 }
 
-/// Returns the name of the loaded snapshot if it contains writes after `until`. Writes continue while a snapshot is taken, and if
-/// the snapshot has no digest section, only the zxids of its znodes show the latest write in it.
+/// Returns the name of the loaded snapshot if it contains writes after `until`, which can happen because writes continue while a
+/// snapshot is taken. The zxids of the znodes are checked, because a snapshot without a digest section does not record its latest
+/// write.
 fn too_new(recovery: &Recovery, until: Zxid) -> Option<FileName> {
     let has_later = |db: &&Database| {
         let mut stats = db.tree.iter().map(|(_, node)| node.stat);

@@ -48,7 +48,7 @@ struct Verdict<'a> {
     /// Why the data files prevent a start.
     #[serde(skip)]
     files_error: Option<String>,
-    /// What may still stop a server that `--check` has passed.
+    /// The conditions that `--check` could not test, and that may therefore still keep the server from starting.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     not_judged: Vec<String>,
     warnings: Vec<String>,

@@ -1,4 +1,4 @@
-//! `zablab run`: a script, or every script of a directory.
+//! `zablab run`: runs a script, or every script in a directory, and prints what happens and whether the expectations held.
 
 mod report;
 

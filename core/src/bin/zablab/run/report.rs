@@ -136,7 +136,7 @@ fn current_epoch(host: &Host) -> Option<i64> {
     std::str::from_utf8(&bytes).ok()?.trim().parse().ok()
 }
 
-/// Durable and pending bytes, preallocated zeros left out.
+/// The report for one file: how many of its bytes are durable and how many are not fsynced yet. Preallocated zeros do not count.
 fn file(host: &Host, name: &str) -> Option<File> {
     let view = host.disk.file(name)?;
     let durable = match host.disk.name_is_durable(name) {

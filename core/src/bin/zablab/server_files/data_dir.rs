@@ -120,9 +120,9 @@ pub fn read(dir: &Path, log_dir: Option<&Path>, reading: Reading) -> Result<Data
 }
 
 impl ReadFiles for DataDir {
-    /// Lists the names in reverse order, to match how a server handles several logs with the same zxid. The server reads such
-    /// logs in the reverse of their listing order, and if they begin before the snapshot, only the one that is listed first. In
-    /// ZooKeeper: `FileTxnIterator.init`.
+    /// Lists the names in the reverse of the file system's order. This matters when several logs have the same zxid in their
+    /// names: a real server reads them in reverse listing order or, if they begin before the snapshot, reads only the first one
+    /// listed. In ZooKeeper: `FileTxnIterator.init`.
     fn names(&self) -> Vec<FileName> {
         self.listed.iter().rev().cloned().collect()
     }
@@ -160,8 +160,8 @@ impl DataDir {
         self.listed.retain(|listed| listed != name);
     }
 
-    /// Loads the newest snapshot and the logs after it. Releases differ in whether they use a snapshot with a temporary name, so
-    /// the newest snapshot under each rule is loaded.
+    /// Loads the newest snapshot and the logs after it. Some ZooKeeper releases accept a snapshot that still has its temporary
+    /// name, so this loads both the newest snapshot including temporary ones and the newest excluding them.
     fn fill_needed(&mut self) -> Result<(), Failure> {
         let newest = [true, false].map(|tmp| whole_snapshots(&self.files, tmp).into_iter().next());
         let oldest = newest.iter().flatten().map(|(zxid, _)| *zxid).min();
@@ -185,8 +185,8 @@ impl DataDir {
     }
 }
 
-/// `DIR/version-2` if it exists, else `DIR` itself. Symbolic links are not resolved, because a server treats two paths
-/// as two directories.
+/// `DIR/version-2` if it exists, else `DIR` itself. Symbolic links are not resolved, because ZooKeeper treats two different paths
+/// as separate directories even if they lead to the same place.
 pub fn version_2(dir: &Path) -> Result<PathBuf, Failure> {
     let inner = dir.join("version-2");
     let found = if inner.is_dir() {

@@ -1,13 +1,14 @@
-//! Locates a server's snapshots and logs, which are in one directory or in two. The diagram shows three ways to name them on the
-//! command line, with what each means below it.
+//! Locates a server's snapshots and logs, which are in one directory or in two. There are three ways to name them on the command
+//! line:
 //!
 //! ```text
-//!   zk1                    zk1/data:zk1/datalog    zk1/data
-//!   version-2 inside, or   both are named          has snapshots only: the log
-//!   data/version-2                                 is looked for beside it
+//!   zk1                     contains version-2 or data/version-2
+//!   zk1/data:zk1/datalog    the snapshot directory and the log directory
+//!   zk1/data                contains only snapshots, so the log is searched for nearby
 //! ```
-//! If a `zoo.cfg` names the directories and the recovery settings, nothing is searched for. Whatever a search finds is
-//! reported in a note. Nothing is written.
+//!
+//! If a `zoo.cfg` names the directories and the recovery settings, nothing is searched for. Whatever a search finds is reported
+//! in a note. Nothing is written.
 
 use std::fs;
 use std::path::{self, Path, PathBuf};
@@ -79,13 +80,13 @@ pub struct Member {
     pub notes: Vec<String>,
 }
 
-/// The configurations that a command names, as this release reads them.
+/// Reads the `zoo.cfg` files named on the command line, as the ZooKeeper version `release` would.
 pub fn configs(servers: &Servers, release: Profile) -> Result<Vec<ZooCfg>, Failure> {
     let read = |path: &PathBuf| zoo_cfg::read(path, release, servers.multi_address);
     servers.configs.iter().map(read).collect()
 }
 
-/// The places of all servers that a command names.
+/// Locates the directories of all servers named on the command line.
 pub fn places(servers: &Servers, release: Profile) -> Result<Vec<ServerDirs>, Failure> {
     places_with(servers, &configs(servers, release)?)
 }
@@ -223,7 +224,7 @@ impl ServerDirs {
         configured.is_some() && real(&self.dir) == configured
     }
 
-    /// Returns true if the configuration names this very directory, which means that it is the server's own and not a copy.
+    /// Returns true if `zoo.cfg` names this directory as its `dataDir`. The directory is then the server's own, and not a copy.
     pub fn is_at_home(&self) -> bool {
         self.config.as_ref().is_some_and(|it| self.is_dir_of(it))
     }

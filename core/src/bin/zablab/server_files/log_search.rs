@@ -48,8 +48,9 @@ pub fn beside(dir: &Path) -> Option<Log> {
     })
 }
 
-/// The folders that may hold the log: the directory itself, its subfolders, its siblings, and the subfolders of any folder that is
-/// named like its parent, such as `log/zk1` for `data/zk1`.
+/// The folders that may hold the log of `home`: `home` itself, its subfolders and its siblings. Also included are the subfolders
+/// of any sibling of its parent whose name differs from the parent's only in words such as `data` and `log`, so that `log/zk1` is
+/// found for `data/zk1`.
 fn around(home: &Path) -> BTreeSet<PathBuf> {
     let mut found: BTreeSet<PathBuf> = folders_in(home).collect();
     found.insert(home.to_owned());

@@ -1,4 +1,4 @@
-//! Icons, each drawn in a box of 24 units around the origin. They inherit the hue of their group.
+//! SVG icons, each drawn in a box of 24 units around the origin. They inherit their colour from the enclosing SVG group.
 
 /// An icon. Messages have the same shapes as in the time diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

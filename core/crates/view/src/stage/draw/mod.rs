@@ -1,4 +1,4 @@
-//! Draws each shape of the animated picture into its box, independently of the run's state and of time.
+//! Turns each shape of the animated picture into SVG that fills a given bounding box. It does not read the simulation's state.
 
 mod icon;
 mod machine;
@@ -16,8 +16,8 @@ use super::layout::plan::Metrics;
 use super::layout::width::{Font, bold, regular};
 use super::svg::{Anchor, Canvas};
 
-/// What a mark looks like. Its texts have already been chosen to fit, and a `&'static str` is
-/// usually a CSS class.
+/// The appearance of one element (a mark) of the animated picture. Its texts have already been chosen to fit. A `&'static str`
+/// field is usually a CSS class.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Shape {
     Words(Words),
@@ -40,7 +40,7 @@ pub(crate) enum Shape {
     /// The line between memory and disk.
     Boundary,
     Highlight,
-    /// A patch that covers a highlighted log row on a server that has a different write in that row.
+    /// A patch that hides the highlight of a log row on one server, because that server has a different write in the row.
     Exception,
     Bracket,
     Entry(RecordBox),
@@ -80,8 +80,8 @@ pub(crate) enum Shape {
     Post,
     Ballot(Ballot),
     Candidate(String),
-    /// The sign between the same field of two votes, which are drawn one above the other. It is `None` if the fields are equal,
-    /// and `Some(true)` if the lower vote wins.
+    /// The comparison sign between matching fields of two votes, which are drawn one above the other. It is `None` if the fields
+    /// are equal, and `Some(true)` if the vote drawn below wins.
     Compared(Option<bool>),
 }
 
@@ -113,7 +113,7 @@ pub(crate) struct Ballot {
     pub(crate) is_beaten: bool,
 }
 
-/// The `<defs>` that the classes of the stage refer to. A page needs them once.
+/// The SVG `<defs>` with the hatch patterns that the animated picture's CSS classes use. Include them once per page.
 pub fn definitions() -> String {
     let pattern = |name: &str, step: u32| {
         format!(

@@ -38,7 +38,8 @@ impl Aftermath {
                 }
             }
         }
-        // A new leader may begin a higher epoch, and then no client is ahead any more.
+        // A client is refused because it has seen a higher zxid than the server has. The next leader may start a higher epoch,
+        // which ends that, so forget the refusals while there is no leader.
         if scene.servers().all(|(it, _)| it.role != Role::Leader) {
             self.refused.clear();
         }

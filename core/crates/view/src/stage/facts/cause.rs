@@ -1,10 +1,12 @@
-//! Chooses the one place that the animated picture highlights as the cause when a guarantee is broken.
+//! Chooses the disk or server that the animated picture highlights as the cause when one of ZAB's guarantees is broken.
 //!
-//! One fault usually breaks several checked properties in turn. The picture marks the disk that the checker blames, or else the
-//! server that broke the first property. Nothing is marked until one of the six invariants that the page shows is broken, because
-//! a correct repair can break an internal property: wiping a damaged disk lowers its epoch. A wiped disk is marked until a backup
-//! is copied to it, and then the cause of the next broken guarantee is marked. Copying one backup to all servers is a restore
-//! that loses writes on purpose, so violations blamed on those copies are not marked.
+//! The guarantees are the six `INVARIANTS` that the page shows. The checker also checks internal properties, but breaking only
+//! those highlights nothing, because a correct repair can do so: wiping a damaged disk lowers its epoch.
+//!
+//! One fault usually breaks several properties in turn. The picture highlights the disk that the checker blames, or else the
+//! server that violated a property first. A wiped disk stays highlighted until a backup is copied to it. Then the cause of the
+//! next broken guarantee is shown. Restoring one backup to all servers loses writes on purpose, so violations that are blamed on
+//! such a restore are ignored.
 
 use super::vault;
 use crate::moves::notation::short_member_list;
@@ -21,7 +23,7 @@ pub(crate) struct Cause {
     pub(crate) steps: u64,
     /// If a wiped disk is blamed, the step at which a backup is copied to that disk.
     refilled: Option<u64>,
-    /// The server whose disk is blamed, or else the one that broke the first property.
+    /// The server whose disk is blamed or, if no disk is, the server that violated a property.
     pub(crate) server: Option<ServerId>,
     pub(crate) is_disk: bool,
     /// The description of the cause in several lengths, longest first.
@@ -66,7 +68,7 @@ impl Cause {
         self.refilled.is_some_and(|it| it < steps)
     }
 
-    /// The cause of `broken`. If no disk is to blame, it points to the server that caused `first`.
+    /// The cause of the violation `broken`. If no disk is to blame, the server responsible for the violation `first` is blamed.
     fn of(timeline: &Timeline, broken: &Violation, first: &Violation) -> Self {
         let damage = broken.assumption.as_ref().and_then(damage);
         let wipe = damage.filter(|it| it.kind == DamageKind::Wiped);

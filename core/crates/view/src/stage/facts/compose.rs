@@ -1,5 +1,5 @@
-//! Builds a scene for each move from what the replay has found. A move is a group of similar steps, and its scene is the state to
-//! draw after it.
+//! Builds the scenes of the animation from the data collected while replaying a run. A move is a group of similar simulation
+//! steps that are animated together, and its scene is the state to draw after it.
 
 use std::sync::Arc;
 
@@ -203,8 +203,8 @@ fn recover(server: &mut Server, part: RecoveryPart, tree: DataTree) -> Vec<Held>
     Vec::new()
 }
 
-/// Applies what a step wrote or fsynced before its fault. The engine has no state for the middle of
-/// a step, so this is reconstructed from the step's cause and outcomes.
+/// Shows a step that a fault interrupts: applies to `server` the appends, fsyncs and ACKs that came before the fault. The
+/// simulator keeps no state for the middle of a step, so they are reconstructed from the step's cause and outcomes.
 fn begin_step(server: &mut Server, step: &Step, writes: &Writes<'_>) {
     if let Cause::Synced { records, .. } = &step.cause {
         let is_forced = |it: &&mut Held| records.iter().any(|record| record.zxid() == it.zxid);
@@ -241,7 +241,7 @@ fn begin_step(server: &mut Server, step: &Step, writes: &Writes<'_>) {
     }
 }
 
-/// Builds a stand-in predecessor for the first scene. It has the same state, and lists the znodes that were written last.
+/// Builds a dummy "previous scene" for the first scene. It has the same state, and lists the most recently written znodes first.
 fn opening(state: &State) -> Scene {
     let records = state.servers.iter().flat_map(|it| &it.records);
     let mut records: Vec<&Arc<Record>> = records.filter_map(|it| it.record.as_ref()).collect();
@@ -320,7 +320,7 @@ fn recent_paths(
     leaves
 }
 
-/// All clients: first those of this move, then the others in their previous order.
+/// All clients: first those in `active`, then the rest in the order that they had in the scene `before`.
 fn by_activity(active: impl Iterator<Item = End>, before: &Scene, state: &State) -> Vec<ClientId> {
     let active = active.filter_map(|end| match end {
         End::Client(id) => Some(id),

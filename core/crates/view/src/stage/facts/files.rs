@@ -15,7 +15,7 @@ use zablab_store::tree::DataTree;
 /// Larger files are drawn without their content.
 const BYTES_MAX: u64 = 1 << 18;
 
-/// What the picture needs of a disk's files.
+/// The snapshots and logs on one disk, as far as the picture shows them.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Files {
     /// The snapshot that a recovery would load.

@@ -90,6 +90,6 @@ fn keep_messages(scene: &mut Scene, before: &Scene, words: &[String]) {
         phase: 0,
         ..old.clone()
     });
-    // The kept messages come first, so that they are assigned the same lanes as before.
+    // The kept messages come first, so that their arrows are drawn in the same lanes as in the previous scene.
     scene.sends = kept.chain(scene.sends.iter().cloned()).collect();
 }

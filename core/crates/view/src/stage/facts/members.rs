@@ -14,7 +14,7 @@ use zablab_store::model::{Ensemble, Members, Zxid};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Lists {
     pub(crate) active: List,
-    /// The member list of a pending reconfiguration. `None` also if that list has the same members as the active one.
+    /// The member list of a pending reconfiguration. `None` if there is none, or if it has the same members as the active list.
     pub(crate) pending: Option<List>,
     discovers_with_pending: bool,
 }
@@ -108,7 +108,8 @@ impl Count {
 
     pub(crate) fn gauge_of(&self, list: &List) -> Gauge {
         let ensemble = list.ensemble();
-        // `have` includes observers if the run simulates the bug that counts them. Keep them, to show what the leader counted.
+        // If the run simulates the bug in which observers count towards a quorum, `have` includes observers. Keep them, to show
+        // what the leader counted.
         let is_counted = |id: &ServerId| match self.is_joint() {
             true => ensemble.is_voter(*id),
             false => ensemble.contains(*id),
@@ -153,7 +154,7 @@ impl State {
         !server.is_observer && (is_left_out(server) || leader.is_some_and(is_left_out))
     }
 
-    /// The leader's own count of the voters that follow it and can reach it.
+    /// The count of the voters that follow `leader` and can reach it.
     pub(crate) fn followers(&self, leader: &Server) -> Count {
         let follows = |it: &&Server| {
             (it.role, it.follows) == (Role::Follower, Some(leader.id))
@@ -192,8 +193,8 @@ impl State {
 }
 
 impl Scene {
-    /// In a split brain, shows a count of its followers on each leader that shows no other count, such as of ACKs. The reader can
-    /// then see that each has a majority of its own member list.
+    /// In a split brain, shows the number of followers on each leader, so the user can see that each has a majority of its own
+    /// member list. A leader that already shows a count, for example of ACKs, is skipped.
     pub(crate) fn count_rivals(&mut self) {
         let state = &self.state;
         for (server, activity) in state.servers.iter().zip(&mut self.activities) {

@@ -1,5 +1,5 @@
-//! Finds what the animated picture shows after each move (a group of similar steps), by replaying the run. Nothing here has
-//! coordinates.
+//! Replays a run to collect the data that the animated picture shows after each move (a group of similar steps). Positions and
+//! sizes are computed later, in `layout`.
 
 pub(crate) mod aftermath;
 pub(crate) mod cause;

@@ -124,8 +124,8 @@ fn busy_with(client: &Client, earlier: usize, story: &Story) -> (Vec<Text>, Vec<
         let is_over = (client.view.session.as_ref()).is_some_and(|it| it.clock == ClockView::Over);
         let state = client.whole.recipe().map(|it| it.standing.state);
         let is_mistaken = is_over && state == Some(RecipeState::Holding);
-        // The shortest form uses quotation marks to show that the client only believes it holds the
-        // lock.
+        // The session has expired, so the client only believes that it holds the lock. The shortest status text shows that with
+        // quotation marks.
         let believed = is_mistaken.then(|| text!("“holds it”", "“仍持有”"));
         return (
             [recipe.standing.clone(), short]

@@ -1,4 +1,5 @@
-//! Reads the [state](super::state) of servers and clients from the simulated world at one moment.
+//! Extracts from the simulated world the [state](super::state) that the picture shows of each server and client, such as roles,
+//! epochs, log records and sessions.
 
 use std::sync::Arc;
 
@@ -32,14 +33,14 @@ const RECORDS: [usize; 3] = [16, 64, 512];
 /// The maximum number of proposals whose ACK counts are shown.
 const COUNTS: usize = 3;
 
-/// Reads servers and clients from one world.
+/// Builds the `State` to draw (servers, clients and network) from the simulated world at one moment.
 pub(crate) struct Reader<'a> {
     pub(crate) world: &'a World,
     pub(crate) writes: Writes<'a>,
     pub(crate) logs: &'a mut LogIndex,
     /// The cache of decoded files. It is `None` if the lesson's simplified picture shows no files, and then no files are read.
     pub(crate) snapshots: Option<&'a mut FileCache>,
-    /// The writes that the lesson names. They stay in a server's list of records even when only a snapshot contains them.
+    /// The writes that the lesson is about. They stay in a server's list of records even when only a snapshot contains them.
     pub(crate) named: &'a [Arc<Record>],
     /// The writes to znodes that the lesson mentions.
     pub(crate) mentioned: &'a [Arc<Record>],
@@ -121,8 +122,8 @@ impl Reader<'_> {
         }
     }
 
-    /// Whether the server no longer has this write anywhere. A write that has only moved out of the
-    /// newest records is not lost.
+    /// Whether the write `had` is gone from the server altogether. A write that is merely older than the records read for the
+    /// picture is not lost.
     pub(crate) fn has_lost(&mut self, server: ServerId, had: &Held) -> bool {
         Look::of(&self.writes.place(server, had.id, had.zxid, self.logs)).is_none()
     }
@@ -176,8 +177,8 @@ fn held(id: WriteId, zxid: Zxid, record: Option<Arc<Record>>, place: &Place) -> 
         zxid,
         record,
         look,
-        // Damaged records are drawn on the disk although they are unusable, and so are writes in a
-        // snapshot that is not fsynced yet.
+        // `is_durable` also decides whether a record is drawn on the disk. So it is set for damaged records, although they are
+        // unusable, and for writes in a snapshot that is not fsynced yet.
         is_durable: place.durable || matches!(look, Look::Torn | Look::Corrupt | Look::InSnapshot),
         is_queued: look == Look::Volatile && place.record == InLog::No,
     })
@@ -188,9 +189,8 @@ pub(crate) fn store(world: &World) -> Option<Store> {
     (store.fencing() || store.last().is_some()).then(|| store.clone())
 }
 
-/// Adjusts the records for damage. A server that has recovered has dropped a torn record, although
-/// it is still in the file. A server that has yet to recover cannot read past a corrupt record,
-/// unless its snapshot is newer.
+/// Shows the effect of log damage. If the server has recovered, torn records are removed, although they are still in the file. If
+/// it has yet to recover, the records after a corrupt one are marked unreachable, unless a snapshot covers the corrupt record.
 fn show_damage(records: &mut Vec<Held>, role: Role, snapshot: Option<Zxid>) {
     if !role.is_down() && role != Role::Starting {
         return records.retain(|it| it.look != Look::Torn);

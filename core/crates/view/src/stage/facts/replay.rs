@@ -1,4 +1,5 @@
-//! Replays a run and reads the state of each server and client after its last step in each move (a group of similar steps).
+//! Replays a run and collects one `Findings` per move (a group of similar steps that are animated together). It holds the state
+//! of each server and client that acted in the move, read after that actor's last step in the move.
 
 use std::collections::BTreeMap;
 use std::ops::Range;
@@ -21,12 +22,12 @@ use zablab_store::base::{Duration, Order, ServerId, StepId};
 use zablab_store::model::Record;
 use zablab_store::tree::DataTree;
 
-/// What the replay finds for one move.
+/// The data that replaying the run collects for one move (a group of similar steps). The move's scene is built from it.
 #[derive(Default)]
 pub(crate) struct Findings {
     pub(crate) told: Vec<Step>,
-    /// The state of all servers and clients. It is only set if the move ends at a stop (such as a chapter) or at a fault. Moves
-    /// reorder steps, and only at those points do the steps shown so far match a real moment of the run.
+    /// The state of all servers and clients. Grouping steps into moves reorders them, so the picture matches a real moment of the
+    /// run only at a fault or where playback stops, such as at a chapter. This is `None` everywhere else.
     pub(crate) whole: Option<State>,
     pub(crate) is_stop: bool,
     pub(crate) in_flight: Option<Vec<Arc<Message>>>,
@@ -34,7 +35,7 @@ pub(crate) struct Findings {
     pub(crate) clients: Vec<Arc<Client>>,
     pub(crate) gone: Vec<(ServerId, Held)>,
     pub(crate) paths: Vec<Arc<str>>,
-    /// The tree after a part of a recovery.
+    /// If the move shows one part of a server's recovery from disk, the data tree rebuilt up to the end of that part.
     pub(crate) tree: Option<DataTree>,
     /// The external store that lock holders write to, if a client wrote to it in this move.
     pub(crate) store: Option<Store>,
@@ -93,8 +94,8 @@ impl<'a> Replay<'a> {
                 wholes.entry(steps).or_default().push(index);
             }
         }
-        // A server or client is read only after its last step in a move. To recognize that step, look up the actors of the move's
-        // later steps.
+        // The state of a server or client is read only once per move, after its last step. A step is the last one if no later
+        // step of the move has the same actor.
         let actor_of = |step: &StepId| timeline.index(step.0).map(|it| it.actor);
         let by_hand = vault::restores_by_hand(timeline);
         let outage = vault::outage(timeline);

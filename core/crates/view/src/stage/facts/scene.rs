@@ -22,10 +22,11 @@ use zablab_sim::world::{Actor, Cause, End, Payload, Step, World};
 use zablab_store::base::{ClientId, Order, ServerId};
 use zablab_store::model::{Epoch, Zxid};
 
-/// What the stage shows after a move.
+/// What the animated picture shows after a move (a group of similar steps).
 #[derive(Clone, Debug, Default)]
 pub struct Scene {
-    /// The number of steps shown after the move, counting a partly shown step.
+    /// The number of simulation steps shown so far. A step that is spread over several moves counts as soon as its first part is
+    /// shown.
     pub steps: u64,
     /// Whether this is the scene before the first move.
     pub(crate) is_first: bool,
@@ -39,11 +40,11 @@ pub struct Scene {
     pub(crate) people: Vec<Person>,
     /// The zxids of the writes that the move's messages and fsyncs are about.
     pub(crate) touched: Vec<Zxid>,
-    /// The id of each write that the lesson names, or `None` while that write does not exist yet.
+    /// The id of each write that the lesson is about (`Story::writes`), or `None` while that write does not exist yet.
     pub(crate) named: Vec<Option<WriteId>>,
-    /// The zxid of each named write. It is remembered after the write is lost everywhere.
+    /// The zxid of each write in `named`. It is remembered even after every server has lost the write.
     pub(crate) named_zxids: Vec<Option<Zxid>>,
-    /// The named writes that are highlighted.
+    /// The writes in `named` that are highlighted.
     pub(crate) highlighted: Vec<WriteId>,
     /// Whether playback stops after this move, for example at the end of a chapter.
     pub(crate) is_stop: bool,
@@ -117,7 +118,7 @@ pub(crate) struct Comparison {
     pub(crate) is_adopted: bool,
 }
 
-/// The kind of a move, and the steps that the move's sentence describes.
+/// The kind of a move (a group of similar steps), and the steps that its caption describes.
 #[derive(Clone, Copy)]
 pub(crate) struct Told<'a> {
     pub(crate) kind: Kind,
@@ -148,9 +149,8 @@ impl Scene {
         log
     }
 
-    /// Carries over from the previous scene what the next chapter may refer to: the loss of a
-    /// highlighted write, deleted backups, a restore with the writes that it undid, and how a
-    /// server caught up.
+    /// Copies from the scene `before` what must stay visible because the lesson's next text may refer to it: lost writes that are
+    /// highlighted, deleted backups, a restore and the writes that it undid, and how each server caught up with its leader.
     pub(crate) fn keep_from(&mut self, before: &Self) {
         let zxid = |(at, id): (usize, &Option<WriteId>)| {
             let mut records = self.state.servers.iter().flat_map(|it| &it.records);

@@ -1,5 +1,4 @@
-//! The messages that a move (a group of similar steps) shows: those that arrive, those that never will, and those that are still
-//! under way.
+//! Chooses the messages to draw for each move (a group of similar steps): those that arrive, are lost or are still in flight.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -15,8 +14,8 @@ use zablab_sim::world::{Cause, End, Message, Outcome, Payload, Step};
 use zablab_store::base::StepId;
 use zablab_store::model::{ErrorCode, Zxid};
 
-/// When many steps are summarized in one (folded) move, only one message type is drawn. These are the candidate types, ordered by
-/// how well they show the result of those steps.
+/// A folded move summarizes many steps and draws only one type of message: the first in this list that was delivered. The types
+/// that best show the outcome of the steps come first.
 const OUTCOMES: [&str; 13] = [
     "trunc",
     "snap",
@@ -92,9 +91,10 @@ pub(crate) struct Traffic {
     taken: Vec<(usize, Arc<Message>)>,
     /// Each step that sent a message, with the index of its move.
     senders: Vec<(usize, StepId)>,
-    /// The sending step and kind of each message whose arrival a move shows.
+    /// The sending step and type of each message whose arrival is described in a move's caption.
     shown: BTreeSet<(StepId, &'static str)>,
-    /// Messages whose arrival no move's sentence mentions, such as repeated ones. They are not drawn while in flight either.
+    /// The ids of messages whose arrival is not described in any caption, such as repeats. They are not drawn while in flight
+    /// either.
     untold: BTreeSet<u64>,
     /// Messages that have been drawn as lost.
     drawn: BTreeSet<u64>,
@@ -259,7 +259,7 @@ fn is_worth_drawing(message: &Message) -> bool {
     !is_libraries && !is_background_message(&message.payload)
 }
 
-/// The delivered messages that the move's sentence mentions, each with the animation phase in which it travels.
+/// The delivered messages that the move's caption describes, each with the animation phase in which it travels.
 fn arrived(input: &MoveInput<'_>) -> Vec<(Arc<Message>, usize)> {
     let all = input.told.iter().filter_map(|step| match &step.cause {
         Cause::Delivered(message) if is_worth_drawing(message) => Some(message),

@@ -1,9 +1,8 @@
-//! The state of each server and client, read from the engine right after one of its steps.
+//! The state that the animated picture shows of each server and client: role, epochs, log records, data tree and so on.
 //!
-//! Moves (groups of similar steps that are animated together) reorder the steps of a run, so the state after a move usually
-//! matches no single moment of the world. However, a server changes only in its own steps and in faults, and no move spans a
-//! fault. The state after a move can therefore be assembled from each server and client as it was after its last step that has
-//! been shown.
+//! The animation groups similar simulation steps into moves, which reorders the steps. So the state after a move usually matches
+//! no single moment of the run. It is assembled by reading each server and client right after the latest of its own steps shown
+//! so far. This is correct because only its own steps and faults change a server, and no move spans a fault.
 
 use std::sync::Arc;
 

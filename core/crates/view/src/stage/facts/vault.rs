@@ -34,7 +34,7 @@ pub(crate) struct Backup {
     pub(crate) first: Option<Zxid>,
     pub(crate) last: Zxid,
     pub(crate) status: Status,
-    /// Those of the writes named by the lesson that restoring this backup would bring back.
+    /// The writes that the lesson is about and that a restore of this backup would bring back.
     pub(crate) writes: Vec<WriteId>,
     /// The backup's writes to znodes that the chapters mention, in ascending order. An incremental backup lists only the writes
     /// that it adds to its parent.
@@ -107,8 +107,8 @@ impl Transfer {
 }
 
 impl Vault {
-    /// Reads the vault from the world. `named` are the records of the writes that the lesson names, and `mentioned` are the
-    /// records of the writes to znodes that the lesson mentions.
+    /// Reads the state of the simulated backup storage. `named` holds the records of the writes that the lesson is about, and
+    /// `mentioned` the records of writes to znodes that the lesson mentions.
     #[inline(never)]
     pub(crate) fn of(
         writes: &Writes<'_>,
@@ -255,9 +255,8 @@ impl Restore {
     }
 }
 
-/// The step ranges of manual restores, in which one backup is copied to all servers and none of
-/// those is restarted in between. The writes that such a restore removes count as discarded on
-/// purpose.
+/// The step range of each manual restore. In a manual restore, the same backup is copied to every server, and no server is
+/// restarted or wiped between its own copy and the last one. The writes that this removes count as discarded on purpose.
 pub(crate) fn restores_by_hand(timeline: &Timeline) -> Vec<RangeInclusive<u64>> {
     let servers = timeline
         .world()

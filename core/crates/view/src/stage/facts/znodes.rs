@@ -1,4 +1,4 @@
-//! The few znodes that the picture shows of a tree in memory or of a snapshot.
+//! Chooses the few znodes that the picture shows of a server's data tree or snapshot, and marks those that have just changed.
 
 use std::sync::Arc;
 

@@ -70,7 +70,8 @@ pub(crate) enum Want {
 /// duration of a move is computed from it.
 pub(crate) fn wide(scene: &Scene, outline: &Outline) -> Vec<(ServerId, Want)> {
     let opened = opened(scene, outline);
-    // If only one comparison fits, prefer one decided by epoch or zxid to one decided by id.
+    // There may be room to show only one server's comparison of votes. Prefer a comparison that is decided by epoch or zxid over
+    // one that is decided by server id.
     let mut servers: Vec<_> = scene.servers().collect();
     servers.order_by_key(|(_, it)| it.comparison.is_some_and(|it| it.by == Criterion::Id));
     let wants = servers.into_iter().filter_map(|(server, it)| {
@@ -170,8 +171,8 @@ impl Columns {
         for &(id, want) in &wide {
             let others = (count - granted.len() - 1) as f32;
             let wanted = match want {
-                // A reconfiguration needs room for two quorum counts. With many servers that may not fit, so take the width that
-                // is left instead of getting no extra width at all.
+                // During a reconfiguration the leader shows two quorum counts. With many servers their full width may not fit.
+                // Ask only for the width that is left, because a request that is too large is refused entirely.
                 Want::Count if outline.has_joint_counts => {
                     for_count.min(left_over - (SQUEEZED + 1.0) * others)
                 }
@@ -233,8 +234,8 @@ impl Columns {
         columns
     }
 
-    /// A copy with the column positions and widths of `other`. It keeps its own client positions and `is_tall` flags, and has
-    /// partition gaps only if both have the same number.
+    /// A copy of `self` with the column positions and widths of `other`. The client positions and `is_tall` flags stay those of
+    /// `self`. The partition gaps come from `other` if both have equally many, and are dropped otherwise.
     pub(crate) fn widened_like(&self, other: &Self) -> Self {
         let widened = |own: &Column| Column {
             is_tall: own.is_tall,

@@ -1,4 +1,4 @@
-//! Where the parts of the picture go in a box of a given size.
+//! Computes the layout of the animated picture for a given size: server columns, log rows and the routes of messages.
 
 pub(crate) mod bundles;
 pub(crate) mod columns;

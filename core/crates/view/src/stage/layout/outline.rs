@@ -25,10 +25,10 @@ use zablab_store::model::{Ensemble, Epoch, Zxid};
 #[derive(Clone, Debug)]
 pub(crate) struct Outline {
     pub(crate) story: Story,
-    /// The servers from left to right: by id, grouped by site and then by the first partition. A spare machine is
-    /// only included if the run adds it.
+    /// The servers from left to right. They are grouped by site (data centre), then by their side in the run's first network
+    /// partition, and otherwise sorted by id. A spare machine is only included if the run adds it.
     pub(crate) order: Vec<ServerId>,
-    /// The clients that take part, and whether each is nearer to the right end.
+    /// The clients to draw, each with `true` if it goes on the right side of the picture.
     pub(crate) clients: Vec<(ClientId, bool)>,
     /// The number of voters in the longest member list.
     pub(crate) voters: usize,
@@ -45,7 +45,7 @@ pub(crate) struct Outline {
     /// The records up to this zxid were already committed in the first scene.
     pub(crate) settled: Zxid,
     pub(crate) rows: usize,
-    /// The minimum number of log rows, however low the picture is. A gap in a log needs three rows to be visible.
+    /// The minimum number of log rows, even in a picture with little height. A gap in a log needs three rows to be visible.
     pub(crate) least_rows: usize,
     pub(crate) lanes: usize,
     pub(crate) has_snapshots: bool,
@@ -220,7 +220,7 @@ impl Outline {
         self.order.iter().copied().filter(is_drawn).collect()
     }
 
-    /// Also reserves the space that another run needs, so that the log rows of both runs line up when shown side by side.
+    /// Extends this outline by the space that the run of `other` needs, so that the log rows of two runs line up side by side.
     pub(crate) fn make_room_for(&mut self, other: &Self) {
         (self.rows, self.lanes) = (self.rows.max(other.rows), self.lanes.max(other.lanes));
         self.least_rows = self.least_rows.max(other.least_rows);
@@ -239,7 +239,7 @@ impl Outline {
         self.has_far_clients |= other.has_far_clients;
     }
 
-    /// Rewrites the sentence that describes a move, so that it uses the same names and zxid notation as the picture.
+    /// Rewrites an animation caption so that it uses the same names and zxid notation as the picture.
     pub(crate) fn line(&self, line: &Text) -> Text {
         let Text { mut en, mut zh } = line.clone();
         if let Some(epoch) = self.only_epoch {
@@ -342,8 +342,9 @@ fn settled(scene: &Scene) -> Zxid {
     newest.min().unwrap_or(Zxid::ZERO)
 }
 
-/// The clients to draw, which are those that the lesson names or that act, and whether each goes on the right. `first_side` is
-/// the number of servers left of the first partition.
+/// The clients to draw, each with `true` if it goes on the right. If the lesson gives display names to some clients, an unnamed
+/// client is only drawn if it does more than connect. `first_side` is the number of servers on the left side of the run's first
+/// network partition.
 fn clients(
     scenes: &[Arc<Scene>],
     story: &Story,

@@ -1,19 +1,21 @@
-//! The plan divides up the height of the picture. It holds every position that stays fixed during a run. The sketch lists the
-//! parts from top to bottom, with the fields of `Plan` that hold their y coordinates at the left:
+//! Computes the `Plan`: the positions in the animated picture that stay fixed during a run, mainly y coordinates.
+//!
+//! These are the parts from top to bottom. The names on the left are the fields of `Plan` that hold their y coordinates.
 //!
 //! ```text
-//!   clients, where they stand above
-//!   lanes of the network
+//!   clients, if they are drawn above the servers
+//!   lanes (horizontal tracks) for messages
 //!   memory_top ─────[S1]─────
-//!                   one card, and records that are not forced
+//!                   the memory's content, and records that are not fsynced yet
 //!   disk_top   ══════════════
 //!                   rows of the log
 //!   log_bottom      the epoch files, or the names of snapshot and log
 //!   disk_bottom ─────────────
-//!                   the member lists, and the names of the sites
+//!                   the member lists, and the names of the sites (data centres)
 //!   foot
-//!                   files that travel, a bracket, a flag, a key, buttons
+//!                   file transfers, a bracket, a label, a legend, buttons
 //! ```
+//!
 //! There are three sets of sizes, called designs: roomy for large pictures, tight for small ones, and upright for narrow ones.
 //! The chosen design is scaled up to fill a larger picture. If there is not enough height, the message lanes, the log rows and
 //! the memory box are reduced first, and only then is the picture scaled down.
@@ -105,10 +107,11 @@ pub(crate) struct Plan {
     /// The margins left and right of the servers.
     pub(crate) left: f32,
     pub(crate) right: f32,
-    /// The width of the vault, the store or a list of files at the right edge, or zero without them.
+    /// The width of the panel at the right edge that shows the backup vault, the external store or a list of files. It is zero if
+    /// there is no such panel.
     pub(crate) side: f32,
-    /// The number of lanes for messages between servers. `client_lane` is the index of the clients'
-    /// lane, counted from below.
+    /// The number of lanes (horizontal tracks above the servers) for messages between servers. `client_lane` is the index of the
+    /// lane for client messages, counted from the bottom.
     pub(crate) lanes: usize,
     pub(crate) client_lane: usize,
     pub(crate) rows: usize,
@@ -350,7 +353,7 @@ impl Plan {
         self.memory_top - m.token * CROWN - m.lane * (lane + 1) as f32
     }
 
-    /// The y of the center of the line below the disks.
+    /// The y of the center of the footer, the strip below the disks that shows file transfers and labels.
     pub(crate) fn footer_y(&self) -> f32 {
         let m = &self.metrics;
         self.foot + m.tag / 2.0 + m.either(12.0, 6.0)

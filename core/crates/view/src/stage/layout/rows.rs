@@ -1,11 +1,12 @@
 //! Assigns log records to rows. The n-th record of every server's log is drawn in the same row. In this example each column is
-//! the log of one server, with the newest record on top:
+//! the log of one server, with the newest record on top. `e2·1` is the zxid with epoch 2 and counter 1.
 //!
 //! ```text
 //!   e2·1     e2·1     e1·6      two histories diverge, and their records share a row
-//!   e1·5     e1·5     e1·5      a write that the story is about keeps a row of its own
-//!   …e1·4    …e1·4    …e1·4     what is settled becomes a range
+//!   e1·5     e1·5     e1·5      a write that the lesson is about keeps a row of its own
+//!   …e1·4    …e1·4    …e1·4     older committed records are merged into one range
 //! ```
+//!
 //! A record's *height* is its position in the log, counted from the bottom. Only a few rows fit, so neighbouring heights are
 //! merged into one row, the least important first. Heights at which the servers differ are merged last, so that a longer log is
 //! drawn taller.
@@ -37,9 +38,9 @@ pub(crate) struct Rows {
     /// Every zxid that some server has, ascending, with its position in the log (height).
     heights: Vec<(Zxid, usize)>,
     rows: Vec<Row>,
-    /// The row of each write that the lesson names, or `None` if the write has no row.
+    /// The row of each write that the lesson is about, or `None` if the write has no row.
     pub(crate) named: Vec<Option<usize>>,
-    /// Whether some log lacks one of the named writes but has records before and after it.
+    /// Whether some log lacks a write that the lesson is about, but has records before and after that write.
     pub(crate) has_gap: bool,
 }
 
@@ -91,7 +92,7 @@ impl Rows {
         self.rows.len()
     }
 
-    /// The row of a zxid that some server has, or else of the newest one before it.
+    /// The row of `zxid`. If no server has that zxid, the row of the newest earlier zxid that some server has.
     pub(crate) fn row_of(&self, zxid: Zxid) -> Option<usize> {
         Some(self.row_at(self.height_of(zxid)?))
     }
@@ -188,7 +189,7 @@ impl Rows {
         }
     }
 
-    /// Returns the log position (height) of each write that the lesson names. A highlighted write that has no zxid yet gets an
+    /// Returns the log position (height) of each write that the lesson is about. A highlighted write that has no zxid yet gets an
     /// empty row on top.
     fn place_named(&mut self, scene: &Scene, outline: &Outline) -> Vec<Option<usize>> {
         let mut heights = Vec::new();

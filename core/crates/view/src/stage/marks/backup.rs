@@ -1,7 +1,6 @@
-//! The card of a backup: its name, what an operator knows of it, and what it holds.
+//! Draws each backup as a card in the vault (the simulated backup storage). A card shows the backup's name, status and contents.
 //!
-//! The vault (the backup storage, in which the cards are drawn) only has room for a few lines, so each line has a rank that
-//! decides which are shown.
+//! The vault only has room for a few lines of text, so each line has a rank that decides whether it is shown.
 
 use std::cmp::Reverse;
 
@@ -137,7 +136,7 @@ impl Sheet<'_> {
         let said = backup_words(backup, &self.outline.story, self.plan.lang);
         let (class, tone) = look(&backup.status);
         let has_status = (lines.iter()).any(|(rank, it)| *rank == STATUS && !it.text.is_empty());
-        // If there is no room for the status line, the title takes over the status's ✓ or ✕ and its colour.
+        // If there is no room for the status line, show its ✓ or ✕ and its colour in the title instead.
         let status = said.status.first().filter(|_| !has_status);
         let sign = status.and_then(|it| ["✓ ", "✕ "].into_iter().find(|sign| it.starts_with(sign)));
         let sign = sign.unwrap_or_default();
@@ -263,7 +262,7 @@ const fn look(status: &Status) -> (&'static str, &'static str) {
     }
 }
 
-/// The texts that say up to which zxid a file of a backup reaches.
+/// The label "`file` up to `end`" for a backup's snapshot or log, in a long and a short form.
 fn reaches(file: &str, end: Zxid, lang: Lang) -> Vec<String> {
     let end = end.on_page();
     vec![
@@ -288,7 +287,7 @@ fn left_by(record: &Record, lang: Lang) -> Vec<String> {
     }
 }
 
-/// Describes a record of an incremental backup, prefixed with a sign or its zxid.
+/// Describes the operation in `record`, in several lengths. Each text starts with the prefix `before`, such as the zxid.
 fn added(record: &Record, before: &str, lang: Lang) -> Vec<String> {
     let texts = words::operation(record, lang).into_iter();
     texts.map(|it| format!("{before} {it}")).collect()

@@ -1,4 +1,4 @@
-//! Clients: a speech bubble with a name, two lines about the request, and the connection.
+//! Draws each client: a speech bubble with its name, two lines of text about its request, and the line to its server.
 
 use super::{Layer, Sheet, fitting};
 use crate::Text;
@@ -98,8 +98,8 @@ impl Sheet<'_> {
                     .collect()
             };
             let does = fitting(bold(m.font), seat.room, &in_lang(&person.does), "");
-            // This label must appear before the request is sent, so it is not tied to the client as its owner. An element with an
-            // owner only changes when a message reaches that owner.
+            // The label gets no owner (`None`), because it must appear before the request is sent. With the client as its owner,
+            // it would only change when a message reaches the client.
             self.label(
                 (None, &format!("client{}/does", person.id.0)),
                 at,

@@ -14,7 +14,7 @@ use crate::stage::words;
 use zablab_sim::world::End;
 use zablab_store::model::TxnBody;
 
-/// The value of a record's `data-state` attribute. The full view uses the same words.
+/// The value of a record's `data-state` attribute. The page's detailed mode (the full view) uses the same values.
 const fn state_word(look: Look) -> &'static str {
     match look {
         Look::Volatile => "vol",

@@ -113,9 +113,9 @@ impl Sheet<'_> {
         }
     }
 
-    /// Lists a snapshot's content: its title at the bottom, and above that the shown znodes with
-    /// their values in the file. They are stacked in the order in which they are copied, so that no
-    /// line has to move.
+    /// Lists a snapshot's content: its title at the bottom, and above it some znodes with their values in the file. The znodes
+    /// are stacked in the order in which the snapshot copies them, so that existing lines stay in place while the snapshot is
+    /// written.
     fn snapshot_content(&mut self, server: &Server, file: &SnapshotFile, place: Area) {
         let (m, owner) = (self.plan.metrics, Some(End::Server(server.id)));
         let line = Card::height(1, &m) - Card::height(0, &m);

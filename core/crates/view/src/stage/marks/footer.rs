@@ -1,5 +1,5 @@
-//! The line below the disks. It shows file transfers, or else a restore, or else the cause of a
-//! broken guarantee.
+//! Draws the footer, a strip below the disks. It shows the first of these that exists: file transfers, a restore, or the cause of
+//! a broken guarantee.
 
 use super::{Entrance, Layer, Sheet, restore_words};
 use crate::Lang;
@@ -109,8 +109,8 @@ impl Sheet<'_> {
                 (Layer::Outline, ring),
                 Shape::Frame("cause"),
             );
-            // Start the line from the server down to the label below the member lists and site names, so that it does not cross
-            // them.
+            // A vertical line connects the server to the label. Start it below the member lists and site names, so that it does
+            // not cross them.
             let from = bottom.max(plan.foot);
             let stem = area(column.middle(), from, 0.0, plan.footer_y() - from);
             self.add(
@@ -209,7 +209,8 @@ pub(crate) fn transfer_words(
     texts.into_iter().map(str::to_owned).collect()
 }
 
-/// The label for restoring a backup, which includes its parents.
+/// The label for restoring the backup `name`, longest form first. For an incremental backup, the long form also lists the backups
+/// that it builds on, unless the lesson gives it a display name.
 fn chain(name: &str, scene: &Scene, story: &Story, lang: Lang) -> Vec<String> {
     let backups = &scene.state.vault.backups;
     let parent = |name: &&str| {

@@ -1,4 +1,4 @@
-//! The list of one server's files at the right edge, the newest on top.
+//! Draws the list of one server's files at the right edge of the picture, the newest on top.
 
 use super::{Layer, Sheet, fitting};
 use crate::stage::draw::{Card, Shape};

@@ -114,7 +114,7 @@ impl Sheet<'_> {
     }
 }
 
-/// The left and right edge of neighbouring columns.
+/// The left edge of the first column in `run` and the right edge of the last.
 fn span(run: &[Column]) -> (f32, f32) {
     let last = &run[run.len() - 1];
     (run[0].x, last.x + last.width)

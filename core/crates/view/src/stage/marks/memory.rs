@@ -20,7 +20,8 @@ impl Sheet<'_> {
         let is_joint = activity.counts.iter().any(Count::is_joint);
         let top = match self.role_y(column, server, activity) {
             Some(y) => y + m.font / 2.0 + m.either(8.0, 3.0),
-            // The card can start higher here, because only a server that votes or times out has a ring around its name square.
+            // Two quorum counts need extra height, so start closer to the square with the server's name. There is room, because
+            // the ring around that square is only drawn while the server is voting or timing out.
             None if is_joint && server.role != Role::Looking && !activity.times_out => {
                 plan.memory_top + column.token * 0.5 + 4.0
             }

@@ -1,6 +1,7 @@
-//! Builds the marks of one scene, which is the state to draw after a group of steps. A mark is one drawn element. It has a key
-//! that is stable across scenes, and a box that can be animated. It may belong to a server or client, and then it changes when a
-//! message reaches that owner.
+//! Turns a scene (the state to draw after a group of steps) into a list of marks. A mark is one drawn element, with a bounding
+//! box that can be animated and a key that stays the same from scene to scene.
+//!
+//! A mark may have a server or client as its owner. In the animation, the mark then changes when a message reaches the owner.
 
 mod backup;
 mod client;
@@ -43,7 +44,7 @@ use super::svg::Anchor;
 use zablab_sim::world::End;
 use zablab_store::base::ServerId;
 
-/// One thing in the picture.
+/// One drawn element of the animated picture, such as a log record or a label.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Mark {
     pub(crate) key: Rc<str>,

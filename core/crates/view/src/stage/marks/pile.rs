@@ -125,8 +125,8 @@ impl<'a> Pile<'a> {
 }
 
 impl<'a> Stack<'a> {
-    /// Adds a record to the box. If present and absent records are mixed, the box shows only the
-    /// present ones.
+    /// Adds a record to the box. Records that are still in the server's log or memory take precedence: if the box has any, it
+    /// does not show those that are gone or only in a snapshot.
     fn add(&mut self, held: &'a Held) {
         let is_absent = |look: Look| look.is_gone() || look == Look::InSnapshot;
         if is_absent(held.look) && !is_absent(self.look) {

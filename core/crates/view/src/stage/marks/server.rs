@@ -32,7 +32,7 @@ pub(crate) fn role_words(state: &State, server: &Server, lang: Lang) -> [&'stati
     }
 }
 
-/// The value of a server's `data-state` attribute. The full view uses the same words.
+/// The value of a server's `data-state` attribute. The page's detailed mode (the full view) uses the same values.
 const fn state_word(server: &Server) -> &'static str {
     match server.role {
         _ if server.is_frozen => "paused",

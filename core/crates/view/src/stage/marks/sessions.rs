@@ -12,8 +12,8 @@ use zablab_sim::world::End;
 use zablab_store::base::Order;
 
 impl Sheet<'_> {
-    /// Whether a server's memory box shows its sessions instead of its tree. It does when a session expires, and on a leader that
-    /// misses a client's heartbeats, provided that some session expires in this run.
+    /// Whether a server's memory box shows its sessions instead of its tree. It does while the server expires a session. If any
+    /// session expires in this run, it also does while a leader is missing a client's heartbeats and has no quorum count to show.
     pub(super) fn shows_sessions(&self, server: &Server, activity: &Activity) -> bool {
         let is_silent = server.sessions.iter().any(|it| it.is_silent);
         !activity.expires.is_empty()

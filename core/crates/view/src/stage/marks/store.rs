@@ -128,7 +128,7 @@ impl Sheet<'_> {
     }
 }
 
-/// The value of the store's `data-state` attribute. The full view uses the same words.
+/// The value of the store's `data-state` attribute. The page's detailed mode (the full view) uses the same values.
 fn state_word(store: &Store) -> &'static str {
     match store.last() {
         _ if !store.is_in_order() => "out-of-order",

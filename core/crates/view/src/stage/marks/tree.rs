@@ -1,5 +1,5 @@
-//! The tree in memory: the few znodes that were used last, side by side below their parent, or as a list where a server is
-//! too narrow for that.
+//! Draws the data tree in a server's memory box. Only the few most recently used znodes are shown, side by side below their
+//! parent, or as a vertical list if the box is too narrow.
 
 use std::sync::Arc;
 
@@ -123,9 +123,9 @@ impl Sheet<'_> {
         }
     }
 
-    /// Whether the list of znodes may extend into the area for records that are not fsynced. It may if there are no such records
-    /// and the next animation is unlikely to add one. This is only for top-level znodes, since others are drawn below their
-    /// parent.
+    /// Whether the list of znodes may extend down into the space reserved for records that are not fsynced. It may if that space
+    /// is empty and likely to stay empty in the next animation, and if all `paths` are children of `/`. Deeper znodes are drawn
+    /// below their parent instead.
     fn may_reach_disk(&self, paths: &[&Arc<str>]) -> bool {
         let scene = self.scene;
         let mut records =

@@ -1,7 +1,7 @@
-//! The members of an ensemble: the lines `server.N`, `group.N` and `weight.N`.
+//! Parses the lines of `zoo.cfg` that list the members of an ensemble: `server.N`, `group.N` and `weight.N`.
 //!
-//! Unlike other values these are not trimmed, so a blank at the end of a line is a fault. In ZooKeeper:
-//! `QuorumPeerConfig.parseDynamicConfig`, `QuorumServer`, `QuorumHierarchical`.
+//! ZooKeeper does not trim the values of these lines, as it does for the rest of the file, so a trailing space is an error. In
+//! ZooKeeper: `QuorumPeerConfig.parseDynamicConfig`, `QuorumServer`, `QuorumHierarchical`.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::net::IpAddr;

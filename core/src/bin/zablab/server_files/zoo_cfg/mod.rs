@@ -63,7 +63,8 @@ pub struct ZooCfg {
     /// Set if the dynamic configuration file is not at the configured path. This is kept apart from `faults`, because it is normal
     /// for files that were copied to another machine.
     pub dynamic_missing: Option<ConfigFault>,
-    /// Directories that a server does not find because it reads this file as Latin-1.
+    /// The configured directories that a server will not find, because it decodes `zoo.cfg` as Latin-1 and so misreads their
+    /// non-ASCII names.
     pub misread: Vec<ConfigFault>,
     /// Notes on lines that may not do what their author meant.
     pub notes: Vec<String>,
@@ -86,7 +87,8 @@ impl fmt::Display for ConfigFault {
     }
 }
 
-/// Reads a configuration as this release does. `multi_address` is the flag of that name on Java's command line.
+/// Reads a `zoo.cfg` as the ZooKeeper version `release` would. `multi_address` is the Java flag
+/// `-Dzookeeper.multiAddress.enabled`.
 pub fn read(path: &Path, release: Profile, multi_address: bool) -> Result<ZooCfg, Failure> {
     let mut faults = Vec::new();
     let settings = load(path, &mut faults)?;

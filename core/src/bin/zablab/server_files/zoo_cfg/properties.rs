@@ -1,7 +1,7 @@
 //! Parses a properties file like Java's `Properties.load`: as Latin-1, and keeping the blanks after a value.
 //!
-//! The verdict depends on such details, and the crate `java-properties` differs in them: it decodes Windows-1252
-//! and looks for escapes in comments.
+//! Such details decide whether ZooKeeper accepts a `zoo.cfg`. The crate `java-properties` is not used because it differs from
+//! Java: it decodes Windows-1252 and looks for escapes in comments.
 
 use std::collections::BTreeMap;
 

@@ -70,7 +70,7 @@ const PROVIDERS: [&str; 3] = [
 /// The default `tickTime` in milliseconds.
 const TICK: i32 = 3_000;
 
-/// The faults for which a server of this release rejects the settings.
+/// The errors for which the ZooKeeper version `release` would reject these settings.
 pub fn faults(settings: &Properties, release: Profile) -> Vec<ConfigFault> {
     let entries = settings.all().into_iter();
     let mut faults: Vec<ConfigFault> = entries.filter_map(value_fault).collect();
