@@ -157,8 +157,8 @@ fn a_program_filters_the_cards_by_a_search() {
     assert_eq!(also("queue").en, "");
 }
 
-/// The lines run in order, in one folder: later ones read what earlier ones wrote. They also open the lesson folders
-/// and the vaults.
+/// A release's command lines run in order in one folder, because later commands read what earlier ones wrote. Some of them
+/// also open that release's lesson folders and backups.
 #[test]
 fn command_lines_end_with_the_same_exit_codes() {
     for release in Release::all() {
@@ -274,7 +274,8 @@ fn lesson_folders_become_markdown_with_the_same_script_and_right_answers() {
     }
 }
 
-/// The link and the hand-in were saved from the page. The student's name must still select the same variant and practice questions.
+/// The lesson link and the student's submission (`hand-in-1.txt`) were saved from the web page. The student's name must still
+/// select the same lesson variant and practice questions.
 #[test]
 fn a_hand_in_of_format_1_gets_the_same_grade_from_its_lesson_and_from_its_link() {
     let folder = released::folder().join("homework");

@@ -4,8 +4,8 @@ use zablab_core::lab::scenarios::SCENARIOS;
 
 const SCRIPTS: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/scripts.rs"));
 
-/// Names and texts, in order of names. A name is the path without its ending; scripts of this package begin with
-/// `scripts/`, those of the bundled lessons with `static/`.
+/// The name and the text of every script, sorted by name. A name is the path without the file extension. It begins with
+/// `scripts/` for a test script, and with `static/` for the script of a bundled lesson.
 pub fn scripts() -> impl Iterator<Item = (String, &'static str)> {
     let own = SCRIPTS
         .iter()

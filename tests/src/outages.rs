@@ -1,8 +1,9 @@
-//! Generates random scripts for three servers that behave like a real ZooKeeper release. The only faults are process
-//! crashes.
+//! Generates random scripts in which three simulated servers behave like a real ZooKeeper release. The only faults are
+//! process crashes.
 //!
-//! Such scripts leave disks that differ in many ways: in their snapshots, in uncommitted log tails, and in interrupted
-//! synchronisations. Every violation of a guarantee in them must be caused by a known defect of that release.
+//! The scripts leave disks that differ in many ways: in their snapshots, in uncommitted log tails, and in interrupted
+//! synchronisations. If a script violates one of ZooKeeper's guarantees, the cause must be a known defect of the simulated
+//! release.
 
 use std::sync::Arc;
 
@@ -50,7 +51,8 @@ pub fn generate(seed: u64, profile: Profile) -> Outages {
     Outages { lines, order }
 }
 
-/// Plays the lines and takes out those that are impossible, such as the crash of a server that is down.
+/// Runs the script, and removes from `lines` each command that turns out to be impossible, such as crashing a server that is
+/// already down.
 pub fn play(lines: &mut Vec<String>) -> Runner {
     loop {
         let program = parse(&lines.join("\n")).expect("a generated script is valid");

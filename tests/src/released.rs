@@ -103,7 +103,8 @@ impl Release {
     }
 }
 
-/// The items of a release that the table of corrected results lists. A row counts only with a reason and a source.
+/// The items of `release` that are expected to fail, read from the Markdown table in `corrected.md`. A row counts only if it
+/// gives a reason and a source.
 fn excused(table: &str, release: &str) -> BTreeSet<String> {
     let item = |row: &str| {
         let cells: Vec<&str> = row

@@ -55,7 +55,7 @@ pub fn run(program: Program, watch: impl FnMut(&Step, &Timeline)) -> Runner {
     runner
 }
 
-/// The decisions that were made in a step.
+/// The protocol decisions that a server reported in this simulation step, such as truncating its log.
 pub fn decisions(step: &Step) -> impl Iterator<Item = &Decision> {
     step.outcomes.iter().filter_map(|outcome| match outcome {
         Outcome::Effect(Effect::Decide(decision)) => Some(decision),

@@ -1,4 +1,5 @@
-//! The project's own files as text, and their code without comments and strings.
+//! Helpers for tests that check the project's own source files: they read the files, and blank out comments and strings so
+//! that only code is searched.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -125,7 +126,7 @@ fn paths(rest: &mut &str, prefix: &mut Vec<String>, found: &mut impl FnMut(&[Str
     prefix.pop();
 }
 
-/// The code with comments, strings and characters blanked; every line stays where it is.
+/// The code with comments, strings and character literals blanked out. Line numbers are preserved.
 pub fn code_of(text: &str) -> String {
     let mut code = String::with_capacity(text.len());
     let mut rest = text;

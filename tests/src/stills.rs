@@ -1,6 +1,6 @@
-//! Generates `static/first.html`, which the page shows until its wasm has loaded. It holds the first picture of the
-//! first lesson for each window size and language, and the names of all bundled lessons. `static/first.js` picks the
-//! right one.
+//! Generates `static/first.html`, which the page shows until its wasm has loaded. The file holds a pre-rendered opening
+//! screen of the first lesson for each window size and language, and the titles of all bundled lessons. `static/first.js`
+//! picks the screen that fits the visitor's window and language.
 
 use std::fmt::Write as _;
 
@@ -11,7 +11,7 @@ use crate::browser::{Browser, Site, View};
 
 pub const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../static/first.html");
 
-/// One window for each size class of the story view.
+/// The name of each responsive layout of the lesson view, with a window width and height that selects it.
 pub const SIZES: [(&str, u32, u32); 5] = [
     ("tall", 1920, 1080),
     ("desk", 1440, 900),

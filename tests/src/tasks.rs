@@ -1,13 +1,13 @@
-//! A solution for each task (exercise) of the bundled lessons that uses only the page's buttons. A native test and a
-//! browser test both replay these.
+//! Solutions to the tasks (exercises) of the bundled lessons, written as sequences of button presses on the page. A native
+//! test and a browser test both replay them.
 
 /// One step of a solution.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Press<'a> {
-    /// Opens the menu of the stage object with this `data-id`, and then presses the given items, one for each submenu
-    /// level.
+    /// Opens the menu of the server, client or other drawn object with this `data-id`, and then presses the given items, one
+    /// for each submenu level.
     Menu(&'a str, &'a str),
-    /// Plays one move (a group of similar steps).
+    /// Advances by one move: a group of simulation steps that are shown at once, such as all arrivals of one broadcast.
     Next,
     /// Lets time pass until the ensemble is idle.
     Skip,

@@ -19,7 +19,8 @@ mod native {
         for parser in PARSERS {
             let mut mutator = Mutator::new(7, seeds(parser.name));
             let mut worst = 0;
-            // Lessons and units go through Markdown and several passes of the script parser, and take far longer than the others.
+            // These two parsers read Markdown and run the script parser several times. They are far slower, so they get fewer
+            // inputs.
             let inputs = if matches!(parser.name, "lesson" | "unit") {
                 INPUTS / 20
             } else {

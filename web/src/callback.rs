@@ -1,7 +1,7 @@
 //! A macro for callbacks that own clones of the values they use.
 
-/// A [`yew::Callback`] whose closure owns a clone of everything in the list. A field is bound to its last name:
-/// `callback!([draft, context.act], move |_| …)` binds `draft` and `act`.
+/// Builds a [`yew::Callback`] whose closure owns a clone of everything in the list. The clone of a field is named after the
+/// field: `callback!([draft, context.act], move |_| …)` binds `draft` and `act`.
 macro_rules! callback {
     ([$($($path:ident).+),+], $closure:expr) => {{
         $(let callback!(@last $($path)+) = $($path).+.clone();)+

@@ -50,7 +50,7 @@ pub(crate) struct PageContext {
     pub(crate) width: u32,
     /// Whether the reader prefers reduced motion.
     pub(crate) still: bool,
-    /// Whether a question is open. Nothing may reveal how the run ends while it is.
+    /// Whether the lesson is waiting for the answer to a question. Until then, no component may reveal how the run ends.
     pub(crate) asks: bool,
     /// The entry point to the editor, if the page offers one.
     pub(crate) editor: Option<crate::editor::Entry>,
@@ -68,7 +68,8 @@ pub(crate) struct PageContext {
     pub(crate) inspect: Callback<Option<Target>>,
     /// Opens these files as a lesson.
     pub(crate) take_lesson: Callback<Picked>,
-    /// The language and file URL of the lesson that is shown, and the unit (a sequence of lessons) that it belongs to.
+    /// Facts about the lesson that is shown: its language, its file's URL, and the unit (sequence of lessons) that it belongs
+    /// to.
     pub(crate) lesson: LessonContext,
 }
 
@@ -77,7 +78,8 @@ impl PageContext {
         word.get(self.lang)
     }
 
-    /// A callback that turns a picked value into an action.
+    /// A callback for a drop-down list. It maps the selected value to an action with `action_for`, and dispatches that
+    /// action.
     pub(crate) fn pick(
         &self,
         action_for: impl Fn(&str) -> Option<Action> + 'static,
@@ -99,7 +101,7 @@ impl PageContext {
         self.go.reform(move |_: E| destination.clone())
     }
 
-    /// A callback that goes to the moment after `step` and inspects `target`.
+    /// A callback that seeks to just after `step`, and opens the inspector on `target`.
     pub(crate) fn go_and_look(&self, step: u64, target: Target) -> Callback<MouseEvent> {
         callback!([self.act, self.inspect], move |_| {
             act.emit(Action::Seek(step + 1));

@@ -1,4 +1,5 @@
-//! Parses a trace file: steps with their requests and recorded replies.
+//! Parses a trace file into a [`Trace`]. A trace is a JSON recording of client requests and a real ZooKeeper server's
+//! replies.
 
 use std::fmt;
 
@@ -9,7 +10,7 @@ const STEPS_MAX: usize = 1_000_000;
 /// A recorded trace.
 #[derive(Clone, Debug)]
 pub struct Trace {
-    /// The recorder's description of the server.
+    /// A description of the real server and its settings, as written by the recording program.
     pub server: String,
     /// Steps and headings, by their index in the file.
     pub steps: Vec<Step>,
@@ -29,7 +30,7 @@ pub enum Step {
 pub struct Exchange {
     /// Name of the connection.
     pub client: String,
-    /// The recorder's name for the request.
+    /// The name of the operation in the trace file, such as `create`.
     pub op: String,
     /// Its arguments.
     pub args: Map<String, Value>,
@@ -113,7 +114,7 @@ impl Trace {
         })
     }
 
-    /// True when the recorder says that hard quotas were enforced.
+    /// True if the recorded server enforced hard quotas, according to its description in the trace.
     pub fn enforces_quota(&self) -> bool {
         self.server.contains("enforceQuota=true")
     }

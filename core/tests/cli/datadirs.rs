@@ -1,4 +1,4 @@
-//! Recorded data directories, unpacked for a test.
+//! Unpacks the archives of data directories that real ZooKeeper servers wrote, so that tests can read them.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -6,7 +6,7 @@ use std::process::Command;
 use std::sync::OnceLock;
 use std::sync::atomic::{AtomicUsize, Ordering};
 
-/// The archives of recorded directories. No name occurs in more than one.
+/// The `.tar.gz` archives in `tests/datadirs`. They are unpacked into one folder, so their directory names must not overlap.
 const ARCHIVES: [&str; 3] = ["standalone", "ensemble", "past"];
 
 /// The folder `tests/` of the repository, with scripts, recordings and the drivers of real servers.

@@ -1,5 +1,5 @@
-//! Tests of `zablab figure`, which saves a picture of a run, including the names for moments that it has in common with
-//! the page.
+//! Tests `zablab figure`, which saves an SVG picture of a simulation run. The command must accept the same names for points
+//! in a run as the web page does.
 
 use std::fs;
 use std::process::Command;

@@ -1,7 +1,7 @@
 //! `cargo xtask fuzz`: feeds mutated inputs to one parser for a given time.
 //!
-//! `fuzz PARSER SECONDS` fuzzes, `fuzz PARSER --seeds DIR` writes the seed inputs to a folder, `fuzz PARSER FILE`
-//! reruns one input, and `fuzz` lists the parsers. An input that crashes a parser is saved, and its file is named.
+//! `fuzz PARSER SECONDS` fuzzes, `fuzz PARSER --seeds DIR` writes the seed inputs to a folder, `fuzz PARSER FILE` reruns one
+//! input, and `fuzz` lists the parsers. An input that crashes a parser is saved to a file, whose path is printed.
 
 #[cfg(not(target_arch = "wasm32"))]
 mod native {

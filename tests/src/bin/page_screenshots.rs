@@ -1,5 +1,5 @@
-//! `cargo xtask screenshots`: takes pictures of selected moments in both languages, both themes and three window sizes.
-//! It writes them to `target/screenshots/`, with a page that shows them side by side.
+//! `cargo xtask screenshots`: takes screenshots of selected states of the page in both languages, both themes and three
+//! window sizes. It writes them to `target/screenshots/`, with an HTML index that shows them side by side.
 
 use std::fmt::Write;
 use std::fs;
@@ -16,7 +16,8 @@ cargo xtask screenshots [--only NAME] [--out FOLDER] [--build]
 
 const SIZES: [(u32, u32); 3] = [(1440, 900), (800, 500), (390, 844)];
 
-/// A moment and the elements to click there. A missing element is skipped, because a narrow page may not have it.
+/// A state of the page to capture: a URL, and the elements to click after opening it. A missing element is skipped, because a
+/// narrow page may not have it.
 struct Moment {
     name: &'static str,
     query: &'static str,
@@ -36,7 +37,7 @@ const fn at(name: &'static str, query: &'static str, hash: &'static str) -> Mome
     }
 }
 
-/// A moment of the first lesson, in the story view.
+/// A state of the first lesson, `leader-dies`, in the guided story view (`ui=story`).
 const fn story(name: &'static str, hash: &'static str, clicks: &'static [&'static str]) -> Moment {
     Moment {
         clicks,
@@ -44,7 +45,7 @@ const fn story(name: &'static str, hash: &'static str, clicks: &'static [&'stati
     }
 }
 
-/// The vault panel at a moment.
+/// A state of the page with the vault (backups) panel opened.
 const fn vault(name: &'static str, query: &'static str, hash: &'static str) -> Moment {
     Moment {
         clicks: &[VAULT],

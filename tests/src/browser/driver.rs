@@ -31,8 +31,8 @@ const ARGS: [&str; 10] = [
     "--disable-dev-shm-usage",
     "--hide-scrollbars",
 ];
-/// The features to disable so that Chromium does not build its toolbar. It does that even when headless, which takes nearly
-/// a third of the work of a short test.
+/// The features to disable so that Chromium does not build its toolbar. Chromium builds it even when headless, at a cost of
+/// nearly a third of a short test's work.
 const NO_TOOLBAR: &str = "WebUIOmniboxPopup,WebUIOmniboxAimPopup,InitialWebUI,WebUIReloadButton,\
     PreloadTopChromeWebUI,SpareRendererForSitePerProcess";
 /// The features to disable so that a navigation stays in the same process, which has already compiled the page and
@@ -96,8 +96,8 @@ impl Browser {
         }
     }
 
-    /// Clears the state of the previous test. It opens a new tab, because emulation settings, injected scripts and session
-    /// storage are discarded with the old one.
+    /// Clears the state of the previous test. Switches to a new tab, because closing the old tab discards its emulation
+    /// settings, injected scripts and session storage.
     pub(super) async fn reset(&self, origin: &str) {
         let client = &self.client;
         let old = client.windows().await.expect("the browser has tabs");

@@ -219,8 +219,8 @@ impl Page {
             .unwrap_or_else(|error| panic!("{css}: {error}"));
         let clicked = element.click().await;
         clicked.unwrap_or_else(|error| panic!("click {css}: {error}"));
-        // The release page delays some clicks until its second wasm file has loaded, so wait for such a click to take
-        // effect.
+        // The release build loads part of its code later, from a second wasm file, and delays clicks that need this code.
+        // Wait until a delayed click has taken effect.
         let _ = self.evaluate(HELD_PRESS_IS_DONE).await;
     }
 
@@ -252,8 +252,8 @@ impl Page {
     ///
     /// If the browser refuses the command.
     pub async fn keys(&self, keys: &str) {
-        // Send a single key as a raw action, which is faster. To type into an element, WebDriver first runs several scripts
-        // on it.
+        // Send a single key as a raw key action. That is faster than typing into an element, for which WebDriver first runs
+        // several scripts.
         if let Ok(value) = keys.parse::<char>() {
             let press = KeyActions::new("keyboard".to_owned())
                 .then(KeyAction::Down { value })

@@ -42,8 +42,8 @@ impl Drop for RunningTest {
     }
 }
 
-/// Runs a test in a new tab of a pooled browser, which keeps no data of `site` except cached files. If the test panics, its
-/// browser is closed instead of being reused, because its state is unknown.
+/// Runs a test in a new tab of a pooled browser, after clearing what `site` has stored there. Cached files are kept. If the
+/// test panics, the browser is in an unknown state, so it is closed instead of being reused.
 pub(super) fn with_browser<F: Future<Output = ()>>(site: &Site, test: impl FnOnce(Browser) -> F) {
     let _running = RunningTest::begin();
     let idle = pool().idle.pop();

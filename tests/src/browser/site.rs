@@ -166,7 +166,7 @@ fn answer(mut stream: TcpStream, folder: &Path, packed: &Packed, headers: &str) 
     stream.write_all(&body).ok()
 }
 
-/// A file below the mount point, with its type.
+/// Maps the path of a request to a content type and a file.
 fn find(target: &str, folder: &Path) -> Option<(&'static str, PathBuf)> {
     if target == AXE_PATH {
         return Some((

@@ -17,8 +17,8 @@ pub struct View {
     pub reduced_motion: bool,
     /// Whether to emulate `forced-colors`, the high-contrast mode in which the system chooses all colours.
     pub forced_colors: bool,
-    /// Whether this is the reader's first visit, on which the page shows hints. If false, the hints count as seen, and the
-    /// full view shows the server table instead of the stage.
+    /// Whether to simulate the user's first visit, on which the page shows hints. If false, the hints are marked as seen, and
+    /// the full view (`ui=full`) shows the servers as a table instead of an animated drawing.
     pub newcomer: bool,
 }
 

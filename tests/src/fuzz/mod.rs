@@ -1,11 +1,10 @@
 //! The fuzzing targets: every parser of untrusted bytes, with its seed inputs and mutations.
 //!
-//! Each input is a valid seed with some bytes mutated. Its checksums are often repaired afterwards, so that the parser gets
-//! past them.
+//! Each input is a valid seed with some bytes mutated. Its checksums are often repaired afterwards, so that the parser does
+//! not reject it at once.
 //!
-//! Two programs use it: the test `fuzz`, which tries a fixed number of inputs on each parser, and the
-//! program `fuzz` (`cargo xtask fuzz`), which runs for a given time. A parser may refuse anything; it may
-//! not panic, hang, or take more memory than [`memory_max`].
+//! Two programs use this module. The test `fuzz` tries a fixed number of inputs on each parser, and `cargo xtask fuzz` runs
+//! for a given time. A parser may refuse any input, but it must not panic, hang, or take more memory than [`memory_max`].
 
 pub mod mutate;
 mod seeds;
@@ -149,7 +148,7 @@ fn hand_in(bytes: &[u8]) {
     }
 }
 
-/// A NUL byte separates the lesson from its translation.
+/// Parses a Markdown lesson. In the input, a NUL byte separates the lesson from its translation.
 fn lesson(bytes: &[u8]) {
     let text = String::from_utf8_lossy(bytes);
     let mut files = text.splitn(2, '\0').map(str::to_owned);
@@ -163,8 +162,8 @@ fn lesson(bytes: &[u8]) {
     }
 }
 
-/// Parses a unit (a sequence of lessons). NUL bytes separate the unit's text, its translation and a reader's saved progress. The
-/// only lesson file that exists for it is `a.md`.
+/// Parses a teaching unit (a sequence of lessons). In the input, NUL bytes separate the unit's text, its translation and a
+/// student's saved progress. The only lesson file that the unit can refer to is `a.md`.
 fn unit(bytes: &[u8]) {
     let text = String::from_utf8_lossy(bytes);
     let mut texts = text.splitn(3, '\0').map(str::to_owned);
@@ -186,7 +185,7 @@ fn unit(bytes: &[u8]) {
     assert_eq!(Record::read(&course, &record.text()), record);
 }
 
-/// The fragment of a URL: a shared run and the name of a moment.
+/// Parses a URL fragment, which may hold a shared simulation run and a position in it (`at=`).
 fn link(bytes: &[u8]) {
     let text = String::from_utf8_lossy(bytes);
     drop(Shared::read(&text, None));
@@ -234,7 +233,8 @@ fn epoch_files(bytes: &[u8]) {
     }
 }
 
-/// A directory of up to four files. Each has one byte that selects its name, two for its length, and then its content.
+/// Reads the input as a data directory of up to four files. Each file is encoded as one byte that selects its name, two bytes
+/// for its length, and then its content.
 fn directory(bytes: &[u8]) {
     const NAMES: [&str; 8] = [
         "log.1",

@@ -21,7 +21,8 @@ fn chapters(script: &str) -> Vec<String> {
     beats.collect()
 }
 
-/// Shows each named moment of the page's script, and returns its name with the value of a JavaScript expression there.
+/// Goes to each chapter of `script`, which the page must be running, and evaluates a JavaScript expression there. Returns the
+/// chapter names with the values.
 async fn at_each_chapter(page: &Page, script: &str, expression: &str) -> Vec<(String, Value)> {
     let chapters = chapters(script);
     let names = Value::from(chapters.clone());
@@ -146,7 +147,7 @@ async fn script(page: &Page) -> String {
     text.as_str().expect("a text").to_owned()
 }
 
-/// The number of branches in the page's list of branches.
+/// The number of branches that the page lists. A branch is an alternative history that the user forked from the run.
 async fn branches(page: &Page) -> u64 {
     page.press("popover", "branch").await;
     let list = of("box", "branch");
@@ -182,7 +183,7 @@ async fn choose_unit(page: &Page, unit: &str) {
     page.press("unit", unit).await;
 }
 
-/// Chooses a value in a list.
+/// Selects `value` in the drop-down list whose `data-id` is `list`.
 async fn choose(page: &Page, list: &str, value: &str) {
     page.value(&format!(
         "(s => {{ s.value = '{value}'; s.dispatchEvent(new Event('change', {{bubbles: true}})); return true; }})({})",
@@ -191,7 +192,7 @@ async fn choose(page: &Page, list: &str, value: &str) {
     .await;
 }
 
-/// Writes a script into the box, as pasting it does, and runs it.
+/// Pastes a script into the script panel, and runs it.
 async fn run_script(page: &Page, script: &str) {
     let text = Value::from(script);
     let paste = format!(

@@ -88,12 +88,12 @@ fn link_problem(page: &File, link: &str, all: &[File]) -> Option<String> {
 
 fn path_problem(page: &File, code: &str) -> Option<String> {
     let is_path = SOURCE_FOLDERS.iter().any(|it| code.starts_with(it));
-    // This README lists the contents of archives, which have the folders of earlier releases.
+    // `tests/released/README.md` is exempt, because its paths are inside archives of earlier releases.
     if !is_path || page.path == "tests/released/README.md" {
         return None;
     }
     let path = code.split(' ').next().unwrap_or(code);
-    // A placeholder such as `ID.md` ends the part that can be checked.
+    // Check the path only up to the first component with a placeholder, such as `ID.md`.
     let fixed: PathBuf = path
         .split('/')
         .take_while(|it| !is_placeholder(it))

@@ -1,9 +1,10 @@
 //! Checks the project's coding rules that the compiler cannot enforce, by scanning the text of every source file.
 //!
-//! - Layers: Cargo keeps the crates in order. Inside a crate, modules form no cycle, and the checks share no code with
-//!   the protocol that they check, except for its message and state types.
-//! - Size: a folder holds few source files, and above the engine a type has its methods in few files.
-//! - Determinism: no hash order, no clock, no thread, no global in the engine; no float below the view.
+//! - Layers: Cargo already prevents cycles between crates. Inside a crate, modules must form no cycle. The invariant checker
+//!   must share no code with the protocol, except for the message and state types.
+//! - Size: a folder holds few source files. In the lab crate and the front ends, a type has its methods in few files.
+//! - Determinism: the engine must not depend on hash order, clocks, threads or globals. The `store` and `sim` crates use no
+//!   floats.
 //! - Readability: every file starts with a comment on its purpose, and none has a note about unfinished work.
 //! - Chinese texts use the terms that engineers use.
 //! - Portability: no file names a path on a particular machine, or a host that is not on the allowed list.
@@ -34,7 +35,7 @@ const FEATURES: [&str; 3] = [LAB, "web/src", "core/src"];
 const SOURCE_ENDINGS: [&str; 3] = [".rs", ".css", ".js"];
 const FILES_IN_FOLDER_MAX: usize = 20;
 const IMPL_FILES_MAX: usize = 3;
-/// The crates below the view. They decide what happens in a run, so they may not use floats.
+/// The crates that decide what happens in a run. They may not use floats, so that a run is the same on every platform.
 const WITHOUT_FLOATS: [&str; 2] = ["core/crates/store/", "core/crates/sim/"];
 const CHECKS: &str = "core/crates/sim/src/check/";
 /// The protocol's modules that the invariant checker may use. They only define messages and states.
@@ -99,7 +100,8 @@ fn without_inline_tests(code: &str) -> &str {
     code.split_once("mod tests {").map_or(code, |(it, _)| it)
 }
 
-/// The module behind each name that a crate's root re-exports, so that `crate::Lab` counts as a use of `lab`.
+/// Maps each name that a crate's root re-exports to the module that defines it, so that `crate::Lab` counts as a use of
+/// `lab`.
 fn re_exports(files: &[File], folder: &str) -> BTreeMap<String, String> {
     let root = files
         .iter()
@@ -143,7 +145,8 @@ fn no_type_above_the_engine_has_its_methods_in_many_files() {
         for file in all.iter().filter(inside) {
             let code = code_of(&file.text);
             for name in code.lines().filter_map(implemented_type) {
-                // Several types may share a name, such as `Props`, so all files that declare one count as a single file.
+                // Unrelated types may share a name, such as `Props`. So all files that declare a type of this name count as a
+                // single file.
                 let home = match declares(&code, name) {
                     true => "its own file",
                     false => &file.path,
@@ -302,7 +305,8 @@ fn chinese_texts_use_the_terms_of_engineers() {
         ("一个写入", "一次写入 or 一条事务"),
         ("\"原样\"", "官方版本"),
     ];
-    // These files may contain the unwanted terms, because they recognise them in users' input or test that they do.
+    // These files may contain the discouraged terms. They have to recognise such terms in user input, or they test that
+    // recognition.
     let readers = [
         "/glossary.rs",
         "/lesson/assemble.rs",

@@ -1,5 +1,5 @@
-//! Routes each message to the part of the page that it concerns, such as the editor or homework, and carries out the
-//! effect that this part returns.
+//! Routes each UI message (`Msg`) to the part of the page that handles it, such as the editor or homework, and carries out
+//! the effect that the handler returns.
 
 use std::ops::ControlFlow;
 
@@ -126,7 +126,8 @@ impl App {
         self.looks.follow_invariants(&lab);
     }
 
-    /// Like [`Self::begin_work`], but the next render waits for the work, up to a time limit.
+    /// Like [`Self::begin_work`], but first does the simulator's pending work synchronously, up to a time limit, so that the
+    /// next render can show the result.
     pub(super) fn finish_first_work(&mut self) {
         self.session.work_ahead();
         self.begin_work();
@@ -157,8 +158,8 @@ impl App {
 
     fn on_key(&mut self, link: &Scope<Self>, event: &KeyboardEvent) -> bool {
         if self.story.is_blank() && !keyboard::has_modifier(event) {
-            // In lecture mode, the key that ends the black screen does nothing else, so the audience sees the same picture
-            // as before.
+            // The speaker has blacked out the screen. The next key only ends the blackout, so the audience sees the same
+            // picture as before.
             event.prevent_default();
             return self.on_story(StoryRequest::Blank);
         }
@@ -202,7 +203,7 @@ impl App {
         {
             return false;
         }
-        // If the host page or the editor has chosen the view, no key may change it.
+        // When the page is embedded or the editor is open, keyboard shortcuts must not switch to another view.
         let is_view_fixed = ui == Ui::Embed || self.editing.is_open();
         if request.changes_view()
             && (is_view_fixed
@@ -227,8 +228,8 @@ impl App {
                 place::remember("view", ui.view());
                 self.write_address();
                 if self.session.shows_stage() {
-                    // The URL now names the full view, which can default to the server table. Store the reader's choice
-                    // between table and animated picture, so that a reload keeps it.
+                    // After a reload, the full view could default to the server table. Store the user's choice between the
+                    // table and the animated picture, so that it is kept.
                     place::remember("picture", self.session.place.picture.word());
                 }
             }
@@ -320,7 +321,8 @@ impl App {
             .follow_host(record, asked.part, &mut self.session.lab.borrow_mut());
         if let Some(at) = part {
             self.open_unit_part(at, "");
-            // The host's message may also name a moment to go to, which can only be looked up once the new lesson has run.
+            // The embedding page's message may also name a position to go to, which can only be looked up once the new lesson
+            // has run.
             self.finish_first_work();
         }
         if let Some(at) = asked.at {
@@ -333,7 +335,7 @@ impl App {
         self.session.place.look_like(lang, theme);
     }
 
-    /// Opens dropped or picked files as homework hand-ins, as a lesson or as server disks, depending on what they are.
+    /// Opens dropped or picked files as homework submissions, as a lesson or as server disks, depending on what they are.
     fn on_files(&mut self, link: &Scope<Self>, picked: Picked) {
         self.is_dragging = false;
         // An embedded page opens no dropped lesson, because its host chooses what it shows.

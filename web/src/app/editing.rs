@@ -36,8 +36,8 @@ pub(super) enum EditorEffect {
 }
 
 impl Editing {
-    /// What the buttons that open the editor need. An embedded page has no such buttons: its host has chosen what it shows,
-    /// and may be counting right answers.
+    /// The properties for the buttons that open the editor, or `None` if there are no such buttons. An embedded page has
+    /// none, because the embedding site chooses the lesson and may be scoring the answers.
     pub(super) fn entry(lab: &Lab, ui: Ui, ask: &Callback<Request>) -> Option<Entry> {
         let is_own_page = matches!(ui, Ui::Story | Ui::Full) && host::window().is_none();
         is_own_page.then(|| Entry {

@@ -1,4 +1,5 @@
-//! The embedded page: what it reports to its host page, and how it steps and resets when the host or the reader asks.
+//! Support for running inside another site's `<iframe>`: reports the state to that host page, and handles requests to step or
+//! reset.
 
 use zablab_lab::{Action, Lab, StoryView};
 
@@ -28,7 +29,8 @@ impl HostFrame {
         unit: &UnitState,
         homework: &HomeworkState,
     ) {
-        // While the simulator is still loading the script from a link, it holds a different run, which must not be reported.
+        // A script from a link may still be loading. Until then the simulator holds a different run, which must not be
+        // reported.
         if host::window().is_none() || lab.working().is_some() {
             return;
         }

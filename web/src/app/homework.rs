@@ -22,9 +22,9 @@ pub(super) struct HomeworkState {
     hand_ins: Option<Rc<Vec<(String, File)>>>,
 }
 
-/// What the page has to do after a request from the homework's screens.
+/// What the root component has to do after a request from the homework's UI.
 pub(super) enum HomeworkEffect {
-    /// Opens the lesson (0) or a practice question.
+    /// Opens a part of the homework by index. Part 0 is the lesson, and the later parts are practice questions.
     OpenPart(usize),
     Pause,
 }
@@ -86,7 +86,8 @@ impl HomeworkState {
         true
     }
 
-    /// Returns true if homework has dealt with a request from the story view, or forbids it.
+    /// Lets an open homework handle or block a request from the story view (the page's mode for lessons). Returns true if the
+    /// caller must not process the request any further.
     pub(super) fn intercepts(
         &self,
         request: StoryRequest,

@@ -20,7 +20,8 @@ use crate::motion::is_still;
 use crate::story::{asks, is_on_the_way};
 use crate::top;
 
-/// Counts the requests for the dialogs that have a keyboard shortcut. Each dialog opens whenever its count grows.
+/// Counts how often each dialog was requested by its keyboard shortcut. A dialog's component opens when it sees its count
+/// grow.
 #[derive(Default)]
 pub(super) struct Keyboard {
     help_requests: u32,
@@ -55,7 +56,8 @@ pub(super) fn has_modifier(event: &KeyboardEvent) -> bool {
     event.ctrl_key() || event.meta_key() || event.alt_key()
 }
 
-/// Takes a key press as a shortcut, or returns `None` if it belongs to the browser, a form field or the host page.
+/// Returns the shortcut for a key press, and prevents the key's default action unless it is Escape. Returns `None` if the key
+/// is left to the browser, a form field or the embedding page.
 pub(super) fn take_shortcut(event: &KeyboardEvent, session: &Session) -> Option<Shortcut> {
     let (ui, lab) = (session.place.ui, session.lab.borrow());
     let taken = event.default_prevented() || event.alt_key() || !session.place.keys;
@@ -64,7 +66,7 @@ pub(super) fn take_shortcut(event: &KeyboardEvent, session: &Session) -> Option<
     }
     let ctrl = event.ctrl_key() || event.meta_key();
     let shortcut = match shortcuts::shortcut(ui, &event.key(), event.shift_key(), ctrl)? {
-        // The browser also needs Escape, to close a dialog or to leave the full screen.
+        // Return without `prevent_default`, because the browser also needs Escape to close a dialog or to leave full screen.
         Shortcut::Leave => return Some(Shortcut::Leave),
         // F usually toggles the full screen, but it selects answer F if the open question has six or more answers.
         Shortcut::FullScreen if ui.view() == "story" && open_answers(&lab) > 5 => {

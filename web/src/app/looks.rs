@@ -13,7 +13,8 @@ pub(super) struct Looks {
     selected: ServerId,
     /// The object shown in the inspector.
     inspected: Option<Target>,
-    /// The chapter that highlights the inspected object. Leaving that chapter ends the inspection.
+    /// The index of the lesson chapter that highlights the inspected object. The inspector closes when the user leaves that
+    /// chapter.
     pointed_in: Option<usize>,
     /// The chapter that was shown last.
     chapter: Option<usize>,
@@ -65,7 +66,8 @@ impl Looks {
         self.panel = panel;
     }
 
-    /// The side panel of the widest layout. Until the reader chooses one, it depends on the lesson's topic, such as backups.
+    /// The panel to show at the side in the widest layout. Until the user chooses one, the default depends on the lesson's
+    /// topic: a lesson on backups gets the backup panel, for example.
     pub(super) fn side_panel(&self, lab: &Lab) -> Panel {
         match self.panel {
             Panel::Caption | Panel::Events | Panel::Time => match lab.group() {

@@ -12,8 +12,8 @@
 //!   render ──► marks and stages follow the lab (see `motion` and `stage`)
 //! ```
 //! Each feature is a struct with private fields, which gets the [`Session`] or only the lab. No feature changes another
-//! one: it returns an effect, and [`App`] carries that out. [`dispatch`] routes the messages, and [`navigation`] has the
-//! steps by which one lesson replaces another.
+//! one: it returns an effect, and [`App`] carries that out. [`dispatch`] routes the messages, and [`navigation`] switches
+//! from one lesson to another.
 
 mod bundled_lesson;
 mod dispatch;
@@ -70,7 +70,7 @@ use crate::upload;
 
 #[derive(Default, PartialEq, Properties)]
 pub struct Props {
-    /// The teacher's lesson that the URL names.
+    /// The result of loading the teacher's lesson that the URL names, if it names one.
     #[prop_or_default]
     pub(crate) lesson: Option<Outcome>,
 }
@@ -225,7 +225,8 @@ impl Component for App {
         {
             promise("data-link", &link);
         }
-        // Until a student has entered a name, the lab does not show the homework.
+        // The homework's lesson is not opened until the student has entered a name, so its title is not available before
+        // that.
         let has_title = self
             .homework
             .assigned()
@@ -271,8 +272,8 @@ impl App {
         }
     }
 
-    /// The state of practice mode, or `None` while the editor is open, which shows a practice question like any other
-    /// draft.
+    /// The state of practice mode, or `None` while the editor is open. The editor treats a practice question as an ordinary
+    /// lesson.
     fn practising(&self) -> Option<&Practising> {
         (!self.editing.is_open()).then_some(&self.practice)
     }

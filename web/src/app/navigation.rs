@@ -1,5 +1,5 @@
-//! Replaces what the page shows: closes the parts of the page that belong to the old lesson, opens those of the new
-//! one, and keeps the URL and the browser's history in step.
+//! Switches the page from one lesson to another: closes what belongs to the old lesson, opens the new one, and updates the
+//! URL and the browser's history.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -97,8 +97,8 @@ impl App {
         }
     }
 
-    /// Prepares to open something else: gives the simulator the lessons loaded so far, and stops waiting for a pending
-    /// fetch so that its lesson cannot replace the new choice.
+    /// Prepares to open something else. Stops waiting for any lesson that is still being fetched, so that it cannot replace
+    /// the new choice. Also closes the homework, and passes the bundled lessons fetched so far to the simulator.
     pub(super) fn leave_lesson(&mut self) {
         self.awaited.cancel();
         self.homework.close();
@@ -169,8 +169,8 @@ impl App {
             self.session.place.at = Some(at.clone());
             self.go_to(at);
             if self.origin(&self.session.lab.borrow()).is_teachers() {
-                // A link to a moment has overwritten the URL fragment that held the teacher's lesson, so write the lesson
-                // back.
+                // Following the link has overwritten the URL fragment, which held the encoded teacher's lesson. Write the
+                // lesson back into the URL.
                 self.write_address();
             }
         }
@@ -207,7 +207,8 @@ impl App {
 
     /// Opens a lesson that the reader supplies while the page is open. It starts in the story view.
     pub(super) fn open_brought_lesson(&mut self, outcome: Outcome) {
-        // If the lesson came in the URL, the browser has already added a history entry.
+        // Add a history entry only for a lesson from files. For a lesson in the URL fragment, the browser has already added
+        // one.
         if outcome.as_ref().is_ok_and(|it| it.fragment.is_empty()) {
             self.begin_visit();
         }
@@ -222,8 +223,8 @@ impl App {
         let Some(found) = self.lesson.accept(outcome) else {
             return;
         };
-        // A unit (a sequence of lessons) starts with its list of lessons open, unless the link names one of them. The list
-        // stays closed where it would take the keyboard focus from a host page or hide warnings.
+        // A unit (a sequence of lessons) starts with its list of lessons open, unless the link names one of the lessons. The
+        // list also stays closed in an embedded page, where it would steal the keyboard focus, and if it would hide warnings.
         let shows_list = found
             .unit
             .as_ref()

@@ -126,8 +126,8 @@ impl Practising {
         })
     }
 
-    /// The practice question, if `ui` is a view that has a practice mode. The other views show the question as a normal
-    /// lesson.
+    /// The practice question on screen, if the view `ui` supports practice mode. Views that do not support it show the
+    /// question as a normal lesson.
     fn shown_in(&self, lab: &Lab, ui: Ui) -> Option<&Practice> {
         self.shown(lab)
             .filter(|_| matches!(ui, Ui::Story | Ui::Embed))

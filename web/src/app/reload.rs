@@ -1,5 +1,5 @@
-//! Keeps the state that lets a reload show the same thing again: the URL, the run in the browser's storage, and a recovery
-//! link that is offered if the wasm crashes.
+//! Preserves the page's state across a reload, through the URL and a copy of the run in the browser's storage. Also prepares
+//! the recovery link that is offered if the wasm crashes.
 
 use std::cell::Cell;
 
@@ -101,7 +101,8 @@ impl Autosave {
         }
     }
 
-    /// The saved run to restore at the start, given the teacher's lesson in the URL and whether the URL contains a run.
+    /// Returns the saved run to restore at startup, unless the URL asks for something else. `lesson` is the teacher's lesson
+    /// that the URL names, and `has_run_in_address` says whether the URL contains a run of its own.
     pub(super) fn read(lesson: Option<&Outcome>, has_run_in_address: bool) -> Option<String> {
         // Restoring a run of an older version of the lesson would hide what its author has changed since.
         let is_current = |saved: &String| match lesson {
@@ -133,13 +134,14 @@ impl Autosave {
 /// panicked can no longer be asked.
 #[derive(Default)]
 pub(super) struct RecoveryLink {
-    /// The lab's edit counter, the lab's version and the language at the time when the link was built.
+    /// The values of [`Lab::edition`] (the edit counter), [`Lab::version`] (the render counter) and the language when the
+    /// link was built.
     built_from: Cell<Option<(u64, u64, Lang)>>,
 }
 
 impl RecoveryLink {
-    /// Returns a new link after an edit, or if playback has paused at another moment. The link is empty for homework
-    /// and for a draft, which a reload restores.
+    /// Returns a new recovery link after an edit, or if playback has paused at a new position. Returns `None` if the old link
+    /// is to be kept. The link is empty for homework and in the editor, because a plain reload restores those.
     pub(super) fn update(
         &self,
         origin: &Origin,

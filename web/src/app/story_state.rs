@@ -1,4 +1,5 @@
-//! The state of the story view (the page's mode for lessons), and what the reader's requests mean in it.
+//! Holds the UI state of the story view (the page's mode for lessons), and translates the user's requests, such as "next
+//! chapter", into simulator actions and page effects.
 
 use std::cell::Cell;
 
@@ -11,8 +12,8 @@ use crate::motion::{grow, is_still};
 use crate::story::{InUnit, asks, is_on_the_way};
 use crate::widgets::progress::now_ms;
 
-/// A press of the main button within this many milliseconds after playback stopped by itself is ignored. The reader meant
-/// it for the animation that was still playing, and the button has changed its meaning since.
+/// A press of the main button is ignored for this many milliseconds after playback stops by itself. The user probably meant
+/// to skip the animation, but by then the button has a different function.
 const LATE_PRESS_MS: f64 = 400.0;
 
 /// A request from the reader in the story view.
@@ -36,7 +37,7 @@ pub enum StoryRequest {
     Chapter(usize),
     /// Selects an answer without submitting it.
     Choose(usize),
-    /// Selects how confident the reader is.
+    /// Selects how confident the user is in the chosen answer.
     Sure(usize),
     /// Submits the selected answer.
     Answer,
@@ -50,13 +51,13 @@ pub enum StoryRequest {
     View(Ui),
     /// Leaves the lesson's script, so that the reader can act on the servers, freely or in the lesson's exercise.
     FreePlay,
-    /// Sends the write in the reader's own run.
+    /// Sends the client's write during free play, when the user acts on the servers outside the lesson's script.
     Send,
     /// Carries out a button's action on a server, such as switching it off or wiping its disk.
     Do(ServerId, Tool),
     /// Undoes the reader's last action.
     Undo,
-    /// Leaves the reader's own run for the lesson.
+    /// Ends free play, and returns to the lesson's scripted run.
     Lesson,
     /// Opens the lesson that follows.
     NextLesson,
@@ -68,13 +69,14 @@ pub enum StoryRequest {
     ClearAnswers,
     /// Opens the list of all lessons.
     AllLessons,
-    /// Goes back by one move (a group of similar steps) between two chapters, and otherwise by one chapter.
+    /// Goes back by one move (a group of similar steps) if the position is between two chapters, and otherwise by one
+    /// chapter.
     Previous,
     /// In lecture mode, toggles the black screen.
     Blank,
     /// For a run that shows a ZooKeeper defect, shows or hides the corrected run beside it.
     Compare,
-    /// In an embedded page, returns to the moment that the host's author chose.
+    /// In an embedded page, returns to the starting position that the embedding site chose.
     Home,
 }
 
@@ -108,8 +110,8 @@ pub(super) struct StoryState {
     is_blank: bool,
     /// The focused button is about to disappear, so the main button must get the focus.
     refocus: Cell<bool>,
-    /// Whether a view transition has started. The transition sends its request a second time, and that request must be
-    /// carried out instead of starting another transition.
+    /// Whether an animated switch between views (a browser view transition) has started. The transition sends its request a
+    /// second time, and that request must be carried out instead of starting another transition.
     grows: bool,
     /// Whether the story was playing at the last render.
     was_playing: Cell<bool>,
@@ -130,8 +132,8 @@ pub(super) enum StoryEffect {
     GoHome,
     /// Switches to the story view, the only view that can show a lesson's exercise, and then carries out the request.
     ShowTask,
-    /// Offers the request to the open unit (a sequence of lessons). If that does not handle it, [`StoryState::actions`]
-    /// turns it into playback actions.
+    /// Passes the request to the open unit (a sequence of lessons), if there is one. If no unit handles it,
+    /// [`StoryState::actions`] turns the request into playback actions.
     Play,
 }
 
@@ -220,7 +222,8 @@ impl StoryState {
         unit: Option<&InUnit>,
     ) -> StoryEffect {
         match request {
-            // At a chapter the main button sends one of these. Ignore a press that was meant for the animation that just ended.
+            // When playback stops at a chapter, the main button sends one of these requests. Ignore a late press that was
+            // meant to skip the animation.
             StoryRequest::Next
             | StoryRequest::NextLesson
             | StoryRequest::AllLessons
@@ -273,7 +276,8 @@ impl StoryState {
                 .and_then(|it| it.answers.iter().position(|a| a.right));
             StoryEffect::Replace(StoryRequest::Answer)
         } else if has_next_lesson(lab, unit) {
-            // A presentation clicker has no other button for the next lesson.
+            // A presenter's remote control has only "next" and "previous", so at the end of a lesson Next opens the following
+            // lesson.
             StoryEffect::Replace(StoryRequest::NextLesson)
         } else if story.is_end {
             StoryEffect::Ignore

@@ -1,4 +1,5 @@
-//! A teacher's lesson: the one that the page was opened with, and the problems of the last one that was read.
+//! Tracks lessons that a teacher wrote, as opposed to the bundled ones. It keeps the lesson that the page was opened with,
+//! and shows the errors and warnings from the last attempt to open one.
 
 use yew::prelude::*;
 use zablab_lab::Lab;
@@ -12,7 +13,7 @@ use crate::upload::Picked;
 /// What the page keeps about a teacher's lesson in addition to the simulator's state.
 #[derive(Default)]
 pub(super) struct TeachersLesson {
-    /// The lesson in the URL that the page was opened with.
+    /// The lesson that the URL named when the page was opened.
     home: Option<Found>,
     problems: Option<Problems>,
     /// How many attempts were made to open a lesson.
@@ -67,7 +68,8 @@ impl TeachersLesson {
             .filter(|home| home.is_served && is_named())
     }
 
-    /// The lesson to open after the URL fragment has changed, or `None` if it only names another moment.
+    /// The lesson to open after the URL fragment has changed. `None` if the fragment brings no new lesson, for example
+    /// because it only names another position in the current one.
     pub(super) fn of_new_fragment(&self, lab: &Lab) -> Option<Outcome> {
         if lesson_source::is_unit_in_fragment() {
             return None;

@@ -17,16 +17,16 @@ use crate::story::{InUnit, UnitSheet};
 pub(super) struct UnitState {
     /// The unit that was opened last. It counts as open while the lab shows one of its lessons.
     last: Option<Progress>,
-    /// How often the unit's lesson list was requested. The dialog opens whenever this changes. It stays mounted when
-    /// another unit is opened, so the count is not kept per unit.
+    /// How often the unit's lesson list was requested. The list dialog opens whenever this count changes. The dialog's
+    /// component outlives a change of unit, so the count is not kept per unit.
     list_requests: u32,
 }
 
 struct Progress {
     unit: Rc<Unit>,
     record: Record,
-    /// Whether the host page stores the reader's progress. If so, it is kept out of local storage, because several learners
-    /// may share one browser.
+    /// Whether the embedding page stores the student's progress. If so, the progress is kept out of local storage, because
+    /// several students may share one browser.
     is_hosted: bool,
 }
 
@@ -40,7 +40,7 @@ pub(super) enum UnitEffect {
 }
 
 impl UnitState {
-    /// Opens a unit, or none. The unit that is already open keeps its state.
+    /// Opens `unit`, or closes the open unit for `None`. Opening the same unit again keeps its progress.
     pub(super) fn open(&mut self, unit: Option<Rc<Unit>>) {
         let Some(unit) = unit else {
             return self.close();
@@ -92,7 +92,7 @@ impl UnitState {
         self.list_requests += 1;
     }
 
-    /// Adds the reader's latest progress to the record and saves it.
+    /// Adds the student's latest progress to the unit's progress record, and saves the record.
     pub(super) fn note(&mut self, lab: &Lab) {
         let Some(Progress {
             unit,
@@ -135,7 +135,7 @@ impl UnitState {
         })
     }
 
-    /// Applies a request of the host page: the reader's progress that the host has stored, and the lesson that it asks for,
+    /// Applies a request from the embedding page, which may carry the student's stored progress and a lesson to show,
     /// numbered from 1. Returns the lesson to open, numbered from 0.
     pub(super) fn follow_host(
         &mut self,

@@ -37,9 +37,9 @@ pub(super) struct Visits {
     /// How many visit ids have been generated.
     named: u32,
     shows_list: bool,
-    /// How often the list was requested. Each request resets its state.
+    /// How often the lesson list was requested. Each request resets the list's state.
     list_calls: u32,
-    /// The URL already belongs to another visit, and the page is reloading to show it.
+    /// Whether the page is reloading, because Back or Forward led to an earlier lesson whose state is no longer in memory.
     is_reloading: bool,
 }
 
@@ -56,7 +56,7 @@ pub(super) struct Left {
 pub(super) enum HistoryMove {
     /// Only the URL fragment has changed.
     Fragment,
-    /// The list has opened or closed, or the page is reloading.
+    /// Nothing is left for the caller to do: the lesson list has opened or closed, or the page is reloading.
     Done,
     Return(Left),
 }
@@ -82,7 +82,7 @@ impl Visits {
         }
     }
 
-    /// Makes sure that the current entry can be recognised when the browser returns to it.
+    /// Stores an id in the current history entry if it has none, so that it can be recognised when the browser returns to it.
     fn name_current_entry(&mut self) {
         if self.entry.is_none() {
             self.entry = Some(self.new_entry()).filter(Entry::replace);
@@ -122,8 +122,8 @@ impl Visits {
         self.is_reloading
     }
 
-    /// Whether opening this bundled lesson switches from the full view to the story view. It does if the lesson was chosen
-    /// from the lesson list and is not a sandbox.
+    /// Whether opening this bundled lesson switches from the full view (the detailed mode) to the story view (the mode for
+    /// lessons). It does if the lesson was chosen from the lesson list and is not a sandbox for free experiments.
     pub(super) fn starts_in_story(&self, id: &str, ui: Ui) -> bool {
         let is_sandbox = bundled::card(id).is_some_and(|it| it.group == Group::Sandbox);
         self.shows_list && ui == Ui::Full && !is_sandbox
@@ -149,7 +149,7 @@ impl Visits {
     }
 
     fn keep(&mut self, current: Current) {
-        // While a lesson is being opened, the lab still shows the one before.
+        // While the simulator is still running a new lesson's script, it holds the state of the previous lesson.
         let is_settled = current.lab.working().is_none();
         // Homework is not saved here. It is restored from its URL, which also restricts the page to the homework again.
         let Some(entry) = self

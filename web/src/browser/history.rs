@@ -12,13 +12,15 @@ const LIST: &str = " list";
 /// The state that the page stores in a history entry.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Entry {
-    /// Identifies one opening of a lesson. The list's entry has the id of the lesson behind it.
+    /// An id that is new each time a lesson is opened. The entry for the lesson list has the same id as the lesson from which
+    /// the list was opened.
     pub(crate) visit: String,
     pub(crate) is_list: bool,
 }
 
 impl Entry {
-    /// The current entry, or `None` if the browser created it: the first one, or one for a new URL fragment.
+    /// The current entry, or `None` if it has no state because the browser created it. That happens for the first page load
+    /// and for a new URL fragment.
     pub(crate) fn current() -> Option<Self> {
         let state = history()?.state().ok()?.as_string()?;
         Some(Self {

@@ -1,21 +1,21 @@
 //! The `postMessage` protocol between an embedded page and its host page.
 //!
 //! ```text
-//!   host ──► { zablab: { at: "beat:split" } }   go there and stand still       step: 1 or -1   lang, theme
-//!        ──► "slide:stop"                        a deck has left the slide: pause
-//!        ◄── { zablab: { ready: { questions }, scenario, at, answer: { id, right }, results, end } }     each when it changes
+//!   host ──► { zablab: { at: "beat:split" } }   go there and pause (other keys: step: 1 or -1, lang, theme)
+//!        ──► "slide:stop"                        a slide deck has left this slide: pause
+//!        ◄── { zablab: { ready: { questions }, scenario, at, answer: { id, right }, results, end } }   each on change
 //! ```
 //! In a unit (a sequence of lessons), the host may also send `part` (a lesson, numbered from 1) and `record` (the
 //! reader's stored progress), and receives
 //! `unit: { part, parts, finished, right, answered, questions, record, hosted }`.
 //!
 //! Homework reports only `homework: { hosted, points, of, record, handedIn }`. Its host may send `student` (a name)
-//! together with `record`, and then stores the work instead of the browser.
+//! together with `record`, and the work is then stored by the host instead of in the browser's storage.
 //!
-//! Messages are exchanged only with the parent window. Values are parsed as moments, language tags or numbers, never as
-//! HTML or URLs. Invalid values are ignored.
+//! Messages are exchanged only with the parent window. Values are parsed as run positions, language tags or numbers,
+//! never as HTML or URLs. Invalid values are ignored.
 //!
-//! `at` and `end` refer to the run that the author linked to, and are no longer reported once the reader has changed
+//! `at` and `end` refer to the run that the host linked to, and are no longer reported once the reader has changed
 //! it. If the reader goes on to another lesson, `scenario` changes, and the rest of that message and all later ones
 //! refer to the new lesson.
 
@@ -31,7 +31,7 @@ const WORD_MAX: usize = 200;
 /// A request from the host page.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Asked {
-    /// The name of a moment.
+    /// The position in the run to go to, such as `beat:split` or `commit:1.3`.
     pub(crate) at: Option<String>,
     /// How many steps to go forward, or back if negative.
     pub(crate) step: i32,
@@ -39,9 +39,9 @@ pub struct Asked {
     pub(crate) theme: Option<String>,
     /// Playback should pause, because the slide is no longer shown.
     pub(crate) pause: bool,
-    /// A lesson of the unit, numbered from 1.
+    /// The lesson to open within the current unit (a sequence of lessons), numbered from 1.
     pub(crate) part: Option<usize>,
-    /// The reader's saved progress. Once the host has sent it, the host stores the progress instead of the browser.
+    /// The reader's saved progress. Once the host has sent it, the progress is stored by the host, not in local storage.
     pub(crate) record: Option<String>,
     /// The name of the student who does the homework. `record` is then their work so far.
     pub(crate) student: Option<String>,
@@ -50,7 +50,7 @@ pub struct Asked {
 /// The state of a homework, as reported to the host.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct HomeworkStatus {
-    /// The points and the text of the student's submission, once the host has named the student.
+    /// The points earned and the text of the student's submission. `None` until the host page has sent the student's name.
     pub(crate) hosted: Option<(usize, String)>,
     pub(crate) points_max: usize,
     pub(crate) is_handed_in: bool,
@@ -128,7 +128,7 @@ pub(crate) fn read(event: &MessageEvent) -> Option<Asked> {
 /// The state last reported to the host, so that only changes are sent.
 #[derive(Debug, Default)]
 pub(crate) struct Reported {
-    /// The script of the author's run, if that is not a bundled scenario.
+    /// The script of the run that the host page linked to, if that run is not a bundled scenario.
     script: Option<String>,
     /// The id of the scenario, empty for another script; `None` before the first message.
     scenario: Option<String>,
@@ -149,7 +149,7 @@ impl Reported {
         self.again = true;
     }
 
-    /// Whether the lab still shows the run that the author linked to.
+    /// Whether the simulator still shows the run that the host page linked to, and not one that the user has changed.
     fn is_authors(&mut self, lab: &Lab, story_view: &StoryView) -> bool {
         if !story_view.own {
             return true;
@@ -167,8 +167,8 @@ impl Reported {
         let Some(host) = window() else {
             return;
         };
-        // Detect a switch to another lesson by its number in the unit, because a teacher's lessons have no ids and their
-        // chapters may have the same names.
+        // Detect a switch to another lesson by the lesson's number in its unit (sequence of lessons). A teacher's lessons
+        // have no ids, and their chapters may have the same names.
         let is_other_part = self.unit.as_ref().map(|it| it.part) != unit.as_ref().map(|it| it.part);
         self.again |= is_other_part;
         let (news, stands) = (Object::new(), !lab.is_playing());

@@ -58,7 +58,7 @@ pub(crate) fn listeners(link: &Scope<App>) -> Vec<EventListener> {
             }
         }),
         send("resize", || Msg::Resized),
-        // Unlike `hashchange`, `popstate` also fires when a link to the same moment is followed again.
+        // Unlike `hashchange`, `popstate` also fires when the user follows a link to the fragment that the URL already has.
         send("popstate", || Msg::Moved),
         send("pagehide", || Msg::Leaves),
         send("visibilitychange", || Msg::Seen),

@@ -1,12 +1,22 @@
-//! Settings from the URL and from local storage: language, theme, scenario (bundled lesson) and moment.
+//! Reads the page's settings from the URL and from local storage into a [`Place`], and writes them back.
 //!
-//! The keys are `?s=` scenario · `?lang=` · `?theme=` · `?ui=` story, present, full, embed or min · `?keys=off` ·
-//! `?density=projector` · `?picture=` stage (the animated picture) or table, in the full view · `?beside=on` the
-//! corrected run beside one with a defect · `#at=` a named moment: `beat:quorum`, `commit:1.3`, `crash:S1#1`, `14`,
-//! `3.2s` · `#run=` a whole run, see [`zablab_lab::Shared`]. `?lesson=` names a teacher's lesson and `#lesson=`
-//! contains one, see [`crate::lesson_source`]. `?practice=` names a practice question or its kind. Unknown keys are
-//! ignored. An invalid value falls back to the default and produces a [`Complaint`]. Storage is optional: in a
-//! sandboxed `<iframe>` it throws, and the page works without it.
+//! Query keys:
+//! - `s`: the scenario (a bundled lesson).
+//! - `lang` and `theme`: the language and the colour theme.
+//! - `ui`: the view, one of `story`, `present`, `full`, `embed` and `min`.
+//! - `keys=off` disables the keyboard shortcuts, and `density=projector` enlarges the page.
+//! - `picture`: whether the full view shows the servers as an animated picture (`stage`) or as a `table`.
+//! - `beside=on`: shows a run with a ZooKeeper defect next to the corrected run.
+//! - `lesson`: the URL of a teacher's lesson.
+//! - `practice`: a practice question, or a kind of question.
+//!
+//! Fragment keys:
+//! - `at`: a position in the run, such as `beat:quorum`, `commit:1.3`, `crash:S1#1`, `14` or `3.2s`.
+//! - `run`: a whole encoded run, see [`zablab_lab::Shared`].
+//! - `lesson`: a whole encoded teacher's lesson, see [`crate::lesson_source`].
+//!
+//! Unknown keys are ignored. An invalid value falls back to the default and produces a [`Complaint`]. Storage is optional: in
+//! a sandboxed `<iframe>` it throws, and the page works without it.
 
 use web_sys::{Storage, UrlSearchParams};
 use zablab_lab::Anchor;
@@ -93,8 +103,8 @@ impl Ui {
         }
     }
 
-    /// The default view for a link to a moment or a run of this scenario. A lesson opens in the story view. Anything else
-    /// opens in the full view, as it did in earlier releases.
+    /// The default view when a link names a position or a run in this scenario. A scenario that is a lesson opens in the
+    /// story view. Any other scenario opens in the full view, as it did in earlier releases.
     fn for_moment_in(scenario: &str) -> Self {
         match bundled::card(scenario).is_some_and(|it| it.is_lesson()) {
             true => Self::Story,
@@ -161,7 +171,7 @@ pub(crate) struct Place {
     pub(crate) picture: Picture,
     /// Whether keyboard shortcuts are enabled. A host may want all keys for itself.
     pub(crate) keys: bool,
-    /// The name of a moment, see [`zablab_lab::Anchor`].
+    /// The position in the run to open at, in the syntax of [`zablab_lab::Anchor`].
     pub(crate) at: Option<String>,
 }
 
@@ -188,8 +198,8 @@ impl Place {
         let hash = hash();
         let is_lesson = carries_lesson() || lesson_files().is_some() || named_practice().is_some();
         let bare = scenario.is_none() && at.is_none() && hash.len() < 2;
-        // A link to the full view or to a moment in it defaults to the server table, because the link may date from a
-        // release in which the full view had no animated picture.
+        // A link with `ui=full` or with a position defaults to the server table, because the link may date from a release
+        // whose full view had no animated picture.
         let is_of_table = !is_lesson && (ui == Some(Ui::Full) || at.is_some() || hash.len() > 1);
         let picture = asked(
             "picture",
@@ -299,7 +309,8 @@ pub(crate) fn hash() -> String {
     let Some(lesson) = saved.as_deref().and_then(lesson_part) else {
         return own.or(saved).unwrap_or_default();
     };
-    // A page saved as one file carries its lesson in the saved fragment. Keep that lesson if the URL only names a moment.
+    // A page saved as one file carries its lesson in the saved fragment. Keep that lesson if the URL only names a position in
+    // the run.
     let has_scenario = value("s").is_some();
     match own {
         Some(own) if has_scenario || own.contains("run=") || lesson_part(&own).is_some() => own,
@@ -340,7 +351,7 @@ fn saved() -> Option<String> {
     meta.ok()??.get_attribute("content")
 }
 
-/// The moment that the URL names, in the fragment or else in the query string.
+/// The value of `at`, a position in the run, from the fragment or else from the query string.
 pub(crate) fn read_at() -> Option<String> {
     hash_value("at").or_else(|| value("at"))
 }
@@ -394,7 +405,7 @@ pub(crate) enum Shown {
     Scenario(String),
     /// The lesson that `?lesson=` names.
     ServedLesson,
-    /// Any other lesson of a teacher, as the URL fragment that encodes it.
+    /// A teacher's lesson that has no URL of its own. Holds the URL fragment that encodes the lesson.
     CarriedLesson(String),
     /// A practice question, by its name.
     Practice(String),
@@ -402,7 +413,8 @@ pub(crate) enum Shown {
     Script,
 }
 
-/// Writes what is shown and the view into the URL, so that a reload restores them. A sandboxed frame may forbid this.
+/// Writes the current content (`shown`) and view (`ui`) into the URL, so that a reload restores them. A sandboxed frame may
+/// forbid this.
 pub(crate) fn write_address(shown: &Shown, ui: Ui) {
     let (id, usual_ui, fragment) = match shown {
         Shown::Scenario(id) => (Some(id.as_str()), Some(Ui::Story), ""),

@@ -1,13 +1,13 @@
-//! `?density=projector`: everything 1.4 times as large, for the last row of a lecture hall.
+//! Implements `?density=projector`, which makes everything 1.4 times as large for use in a lecture hall.
 //!
-//! In a window that is 1440 pixels wide, for example, the page is laid out for 1028 pixels, and CSS `zoom` scales the
-//! result up to 1440.
+//! In a window that is 1440 pixels wide, for example, the page is laid out for 1028 pixels, and CSS `zoom` scales the result
+//! up to 1440.
 //!
-//! The style sheet is rewritten once: lengths in media queries are scaled up, and viewport units are scaled down. Only
-//! code that compares screen coordinates with the layout needs to know about this: [`own`] converts to layout pixels.
-//! Safari before 26.4 and Chrome before 128 implement an older `zoom`, so its effect is measured first.
+//! The style sheet is rewritten once: lengths in media queries are scaled up, and viewport units are scaled down. Only code
+//! that compares screen coordinates with the layout needs to know about the zoom: [`own`] converts to layout pixels. Safari
+//! before 26.4 and Chrome before 128 implement an older `zoom`, so its effect is measured first.
 //!
-//! This is independent of the browser's zoom, which has the same effect but is a persistent setting of one user.
+//! The browser's own zoom has the same effect, but it is a persistent setting of one user. The two are independent.
 
 use std::cell::Cell;
 
@@ -25,7 +25,7 @@ thread_local! {
     static ZOOM: Cell<Option<Zoom>> = const { Cell::new(None) };
 }
 
-/// Which measurements this browser's CSS `zoom` affects. In the CSS standard it affects both of these.
+/// Which measurements CSS `zoom` affects in this browser. According to the CSS standard, both fields are true.
 #[derive(Clone, Copy)]
 struct Zoom {
     /// The boxes that `getBoundingClientRect` reports.

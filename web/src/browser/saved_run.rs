@@ -1,10 +1,10 @@
-//! Saves the run across a reload, if the browser has storage.
+//! Saves the simulation run across a reload, if the browser has storage.
 //!
-//! The run is saved per tab and URL, and restored only after a reload or a history navigation: a reader who follows a
-//! link sees what the link names.
+//! The run is saved per tab and URL. It is restored only after a reload, Back or Forward, so that following a link always
+//! shows the link's own content.
 //!
-//! Imported disks are too large for session storage. They go into the browser's cache, keyed by the SHA-256 hashes by
-//! which the script names them.
+//! Imported disks are too large for session storage, so they go into the browser's cache. The cache key is built from the
+//! disks' SHA-256 hashes, which appear in the run's script.
 
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
@@ -13,7 +13,7 @@ use zablab_lab::Download;
 
 use crate::browser::download;
 
-/// How many runs have their disks kept in the cache.
+/// The maximum number of runs whose imported disks are kept in the browser's cache.
 const RUNS_MAX: u32 = 4;
 
 /// Whether the page was reached by a reload, Back or Forward rather than by a link.

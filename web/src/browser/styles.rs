@@ -1,5 +1,5 @@
-//! Style sheets that are compiled into the code of the part of the page that uses them, so that the first lesson does
-//! not load them.
+//! Adds style sheets to the document on demand. Such a sheet is compiled into the code that uses it, so that it is not part
+//! of the initial download.
 
 use std::cell::RefCell;
 

@@ -19,7 +19,7 @@ use crate::widgets::sheet::{self, Sheet, use_sheet};
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
-    /// The dialog opens whenever this changes to a non-zero value.
+    /// Counts the requests to open the dialog. It opens whenever this changes to a non-zero value.
     pub(super) calls: u32,
     /// The key of the draft that is open.
     pub(super) open: String,

@@ -11,7 +11,8 @@ use crate::widgets::icon::{Icon, icon_button};
 #[derive(Clone, PartialEq)]
 pub(crate) struct Entry {
     pub(crate) ask: Callback<Request>,
-    /// Whether the page shows a lesson as its author wrote it, rather than the reader's own run.
+    /// True if the editor would open a copy of the lesson on screen, and false if it would make a new lesson from the user's
+    /// own run.
     pub(crate) is_copy: bool,
 }
 
@@ -40,7 +41,7 @@ pub(crate) fn edit_button(context: &PageContext, has_words: bool) -> Html {
     }
 }
 
-/// The buttons in the list of lessons.
+/// The buttons in the list of lessons that open the editor.
 #[component]
 pub(crate) fn WriteButtons() -> Html {
     let context = use_page_context();

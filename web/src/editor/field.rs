@@ -22,7 +22,7 @@ pub(super) struct Props {
     /// history.
     pub(super) text: AttrValue,
     pub(super) line: u32,
-    /// The problems of both files.
+    /// The errors and warnings for both the lesson file and its translation.
     pub(super) problems: Rc<[Problem]>,
     pub(super) lang: Lang,
     pub(super) on_input: Callback<InputEvent>,
@@ -87,7 +87,8 @@ const fn class(kind: LineKind) -> Option<&'static str> {
     })
 }
 
-/// Highlights the parts of a line that students do not see: the id of a chapter, and the `expect` conditions of an answer.
+/// Highlights the parts of a lesson's source line that are hidden from students: a chapter's id, and the `expect` conditions
+/// that decide whether an answer is right.
 fn marked(text: &str, kind: LineKind) -> Html {
     let hidden = match kind {
         LineKind::Chapter => text.rfind("{#"),

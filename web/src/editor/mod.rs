@@ -43,7 +43,7 @@ const SLICE_MS: f64 = 8.0;
 /// What the editor begins with.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Start {
-    /// A copy of the lesson that is shown, or the reader's own run.
+    /// A copy of the lesson that is shown, or a new lesson made from the user's own run.
     Shown,
     /// The example from the manual.
     Example,
@@ -98,7 +98,8 @@ pub(crate) struct Props {
 pub(crate) enum Insert {
     Chapter,
     Question,
-    /// A condition for `expect`, by its index among the suggested facts that hold in the preview.
+    /// A condition for an answer's `expect`. The index refers to the editor's suggestions, which are conditions that hold at
+    /// the position shown in the preview.
     Fact(usize),
 }
 
@@ -141,11 +142,12 @@ pub(crate) struct Editor {
     is_read: bool,
     problems: Rc<[Problem]>,
     facts: Facts,
-    /// The moment that the preview shows, or `None` while the author plays freely in it.
+    /// The position in the lesson that the preview shows, or `None` while the author experiments in the preview outside the
+    /// script.
     moment: Option<Moment>,
     /// The language that the preview was last asked for.
     preview_lang: Option<Lang>,
-    /// The lab's edit counter when the preview was last requested.
+    /// The value of `Lab::edition`, the simulator's edit counter, when the preview was last requested.
     asked_at: u64,
     line: u32,
     in_translation: bool,
@@ -158,8 +160,8 @@ pub(crate) struct Editor {
     drafts_calls: u32,
     refusal: Option<Text>,
     pending: Option<Pending>,
-    /// A stack of pending edits, each with a flag that is true for the translation. They are applied one by one,
-    /// because only the visible text area can take an edit.
+    /// A stack of pending edits, each with a flag that is true if it is for the translation file. They are applied one by
+    /// one, because only the visible text area can take an edit.
     edits: Vec<(bool, Edit)>,
     timer: Option<Timeout>,
     on_input: Callback<InputEvent>,
@@ -443,7 +445,8 @@ impl Editor {
             return;
         }
         if !lab.ask(|lab| self.is_shown(lab)) {
-            // The preview no longer shows the draft: an undo in it, or its button at the lesson's end, has opened another run.
+            // The preview no longer shows the draft. The author has opened another run there, by undo or with the button at
+            // the lesson's end, so show the draft again.
             if lab.ask(Lab::edition) != self.asked_at {
                 self.follow_cursor(ctx, true);
             }
@@ -468,8 +471,8 @@ impl Editor {
         }
     }
 
-    /// The line of the lesson file at which the editor looks up and inserts facts for `expect` conditions. It is the
-    /// cursor's line, or 1 while the translation, which has no such conditions, is being edited.
+    /// The line of the lesson file for which `expect` conditions are suggested and inserted. It is the cursor's line. While
+    /// the translation is being edited it is 1, because a translation has no such conditions.
     const fn line_in_lesson(&self) -> u32 {
         if self.in_translation { 1 } else { self.line }
     }

@@ -96,7 +96,8 @@ pub(crate) fn note_open(key: Option<&str>) {
     });
 }
 
-/// The draft that was open before a reload. A reader who follows a link sees what the link names instead.
+/// The draft that was open before a reload. Returns `None` if the page was reached through a link, so that the link's content
+/// is shown.
 pub(crate) fn open_before_reload() -> Option<Stored> {
     let key = session()?.get_item(OPEN).ok()??;
     if !crate::browser::saved_run::is_reload() {

@@ -1,4 +1,4 @@
-//! The editor's layout.
+//! Renders the lesson editor's HTML.
 
 use yew::prelude::*;
 use zablab_lab::Lab;

@@ -55,7 +55,8 @@ struct Chosen {
     kind: Kind,
     is_grey: bool,
     has_caption: bool,
-    /// The first and last move (a group of similar steps) to animate, if the reader has changed the chapter's default range.
+    /// The range to animate, as the first and the last move (a group of similar steps). `None` means the chapter's default
+    /// range.
     range: Option<(usize, usize)>,
 }
 
@@ -176,8 +177,8 @@ pub(crate) fn Chooser(props: &Props) -> Html {
             Chosen { range, ..chosen }
         });
         let value = if is_first { first } else { last }.to_string();
-        // Once the reader has used a `<select>`, it ignores the `selected` attribute. So key it by the other end of the
-        // range, which makes Yew recreate it when that end changes.
+        // Once the user has changed a `<select>`, it ignores the `selected` attribute. So use the other end of the range as
+        // its key, which makes Yew recreate the element whenever that end changes.
         let key = if is_first { last } else { first };
         html! {<>
             <span>{ word.get(lang) }</span>

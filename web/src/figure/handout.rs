@@ -24,7 +24,7 @@ pub(super) fn show(lab: &Lab, unit: Option<&InUnit>, lang: Lang) {
         lang: Some(lang),
         ..Wanted::default()
     };
-    // The URL of the reader's own run contains its whole script, which is too long to type from paper.
+    // Omit a long URL, because nobody can type it from paper. The URL of the user's own run contains the whole script.
     let address = Some(link::address(lab, unit, wanted)).filter(|it| it.len() < 200);
     let html = format!(
         r#"<article id="handout" class="handout"><h1>{}</h1><p class="source">ZabLab {}</p>{chapters}</article>"#,

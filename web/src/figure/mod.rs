@@ -1,6 +1,6 @@
-//! Exports pictures of the stage (the animated picture of a run): as files from "Share", and as a printed handout.
+//! Exports the drawing of a run, as image or video files from the "Share" dialog, and as a printed handout.
 //!
-//! The library draws them. This module offers the options and has the browser rasterize the SVG.
+//! The core crates draw the SVG. This module offers the options and has the browser rasterize the SVG.
 
 mod chooser;
 mod handout;
@@ -22,8 +22,8 @@ pub(crate) struct Props {
     pub(crate) children: Html,
 }
 
-/// Gives the "Picture" dialogs inside it access to the simulator. When a lesson or the story view is printed, it replaces
-/// the page with a handout.
+/// A wrapper component that gives the "Picture" dialogs among its children access to the simulator. When a lesson or the
+/// story view is printed, this component also replaces the page with a handout.
 #[component]
 pub(crate) fn Figures(props: &Props) -> Html {
     let context = use_page_context();

@@ -1,4 +1,4 @@
-//! Paints figures on a canvas, and has the browser encode it as PNG or record it as WebM.
+//! Converts SVG figures to PNG images and WebM videos, by painting them on a canvas that the browser encodes.
 
 use std::time::Duration;
 
@@ -14,8 +14,8 @@ use crate::widgets::progress::now_ms;
 /// A PNG has twice the width and height of its figure, which gives 300 dpi at page width.
 const PNG_SCALE: u32 = 2;
 const FRAME_MS: u32 = 33;
-/// An unchanged frame is repainted only this often, so that a slow encoder can catch up. Frames that are not yet
-/// encoded at the end are lost.
+/// An unchanged frame is repainted only once in this many milliseconds, so that a slow video encoder can catch up. Frames
+/// that are still unencoded when the recording ends are lost.
 const REST_MS: u32 = 500;
 const WEBM: &str = "video/webm";
 /// Sharp text needs a higher bit rate than the recorder's default.

@@ -71,7 +71,8 @@ fn a_refusal_stands_on_a_line_of_its_own() {
     assert!(!done.err.contains("100%"), "{:?}", done.err);
 }
 
-/// Uses `script` from util-linux to give the program a terminal. Without it the test is skipped, except in CI.
+/// Uses the util-linux tool `script` to give the program a terminal. If `script` is missing, the test is skipped, except in
+/// CI.
 #[test]
 fn a_terminal_gets_a_bar() {
     let room = scratch("terminal");

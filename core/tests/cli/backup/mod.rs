@@ -1,9 +1,9 @@
-//! `zablab backup` on generated data directories. A vault is the directory that holds the backups.
+//! Tests `zablab backup` on generated data directories. A vault is the directory that holds the backups.
 //!
-//! - This file kills commands at many moments. The source must stay unchanged, an incomplete backup must be marked as
-//!   such, and the same command must complete it.
-//! - `sources` tests kinds of sources, `vaults` unusable vaults, `bar` the progress bar, and `odd` foreign files in a
-//!   vault.
+//! - The tests in this file kill a command at many different moments. The source directory must stay unchanged, the
+//!   interrupted backup must be marked incomplete, and running the command again must complete it.
+//! - `sources` tests different kinds of data directories, `vaults` tests unusable vaults, `bar` tests the progress bar, and
+//!   `odd` tests foreign files in a vault.
 #![cfg(unix)]
 
 mod bar;
@@ -29,7 +29,8 @@ use crate::program::{program, zablab};
 const KILLS: u32 = 20;
 const NODES: i64 = 6_000;
 
-/// Creates a data directory with an empty snapshot and `logs` preallocated log files, which create znodes of a kilobyte each.
+/// Creates a data directory with an empty snapshot and `logs` preallocated log files. Each logged transaction creates a 1 KB
+/// znode.
 fn data_dir(home: &Path, logs: i64) {
     let dir = home.join("version-2");
     fs::create_dir_all(&dir).expect("a folder of the test");

@@ -177,7 +177,7 @@ fn one_bad_manifest_does_not_take_the_others_with_it() {
     full(&home, &vault, "next");
     let more = backup(&["incremental", "--from", text(&home), "--to", v]);
     assert_eq!(more["backup"]["parent"], "next");
-    // One chain is too large to verify, but the others are still verified.
+    // The manifest of `next` now claims a 5 GiB file, which is too large to verify. The backup `good` is still verified.
     tamper(&vault, "next", |manifest| {
         manifest["files"][0]["len"] = json!(5_u64 << 30)
     });
@@ -265,7 +265,8 @@ fn another_backup_is_not_what_was_interrupted_and_what_was_given_up_goes() {
         (&taken["resumed"], &taken["backup"]["id"]),
         (&json!(false), &json!("full-2"))
     );
-    // The log is truncated, so each incremental backup is given up and is replaced by the next attempt.
+    // The source's log file is cut short, so every incremental backup fails. Each attempt replaces the remains of the
+    // previous one, so the list shows only one as "given up".
     let log = home.join("version-2/log.1");
     let bytes = fs::read(&log).expect("there");
     fs::write(&log, &bytes[..200_000]).expect("cut");

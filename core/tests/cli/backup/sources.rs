@@ -28,7 +28,7 @@ fn recovered_apart(dir: &Path, logs: &Path) -> Value {
     zablab("recover", &[dir.to_path_buf()], &options).expect("a verdict")
 }
 
-/// Restores the newest backup of a vault and compares the tree.
+/// Restores the newest backup in `vault` to `to`, and asserts that the result has the zxid and the znode tree of `wanted`.
 fn restores_to(vault: &Path, to: &Path, wanted: &Value) {
     let judged = backup(&["verify", "--vault", text(vault)]);
     let newest = judged["backups"].as_array().and_then(|all| all.last());
@@ -56,7 +56,7 @@ fn database(nodes: i64) -> Database {
     db
 }
 
-/// The recorded directories whose snapshots have this file extension.
+/// The data directories recorded from real servers whose snapshots have this file extension.
 fn packed(ending: &str) -> Vec<PathBuf> {
     let packed = |dir: &PathBuf| {
         let files = fs::read_dir(dir.join("data/version-2"))
@@ -158,7 +158,7 @@ fn a_packed_snapshot_that_is_half_written_is_passed_over() {
 #[test]
 fn a_log_directory_of_its_own_is_copied_and_a_forgotten_one_is_told() {
     let room = scratch("apart");
-    // The log directory has an unusual name, so that the search does not find it.
+    // The log directory has an unusual name, so that the program cannot find it without `--log-dir`.
     let (data, logs, vault) = (room.join("data"), room.join("far"), room.join("vault"));
     data_dir(&data, 0);
     fs::create_dir_all(logs.join("version-2")).expect("a folder of the test");
@@ -217,7 +217,7 @@ fn dense_logs_and_sparse_ones_are_copied_up_to_their_last_record() {
     let dir = home.join("version-2");
     fs::create_dir_all(&dir).expect("a folder of the test");
     fs::write(dir.join("snapshot.0"), snapshot::whole(&Database::new())).expect("written");
-    // The first log is almost filled with writes to a few znodes. The rest is zeros, not a hole.
+    // The first log is almost filled with writes to a few znodes. The rest is zeros on disk, not a hole in a sparse file.
     let mut bytes = log_writer::header().to_vec();
     let mut zxid = 0;
     for n in 0..4 {

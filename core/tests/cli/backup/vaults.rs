@@ -89,7 +89,7 @@ fn a_vault_that_is_a_file_or_inside_of_the_source_is_refused() {
 
 #[test]
 fn a_vault_that_may_only_be_read_is_verified_and_not_written_to() {
-    // Another user may be unable to reach the build folder.
+    // Use the system's temporary directory, because the user `nobody` may have no access to the build folder.
     let room = std::env::temp_dir().join(format!("zablab-read-only-{}", std::process::id()));
     fs::create_dir(&room).expect("the folder of temporary files can be written to");
     fs::set_permissions(&room, fs::Permissions::from_mode(0o777)).expect("ours");
@@ -173,7 +173,7 @@ fn what_is_there_already_is_not_replaced() {
     fs::write(&file, "x").expect("written");
     let done = told(&["restore", "--vault", text(&vault), "--to", text(&file)]);
     assert_eq!(done.code, 2);
-    // A point outside the backup gives exit code 1, and leaves nothing behind.
+    // Restoring up to a zxid beyond the end of the backup gives exit code 1, and leaves no directory behind.
     let nowhere = room.join("nowhere");
     let words = ["restore", "--vault", text(&vault), "--to", text(&nowhere)];
     let done = told(&[&words[..], &["--until", "9.9"]].concat());
@@ -295,7 +295,8 @@ fn verify_answers_by_its_exit_code() {
     for (until, code) in [("0x5dc", 0), ("0x1", 0), ("0x5dd", 1), ("1.1", 1)] {
         assert_eq!(told(&["verify", "--vault", v, "--until", until]).code, code);
     }
-    // Unrelated files in the vault are ignored, and a manifest in a directory of another name is not trusted.
+    // Unrelated files in the vault are ignored. A backup whose directory was renamed is refused, because its manifest has the
+    // old name.
     fs::create_dir(vault.join("notes")).expect("made");
     fs::write(vault.join("README"), "x").expect("written");
     assert_eq!(told(&["verify", "--vault", v]).code, 0);

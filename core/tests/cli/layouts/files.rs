@@ -112,8 +112,8 @@ fn long_values_need_the_servers_own_limit_and_a_backup_needs_none() {
     }
 }
 
-/// A truncated record whose length is within the server's limit counts as the end of the log, because a crash can leave one. With a
-/// larger length it counts as damage.
+/// A crash can leave a partly written record, so such a record counts as the end of the log. If its length field exceeds the
+/// server's `jute.maxbuffer` limit, it counts as damage instead.
 #[test]
 fn a_long_record_that_is_cut_short_is_damage_or_the_end() {
     let empty = snapshot::whole(&Database::new());
@@ -165,7 +165,8 @@ fn packed_snapshots_are_read_as_java_reads_them() {
     }
 }
 
-/// A real release starts without complaint when its log has a gap, so `recover` must point the gap out and give advice.
+/// A real ZooKeeper server starts without complaint when its log skips zxids, so `recover` must point the gap out and give
+/// advice.
 #[test]
 fn a_hole_in_the_log_is_told_with_what_to_do() {
     let make = |zxids: [i64; 2]| log_of(&zxids.map(|n| create(n, &format!("/n{n}"), 1)));
@@ -210,8 +211,8 @@ fn records_behind_a_damaged_one_are_shown() {
     assert_eq!(shown["files"][0]["whole"], false);
 }
 
-/// The file system decides which of two logs with the same zxid a server reads. Both are reported, and the verdict
-/// follows the order on this machine.
+/// `log.1` and `log.1.bak` have the same zxid in their names, so the order of the directory listing decides which one a
+/// server reads. `recover` warns about both, and follows the listing order on this machine.
 #[test]
 fn a_copy_beside_a_log_is_named() {
     let txns = [1, 2, 3].map(|n| create(n, &format!("/n{n}"), 10));

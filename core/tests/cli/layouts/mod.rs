@@ -201,7 +201,8 @@ fn large_snapshot(nodes: i64) -> Vec<u8> {
     snapshot::whole(&db)
 }
 
-/// Only the ends of older snapshots are read, until one of them is needed.
+/// At first only the last bytes of the older snapshots are loaded. When the newest snapshot turns out to be damaged, the one
+/// before it must be loaded in full.
 #[test]
 fn behind_a_damaged_snapshot_the_next_one_is_read() {
     let dir = scratch("large").join("version-2");

@@ -1,4 +1,4 @@
-//! Real files that are decoded and encoded again keep the same bytes.
+//! Decodes and re-encodes the logs and snapshots of real ZooKeeper servers, and checks that the bytes stay the same.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -117,7 +117,8 @@ fn read(path: &Path) -> (FileName, Vec<u8>) {
     )
 }
 
-/// The parts of a real file, and the fields of each part, cover every byte exactly once.
+/// `Anatomy` splits a real log or snapshot into parts, such as records, and each part into fields. Both the parts and the
+/// fields must cover every byte exactly once.
 #[test]
 fn every_byte_of_a_real_file_has_one_name() {
     let (mut records, mut items) = (0, 0);

@@ -1,5 +1,5 @@
-//! For every recorded state of the epoch files, compares with a real server whether an ensemble member starts, and with which
-//! epochs.
+//! Checks whether an ensemble member starts, and with which epochs, for many states of its `currentEpoch` and `acceptedEpoch`
+//! files. The expected results were recorded from real servers.
 
 use std::collections::BTreeMap;
 use std::fs;

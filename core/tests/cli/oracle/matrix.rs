@@ -49,7 +49,8 @@ fn every_case_has_the_verdict_of_a_real_3_9_4() {
     none(&wrong("3.9.4", "3.9.4"));
 }
 
-/// Checks that the comparison can fail at all, by comparing one release with the recorded verdicts of the other.
+/// Checks that the comparison can fail at all: `recover --as 3.8.0` must disagree with the results recorded from a real 3.9.4
+/// server.
 #[test]
 fn another_release_judges_otherwise() {
     let found = wrong("3.8.0", "3.9.4");

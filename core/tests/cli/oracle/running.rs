@@ -1,5 +1,5 @@
-//! Disks of real servers are loaded into a simulated ensemble. It elects a leader, writes and loses the leader without
-//! breaking an invariant.
+//! Loads the disks of real servers into a simulated ensemble, which must then elect a leader, accept writes and survive the
+//! loss of the leader without breaking an invariant.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -85,8 +85,9 @@ fn recorded_disks_run_on() {
             let mut runner = runner.with_images(images.clone());
             assert_eq!(runner.finish_with(&mut ()), Progress::Finished, "{load:?}");
             let failed: Vec<_> = runner.checks().iter().filter(|c| !c.ok).collect();
-            // Real releases also acknowledge a received snapshot before it is durable, so they may break the properties S10
-            // (`AckAfterDurable`) and S11 (`NewLeaderAck`).
+            // Real releases also acknowledge a received snapshot before it is durable. So they may break the safety
+            // properties S10 (`AckAfterDurable`) and S11 (`NewLeaderAck`), which require data to be on disk before a proposal
+            // or NEWLEADER is acknowledged.
             let early = ["S10", "S11"];
             let mut broken = runner.unforeseen();
             broken.retain(|property| profile == "zablab" || !early.contains(&property.name()));

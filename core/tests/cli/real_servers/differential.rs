@@ -1,8 +1,8 @@
 //! Checks that real servers start from random simulated disks as the engine predicts for their release, defects included.
 //!
-//! Starting a real ensemble takes seconds, and a simulated one a millisecond. So many seeds are simulated, and a seed is given to
-//! real servers only if its start shows a behaviour that the others do not. `ZABLAB_SEED` sets the first seed, to search beyond the
-//! usual ones.
+//! Starting a real ensemble takes seconds, while a simulated one takes a millisecond. So many seeds are simulated, and the
+//! disks of a seed go to real servers only if their simulated start shows a behaviour that no seed chosen so far has shown.
+//! Set `ZABLAB_SEED` to begin at another seed than the default.
 
 use std::collections::BTreeSet;
 use std::fs;

@@ -1,8 +1,8 @@
-//! Plays the same scripts about member lists in the engine and on real servers, and compares their states at each `beat` (a named
-//! moment of the script).
+//! Runs the same membership-change scripts in the simulator and on real servers, and compares the states at each checkpoint
+//! (a `beat` line in the script).
 //!
-//! The scripts and their player for real servers are in `tests/oracle/membership`. The scripts only act and wait. They name no
-//! expected result, because the real servers supply it.
+//! The scripts, and the program that runs them on real servers, are in `tests/oracle/membership`. The scripts contain no
+//! expected results, because the real servers supply those.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -150,7 +150,7 @@ fn simulated(script: &Path) -> Beats {
     notes.beats
 }
 
-/// Observes a simulated run in the terms in which `play.py` observes real servers.
+/// Records the same facts about a simulated run as `play.py` records about real servers.
 #[derive(Default)]
 struct Notes {
     world: Option<World>,
@@ -276,7 +276,7 @@ fn reply(outcome: &RequestOutcome) -> Value {
     }
 }
 
-/// Replaces the addresses of simulated machines as `machine.py` replaces those of real ones.
+/// Replaces host names and ports with the placeholders `PEER` and `CLIENT`, as `machine.py` does for real servers.
 fn without_addresses(text: &str) -> String {
     let text = text.replace(";0.0.0.0:2181", ";CLIENT");
     (1..=9).fold(text, |text, id| {

@@ -64,8 +64,8 @@ const ENSEMBLES: [(&str, &[&str]); 3] = [
     ),
 ];
 
-/// Disks that were partly restored from a backup: the script, the line at which it is stopped, and the orders in which
-/// the servers then start. The first two servers of an order form a quorum.
+/// Cases in which some servers were restored from a backup. Each has a script, the line at which the script is stopped, and
+/// the server start orders to try. The first two servers of a start order form a quorum.
 const RESTORED: [(&str, &str, &[&str]); 5] = [
     // Two empty servers outvote the restored one, or the restored one leads and the others get its data.
     (
@@ -84,7 +84,8 @@ const RESTORED: [(&str, &str, &[&str]); 5] = [
         "restart 2",
         &["1,3,2"],
     ),
-    // The restored server and one that never had the writes form a quorum, so the only remaining copy of the writes is truncated.
+    // The restored server and another server both lack some confirmed writes. They form a quorum, so the third server has to
+    // truncate the only remaining copy of those writes.
     (
         "backup/a-restored-replica-and-a-crash-lose-confirmed-writes",
         "restart 2",
@@ -239,7 +240,7 @@ fn same_start(ours: &Value, theirs: &Value) -> Result<(), String> {
     }
 }
 
-/// For a missing epoch file `boot` prints a dash, and the driver of real servers an empty string.
+/// Replaces `-` with an empty string. For a missing epoch file, `boot` prints the former and `verify.py` the latter.
 fn told(value: &Value) -> Value {
     match value {
         Value::Array(texts) => texts.iter().map(told).collect(),

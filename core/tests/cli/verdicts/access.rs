@@ -1,4 +1,4 @@
-//! Tests of the check for write access, run as a user who is not root.
+//! Tests that the program reports files and directories that a server could not write to. It is run as a non-root user.
 
 use std::fs::{self, Permissions};
 use std::os::unix::fs::{MetadataExt, PermissionsExt};
@@ -18,7 +18,7 @@ fn set_mode(path: &Path, mode: u32) {
 
 #[test]
 fn a_directory_that_the_user_cannot_write_to_stops_the_server() {
-    // Another user may be unable to reach the folder of the build.
+    // Use the system's temporary directory, because the user `nobody` may have no access to the build folder.
     let room = tempfile::tempdir().expect("a folder of the test");
     let home = room.path();
     // Copy the program with `cp`. If this process wrote the file, a child of a parallel test could inherit it while it is open, and

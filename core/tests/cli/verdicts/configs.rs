@@ -69,7 +69,7 @@ const REFUSED: [&str; 50] = [
     "version=3.8.0",
 ];
 
-/// Lines that a server accepts in the same place.
+/// Lines that a server accepts as line 8 of [`GOOD`].
 const ACCEPTED: [&str; 23] = [
     "",
     "syncLimit = +5 \t",

@@ -1,4 +1,5 @@
-//! `boot` names what a directory had and the ensemble has lost, and nothing that was deleted on purpose.
+//! Tests that `boot` reports data that was in a server's directory but is missing once the ensemble has started. Data that
+//! was deleted on purpose must not be reported.
 
 use std::path::PathBuf;
 
@@ -10,7 +11,8 @@ fn common() -> Past {
     past.create(zxid(1, 2), "/app/conf", "one")
 }
 
-/// Writes the directories 1, 2 and so on, each from its transactions and the position of its only snapshot.
+/// Writes one data directory per server, named `1`, `2` and so on. An entry gives the server's transactions and how many of
+/// them are in its snapshot. With `None` the directory has only a `myid` file.
 fn ensemble(servers: &[Option<(&Past, usize)>]) -> PathBuf {
     let home = scratch("losses");
     for (number, server) in (1..).zip(servers) {

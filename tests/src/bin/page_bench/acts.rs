@@ -1,4 +1,5 @@
-//! Measures user actions: an edit in the past, and a seek to another moment.
+//! Measures how long the page takes to respond when the user seeks to another step of a run, or adds a write at an earlier
+//! step.
 
 use serde_json::Value;
 use zablab_tests::browser::Page;
@@ -14,10 +15,10 @@ const ELEMENTS: f64 = 2_000.0;
 /// The CSS selector of the space-time view.
 const SPACE_TIME: &str = ".time";
 
-/// The CSS selector of its scrolling element.
+/// The CSS selector of the scrolling element in the space-time view.
 const SCROLLS: &str = ".stscroll";
 
-/// Measures all actions on the long run.
+/// Measures seeking, editing and scrolling on a long simulation run with five servers.
 pub(crate) async fn figures(bench: &Bench) -> Vec<Figure> {
     let page = bench.open_long().await;
     let total = total(&page).await;

@@ -1,4 +1,4 @@
-//! Chromium's own counters of the page's main thread.
+//! Reads Chromium's performance counters to measure the CPU time of the page's main thread.
 
 use std::time::Duration;
 
@@ -33,7 +33,7 @@ impl Counters {
     }
 }
 
-/// Samples two counters for some seconds, and returns their milliseconds per second.
+/// Watches two time counters for `seconds` seconds, and returns how many milliseconds each grew per second.
 pub(crate) async fn in_a_second(page: &Page, seconds: u64, names: [&str; 2]) -> [f64; 2] {
     let before = Counters::read(page).await;
     let start = std::time::Instant::now();

@@ -14,9 +14,10 @@ use super::{Bench, LONG};
 /// The number of runs, alternating between wasm and native. The first ones warm up, and the median of the rest counts.
 const RUNS: usize = 7;
 const WARM_UP: usize = 2;
-/// A much shorter version of the long run. Rendering costs the same for both, so their difference in time is the engine's.
+/// A much shorter version of the script `LONG`. Rendering costs the same for both, so the difference between their times is
+/// spent in the engine.
 const SHORT: &str = "zablab 1\nensemble servers=5 seed=3\nrun 10s\n";
-/// The number of steps per slice of work, as on the page.
+/// The number of simulation steps that the native run computes in one batch. The page uses the same batch size.
 const SLICE: u64 = 64;
 
 /// Runs a script in the page, as pasting it and pressing the button does.
@@ -65,7 +66,7 @@ pub(crate) async fn against_native(bench: &Bench) -> Vec<Figure> {
     ]
 }
 
-/// The main-thread seconds for a script: in total, and in our code.
+/// Runs a script in the page, and returns the main thread's CPU seconds: in total, and in JavaScript and wasm only.
 async fn spent_on(page: &Page, script: &str) -> [f64; 2] {
     let before = Counters::read(page).await;
     run_in(page, script).await;

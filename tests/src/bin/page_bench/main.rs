@@ -1,12 +1,13 @@
 //! `cargo xtask bench-page`: measures the page's speed and size, and prints each result beside its budget.
 //!
-//! ```text
-//! main      what is asked for, what is printed     counters  Chromium's counters, before and after
-//! playing   frames while it plays, and paused      acts      an edit, a look at the past, a file
-//! weight    what a reader downloads                engine    the same run here and in the page
-//! parts     what the wasm is made of                visit     a first visit
-//! peers     this page beside others
-//! ```
+//! - `playing`: the cost of a frame during playback, and the cost of a paused page.
+//! - `acts`: the response time of user actions, such as seeking and editing.
+//! - `engine`: the speed of the same simulation in wasm and as native code.
+//! - `visit`: the loading time on a first visit.
+//! - `weight` and `parts`: the download size, and the size of the wasm by module.
+//! - `peers`: a comparison with other projects' pages.
+//! - `counters`: reads Chromium's performance counters for the other modules.
+//!
 //! Times are the CPU time of the page's main thread, so other processes do not affect them. Only loading is measured in
 //! wall-clock time. This is not a test: a slow machine misses budgets, and the output just reports that.
 
@@ -88,7 +89,7 @@ impl Bench {
         page.devtools("Emulation.setCPUThrottlingRate", &rate).await;
     }
 
-    /// The page with the long run of five servers.
+    /// Opens the page and runs the script [`LONG`] in it.
     async fn open_long(&self) -> Page {
         let page = self.open("ui=full").await;
         engine::run_in(&page, LONG).await;

@@ -1,4 +1,4 @@
-//! A first visit, to this page or to that of a comparable project: what is fetched, and how long the visitor waits.
+//! Measures how much a first visit downloads and how long the visitor waits, for this page or a comparable project's page.
 //!
 //! Each visit uses a new browser process, because a browser caches compiled code.
 
@@ -30,7 +30,7 @@ const SEEN: &str = "(files => [
 /// A page that is visited.
 pub(crate) struct Visited {
     pub(crate) address: String,
-    /// A selector that matches once it can be used.
+    /// A CSS selector that matches once the page is usable.
     pub(crate) usable: String,
 }
 

@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 
 use super::{PATIENCE, Process, Session, command, poll};
 
-/// The preferences that are set to false. All but the last three would cause requests in the background.
+/// The Firefox preferences that are set to false. All but the last three enable network requests in the background.
 const OFF: [&str; 24] = [
     "app.normandy.enabled",
     "app.update.enabled",
@@ -108,7 +108,8 @@ impl Session for Firefox {
 }
 
 impl Drop for Firefox {
-    /// Lets Firefox end its other processes, which could otherwise write to the profile while it is removed.
+    /// Asks Firefox to quit, so that it stops its child processes. They could otherwise write to the profile while it is
+    /// deleted.
     fn drop(&mut self) {
         let forced = json!({ "flags": ["eForceQuit"] });
         if self.exchange("Marionette:Quit", &forced).is_ok() {

@@ -22,7 +22,7 @@ const PATIENCE: Duration = Duration::from_secs(60);
 /// The key under which WebDriver sends a reference to an element.
 const ELEMENT: &str = "element-6066-11e4-a52e-4f735466cecf";
 
-/// The file in the browser's home folder that has the output of its programs.
+/// The file in the browser's home folder that collects the output of the browser and its helper programs.
 const LOG: &str = "output.log";
 
 /// A session with a browser, which closes when this is dropped.
@@ -75,7 +75,8 @@ impl OtherBrowser {
         answer.unwrap_or_else(|why| panic!("{name} {body}: {why}"))
     }
 
-    /// Goes to an address, and leaves any frame. The address must differ from the current one in more than its hash.
+    /// Navigates the whole window to `address`, even after `enter_frame`. The address must differ from the current one in
+    /// more than its hash.
     pub fn go(&self, address: &str) {
         self.send("Navigate", "url", &json!({ "url": address }));
     }
@@ -102,7 +103,7 @@ impl OtherBrowser {
         poll(look).unwrap_or_else(|| panic!("did not come true in {PATIENCE:?}: {what}"))
     }
 
-    /// Clicks the first element that matches with the mouse, as soon as it is there and nothing covers it.
+    /// Waits until the first element that matches `css` exists and is not covered, and then clicks it with the mouse.
     pub fn click(&self, css: &str) {
         let find = format!("document.querySelector({})", json!(css));
         let mut refusal = "nothing matches".to_owned();

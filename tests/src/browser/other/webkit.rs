@@ -64,7 +64,7 @@ fn screen(home: &Path) -> Result<(Process, String), Box<dyn Error>> {
     xvfb.args(["-displayfd", "1", "-nolisten", "tcp"])
         .args(["-screen", "0", "1600x1100x24"]);
     let mut screen = Process(xvfb.stdout(Stdio::piped()).spawn()?);
-    // It prints the number of a free display when it is ready.
+    // Xvfb prints the number of its display when it is ready.
     let output = screen.0.stdout.as_mut().ok_or("Xvfb has no output")?;
     let number = BufReader::new(output)
         .lines()
@@ -92,7 +92,7 @@ fn driver(home: &Path, display: &str) -> Result<(Process, u16), Box<dyn Error>> 
     }
 }
 
-/// Sends one request, which `line` names by its method and path, and returns the value in the answer.
+/// Sends one HTTP request to the driver, and returns the `value` field of the response. `line` is the method and the path.
 fn request(port: u16, line: &str, body: &Value) -> Result<Value, Box<dyn Error>> {
     let mut stream = TcpStream::connect(("127.0.0.1", port))?;
     stream.set_read_timeout(Some(PATIENCE))?;

@@ -1,4 +1,5 @@
-//! What must hold in Firefox and in WebKit. The checks assert sizes and paint, because that is where browsers differ.
+//! The checks that run in Firefox and in WebKit. They assert element sizes and painted styles, because that is where browsers
+//! differ.
 
 use std::fs;
 
@@ -46,7 +47,8 @@ fn first_lesson(page: &Visit) {
     page.wait_until("document.getAnimations().every(it => it.playState !== 'running')");
 }
 
-/// Asserts that the arrow of the ACK in flight in the second chapter has a visible line and head.
+/// Asserts that the line and the head of a message arrow are visible. The caller has advanced to a point where an ACK is in
+/// flight.
 fn assert_stage_arrow(page: &Visit) {
     page.assert_shown(".stage .flow", (100, 10));
     let head = ".stage .flow-ahead + .pill";
@@ -82,8 +84,8 @@ fn full_view(page: &Visit) {
     page.open("?s=five-servers&ui=full&lang=zh-CN&theme=dark#at=t=455");
     page.assert_shown("[data-kind=server]", (30, 30));
     page.wait_until("document.querySelector(`.msg[marker-end='url(#ah)']`)");
-    // The diagram's names and its lines are in two SVGs and are placed by percentages, so both SVGs must have the same
-    // height.
+    // The space-time diagram draws its row names and its lines in two separate SVGs, both positioned by percentages. They
+    // line up only if both SVGs have the same height.
     page.wait_until(
         "(([names, lines], { paddingTop, paddingBottom }) => lines.height > 80
             && Math.abs(names.top + parseFloat(paddingTop) - lines.top) < 1
@@ -135,8 +137,8 @@ fn safari_input(page: &Visit) {
     page.wait_until("!document.querySelector('dialog[open]')");
 }
 
-/// Checks the enlarged page of `?density=projector`. WebKit has an older CSS `zoom`, with which it reports boxes in layout
-/// pixels and WebDriver's clicks miss their element.
+/// Checks the enlarged page of `?density=projector`. WebKit implements an older version of CSS `zoom`: it reports element
+/// boxes in unzoomed pixels, so WebDriver's clicks miss their element.
 fn projector(page: &Visit) {
     page.open("?s=happy-path&ui=full&lang=en&density=projector");
     page.wait_until(

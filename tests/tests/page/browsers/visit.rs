@@ -12,7 +12,7 @@ use crate::teaching::share::copy_page;
 
 pub(super) const PROBE: &str = include_str!("probe.js");
 
-/// The steps and the digest of each scenario, as the native engine computes them.
+/// For each scenario, the number of steps and the digest (a hash of the run) that the native build computes.
 const DIGESTS: &str = include_str!("../../../digests.txt");
 
 /// JavaScript for the `data-` attributes of `<html>`.
@@ -96,7 +96,7 @@ impl Visit {
         ));
     }
 
-    /// Presses the main button, and waits until the story has gone on.
+    /// Presses the lesson's main button, and waits until the lesson has advanced.
     pub(super) fn go_on(&self) {
         let place = format!(
             "[{ROOT}.chapter, {ROOT}.move, document.querySelector('.app').className].join()"
@@ -107,8 +107,8 @@ impl Visit {
         self.wait_until(&format!("{place} !== {before}"));
     }
 
-    /// Answers each question and presses the main button until the lesson ends. Asserts that the picture is at least `stage`
-    /// pixels in size on every screen but the last, whose commands may take its room.
+    /// Answers each question and presses the main button until the lesson ends. Asserts that the drawing of the servers has
+    /// at least the width and height in `stage`. The last screen is exempt, because its controls may take that space.
     pub(super) fn read_to_the_end(&self, stage: (u32, u32)) {
         while !self.has("[data-kind=end]") {
             self.assert_shown("[data-kind=stage]", stage);
@@ -118,7 +118,7 @@ impl Visit {
             }
             self.go_on();
         }
-        // A rotated label is left out, because its box has the whole height of a line as its width.
+        // Skip rotated labels, because their boxes are as wide as a whole line is high, which is more than the visible text.
         let outside = "(stage => [...stage?.querySelectorAll('text') ?? []].filter(text => {
             const [all, own] = [stage, text].map(it => it.getBoundingClientRect());
             return own.width > own.height && (own.left < all.left - 1 || own.right > all.right + 1);

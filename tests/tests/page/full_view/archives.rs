@@ -1,4 +1,5 @@
-//! Dropped archives: each way of packing a directory gives the same disk, and what is not read gets a note.
+//! Tests dropping archives of data directories onto the page. Every archive format must give the same imported disk, and the
+//! page must show a note about anything that it cannot read.
 
 use std::fs;
 use std::io::{self, Write};
@@ -16,7 +17,7 @@ use crate::{assert_sound, of, open_at};
 
 type Files = Vec<(String, Vec<u8>)>;
 
-/// The files of a recorded server, as if they lay in `dir`.
+/// The files of the recorded data directory `name`, with their paths placed below `dir`.
 fn server(scratch: &Scratch, name: &str, dir: &str) -> Files {
     let listed = fs::read_dir(scratch.path(name).join("version-2")).expect("a directory");
     let names = listed.map(|entry| entry.expect("an entry").file_name());
@@ -28,7 +29,7 @@ fn server(scratch: &Scratch, name: &str, dir: &str) -> Files {
     paths.chain(["myid".to_owned()]).map(read).collect()
 }
 
-/// A tar with files, and then with links by their kind, path and target.
+/// Builds a tar archive of `files`, followed by `links`. Each link is given as its kind, path and target.
 fn tar(files: &Files, links: &[(EntryType, String, String)]) -> Vec<u8> {
     let mut tar = Builder::new(Vec::new());
     let header = |kind, size: usize| {
@@ -82,10 +83,10 @@ fn write(scratch: &Scratch, name: &str, bytes: &[u8]) -> PathBuf {
     path
 }
 
-/// What the panel shows for a drop.
+/// What the import panel shows after files were dropped onto the page.
 struct Shown {
     names: Vec<String>,
-    /// For each disk its verdict and its files with their lengths.
+    /// The text shown for each disk: the result of its recovery, and its files with their lengths.
     disks: Vec<String>,
     notes: String,
 }
@@ -155,8 +156,8 @@ fn every_kind_of_archive_gives_the_disks_of_its_directories() {
         let drop = ["c/data", "d/data"].map(|dir| scratch.path(dir));
         assert_eq!(dropped(&page, &drop, 2).await.disks, plain.disks[..2]);
 
-        // An archive with a second copy made of hard links. A single archive's name is not added to the names of its disks,
-        // because scripts refer to disks by those names.
+        // An archive that holds a data directory and a hard-linked copy of it. When only one archive is dropped, the disk
+        // names do not include the archive's name, because scripts refer to the disks by these names.
         let link = |(path, _): &(String, _)| (EntryType::Link, format!("old/{path}"), path.clone());
         let linked = tar(&one, &Vec::from_iter(one.iter().map(link)));
         let shown = dropped(&page, &[write("linked.tar", &linked)], 2).await;

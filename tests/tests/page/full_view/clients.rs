@@ -135,7 +135,8 @@ fn an_unknown_outcome_has_a_shape_and_a_word() {
                 of("outcome", "a")
             );
             assert_eq!(page.value(&drawn).await, true);
-            // The verdict line reports the same outcome for this write.
+            // The client does not know the result of its write, but the page's verdict line says that the write had no
+            // effect.
             assert!(page.text("[data-kind=verdict]").await.contains(gone));
             assert_sound(&page, &site).await;
         }

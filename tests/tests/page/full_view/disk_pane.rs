@@ -18,7 +18,7 @@ const VIEWS: [(u32, u32, &str, &str); 7] = [
     (390, 844, "dark", "zh-CN"),
 ];
 
-/// JavaScript for the name of the field that the panel's last line describes.
+/// JavaScript for the name of the record field whose description is shown at the bottom of the disk panel.
 const NAMED: &str =
     "(document.querySelector('[data-kind=disk-named]') || {dataset: {}}).dataset.id";
 

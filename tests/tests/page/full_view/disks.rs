@@ -86,7 +86,7 @@ pub(crate) async fn wait_judged(page: &Page, disks: usize) {
     page.wait_until(&all).await;
 }
 
-/// Lets downloads go into a directory, and waits for one of that name.
+/// Presses the download button `id`, and waits until the file `name` appears in the directory `into`.
 async fn download(page: &Page, into: &Path, id: &str, name: &str) -> PathBuf {
     let allow = json!({ "behavior": "allow", "downloadPath": into.display().to_string() });
     page.devtools("Browser.setDownloadBehavior", &allow).await;

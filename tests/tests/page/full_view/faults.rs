@@ -7,8 +7,8 @@ use crate::{assert_sound, branches, leader, of, open_at, play_until, step, wait_
 #[test]
 fn the_leader_crashes_another_is_elected_and_it_recovers() {
     in_browser(async |site, browser| {
-        // Start five steps after the page's opening moment, where a power loss discards some bytes that were not fsynced
-        // yet.
+        // Go five steps beyond the step at which the page opens. At that point the leader has bytes that are not fsynced yet,
+        // which a power loss discards.
         let first = open_at(&browser, &site, "ui=full", "").await;
         let later = format!("at={}", step(&first).await + 5);
         let page = open_at(&browser, &site, "ui=full", &later).await;
@@ -52,7 +52,7 @@ fn a_write_from_the_page_is_committed_and_its_client_told() {
         let page = open_at(&browser, &site, "", "at=9999").await;
         page.press("server", "S1").await;
         page.press("action", "write").await;
-        // The write is sent by a client of that server, which is created if the server has none.
+        // The page sends the write through a client of S1, and creates such a client if S1 has none.
         let told = "[...document.querySelectorAll('[data-kind=client]')]\
                     .some(c => /create .key1.*OK: e1·/.test(c.textContent))";
         play_until(&page, told).await;

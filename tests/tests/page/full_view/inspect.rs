@@ -13,7 +13,8 @@ const MENU: &str = "\u{e008}\u{e03a}";
 const DOWN: &str = "\u{e015}";
 const ESCAPE: &str = "\u{e00c}";
 
-/// Clicks an operation through JavaScript, because a real click would fail if its group is collapsed.
+/// Clicks the action button with this `id` inside the element `within`. It uses JavaScript, because a real click would fail
+/// if the button's group is collapsed.
 async fn deed(page: &Page, within: &str, id: &str) {
     let click = format!(
         "(() => {{ document.querySelector('{within} [data-kind=deed][data-id=\"{id}\"]').click(); return true; }})()"
@@ -40,7 +41,7 @@ fn the_menu_of_a_server_opens_and_works_by_keyboard() {
         assert_eq!(page.value(&back).await, true, "the focus comes back");
         page.keys(MENU).await;
         page.wait_until(inside).await;
-        // Move down from the server's name, past the group's heading, to the first operation, which cuts the power.
+        // Move down from the server's name, past a group heading, to the first menu item, which cuts the server's power.
         page.keys(DOWN).await;
         page.keys(DOWN).await;
         let first = page.value("document.activeElement.dataset.id").await;

@@ -1,6 +1,7 @@
 //! An end-to-end test of the page's main use case. A client writes, the leader loses power between fsync and COMMIT, the
-//! others elect a new leader, and the old one recovers. The user then goes back to the crash, creates a different branch,
-//! compares the two, and reproduces the new branch from its script.
+//! other servers elect a new leader, and the old one recovers. The user then goes back to the crash and changes an event,
+//! which forks the run into a second branch. Finally the user compares the two branches, and reproduces the new one from its
+//! script.
 
 use zablab_tests::browser::{Page, in_browser};
 
@@ -9,7 +10,7 @@ use crate::{
     wait_for_state,
 };
 
-/// Opens the context menu of an element, and clicks the operation with this id.
+/// Opens the context menu of an element, and clicks the item with this id.
 async fn deed(page: &Page, element: &str, id: &str) {
     right_click(page, element).await;
     let deed = format!("document.querySelector('.ctx [data-kind=deed][data-id=\"{id}\"]')");

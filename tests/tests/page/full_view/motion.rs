@@ -8,9 +8,9 @@ use zablab_tests::browser::{Page, View, in_browser};
 
 use crate::step;
 
-/// JavaScript that installs two helpers. `frame()` waits for the next frame. `look()` returns all marks, each with its
-/// visible distance in pixels from the start of its path. The path is read from the mark's animation, because a slow page
-/// renders one frame before it updates the animations.
+/// JavaScript that installs two helpers. `frame()` waits for the next frame. `look()` returns the symbols of all messages in
+/// flight, each with its distance in pixels from the start of its path. The path is read from the symbol's animation, because
+/// a slow page renders one frame before it updates the animations.
 const EYES: &str = "(() => {
     const place = (mark, ends) => {
         const [seen, column] = [mark.getBoundingClientRect(), mark.offsetParent.getBoundingClientRect()];
@@ -54,8 +54,9 @@ const FOLLOW: &str = "(async () => {
     return { wrong, moved: moved.size };
 })()";
 
-/// JavaScript that waits until a message symbol is in the middle of its path, and then runs `act`. It returns by how many pixels
-/// the symbols moved farther in the next frames than the elapsed time allows.
+/// JavaScript that waits until a message symbol is in the middle of its path, runs `act`, and watches three more frames. It
+/// returns the largest jump in pixels: how far a symbol moved backwards, or beyond what the elapsed time allows at `faster`
+/// times the normal speed.
 fn jump(act: &str, faster: f64) -> String {
     format!(
         "(async () => {{
@@ -185,8 +186,8 @@ fn speed_language_and_edits_leave_marks_where_they_are() {
         page.take_clock().await;
         page.value(EYES).await;
         page.press("transport", "play").await;
-        // A slow frame must not be mistaken for the computer sleeping. The message symbols keep moving during it, so the run must
-        // advance too.
+        // The page must not mistake a slow frame for the computer having been suspended. The browser keeps moving the message
+        // symbols during a slow frame, so the simulation must advance too.
         let slow = "testClock.stall(500)";
         assert_steady(&page, "a slow frame", slow, 1.0).await;
         assert_steady(&page, "slower", &speed("[["), 1.0).await;

@@ -1,5 +1,5 @@
-//! Tests of the server table: truncated and damaged log entries, snapshot brackets, the progress band of an election,
-//! partitions, and nine servers in every window size.
+//! Tests of the server table: how it shows truncated and damaged log entries, snapshots, the progress of an election and
+//! partitions, and that nine servers fit in every window size.
 
 use zablab_tests::browser::{Page, View, in_browser};
 

@@ -194,8 +194,8 @@ fn the_ledger_names_what_is_lost_and_leads_to_the_step_of_the_promise() {
                 "Number(document.documentElement.dataset.step) < {before}"
             ))
             .await;
-            // Clicking the write has gone back to a moment when it is only at risk, not lost. One step earlier its client has no
-            // reply yet, so the write is not listed.
+            // Clicking the write took the page back to a step at which the write is only at risk, not yet lost. One step
+            // before that, its client has no reply yet, so the write is not listed.
             page.wait_until(
                 "document.querySelector('[data-kind=write][data-state=lost]') === null",
             )

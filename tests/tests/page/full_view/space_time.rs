@@ -1,4 +1,5 @@
-//! Tests of the space-time diagram: it follows playback, its columns navigate the run, it scrolls, and its DOM stays small.
+//! Tests of the space-time diagram, which draws messages between servers with one column per event. It must follow playback,
+//! go to an event when its column is clicked, scroll, and keep its DOM small.
 
 use zablab_tests::browser::{View, in_browser};
 
@@ -6,9 +7,9 @@ use crate::{assert_sound, open_at, step};
 
 /// JavaScript for the number of DOM elements in the diagram.
 const ELEMENTS: &str = "document.querySelectorAll('.time *').length";
-/// The number of the column that is marked as the moment shown.
+/// JavaScript for the step number of the diagram column that is highlighted as the current one, or -1 if there is none.
 const NOW: &str = "Number(document.querySelector('.stc[aria-current=step]')?.dataset.id ?? -1)";
-/// JavaScript that is true if the current moment's column is in the visible part of the diagram.
+/// JavaScript that is true if the diagram's column for the current step is scrolled into view.
 const IN_SIGHT: &str = "(() => {
     const now = document.querySelector('.stc[aria-current=step]')?.getBoundingClientRect();
     const clip = document.querySelector('.stclip').getBoundingClientRect();

@@ -67,7 +67,7 @@ fn a_long_stretch_without_chapters_is_shortened_on_the_slider() {
         let page = open_at(&browser, &site, "s=old-backup-shipped&ui=full", "at=t=100").await;
         let third = "parseFloat(document.querySelectorAll('.slider .chap')[2].getAttribute('x1'))";
         assert_eq!(page.value(&format!("{third} > 45")).await, true);
-        // The slider does not space steps evenly, so its middle is far from the middle step.
+        // The slider does not space steps evenly, so a click on its centre lands far from the run's middle step.
         page.click("div.range").await;
         page.wait_until("document.activeElement.dataset.id === 'slider'")
             .await;

@@ -1,5 +1,5 @@
-//! Tests of the panel for the vault (the simulated backup storage). Its wizard tries a restore on copies of the run
-//! before it applies the restore.
+//! Tests of the panel for the vault (the simulated backup storage). Its restore wizard first simulates a restore on copies of
+//! the run, to show what would be lost, and only then applies it.
 
 use zablab_tests::browser::{Page, View, in_browser};
 
@@ -23,7 +23,7 @@ async fn choose_one(page: &Page) {
     page.press("way", "all-stop").await;
 }
 
-/// Starts the trials of the chosen restore, and waits until all `trials` of them have a result.
+/// Makes the wizard simulate the chosen restore, and waits until it shows the results of `trials` trial runs.
 async fn try_it(page: &Page, trials: usize) {
     page.press("wizard", "try").await;
     page.wait_until(&format!(
@@ -33,7 +33,7 @@ async fn try_it(page: &Page, trials: usize) {
     .await;
 }
 
-/// Shows a moment.
+/// Goes to the position `anchor` in the run, such as `beat:end`, by changing the URL hash.
 async fn go(page: &Page, anchor: &str) {
     let before = step(page).await;
     page.value(&format!("void (location.hash = 'at={anchor}')"))

@@ -136,8 +136,8 @@ fn five_and_nine_servers_can_be_read_and_pressed_in_every_window() {
     });
 }
 
-/// Checks every chapter of every scenario. To save time, the scenarios take turns through the window sizes, languages and
-/// themes. With `ZABLAB_EVERY_SIZE`, each scenario is checked in the first four sizes and in both languages.
+/// Checks every chapter of every scenario. To save time, each scenario gets only one combination of window size, language and
+/// theme, in rotation. With `ZABLAB_EVERY_SIZE`, each scenario is checked in the first four sizes and in both languages.
 #[test]
 fn at_no_named_moment_a_text_is_cut_or_a_control_is_covered() {
     in_browser(async |site, browser| {

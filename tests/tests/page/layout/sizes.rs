@@ -5,7 +5,7 @@ use zablab_tests::browser::{Page, View, in_browser};
 
 use crate::step;
 
-/// Scenarios and moments at which the server table is crowded.
+/// Scenario ids, each with the URL hash of a point at which its server table is crowded.
 const MOMENTS: [(&str, &str); 4] = [
     ("happy-path", "at=beat:in-flight"),
     ("leader-power-loss", "at=beat:power-loss"),
@@ -142,13 +142,13 @@ fn for_a_projector_the_same_page_is_drawn_larger() {
         let view = View::sized(1920, 1080);
         let query = "s=leader-power-loss&density=projector";
         let page = browser.open(&site.page(), query, MOMENTS[1].1, &view).await;
-        // The page is as wide as the window, but is laid out for a window that is 1.4 times smaller.
+        // The page is zoomed by 1.4, so it fills the 1920 pixels of the window with a layout that is 1371 pixels wide.
         let width = "document.querySelector('.app').getBoundingClientRect().width";
         assert_eq!(page.value(width).await, 1920);
         let own = "document.querySelector('.app').clientWidth";
         assert_eq!(page.value(own).await, 1371);
-        // The projector mode copies CSS rules as text. That loses a shorthand property with `var()` if the same rule
-        // overrides one of its longhands, so check that no rule does this.
+        // Projector mode copies CSS rules through `cssText`. If a rule has a shorthand property with `var()` and also
+        // overrides one of that shorthand's longhands, `cssText` loses the values. Check that no rule is affected.
         let lost = "[...document.styleSheets].flatMap(sheet => [...sheet.cssRules]).map(rule => rule.cssText)\
                     .filter(text => text.includes(': ;')).join()";
         assert_eq!(page.value(lost).await, "");

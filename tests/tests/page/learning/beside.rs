@@ -1,5 +1,5 @@
-//! Tests of comparing two runs of one script under different rules, side by side: in the page's mode for lessons (the
-//! story view), in its detailed mode (the full view) and in a link.
+//! Tests the side-by-side comparison of two runs of one script under different protocol rules. The comparison must work in
+//! the story view (the page's mode for lessons), in the full view (its detailed mode) and when opened from a link.
 
 use zablab_core::lab::{Card, Group, Lab};
 use zablab_tests::browser::{Browser, Page, Site, View, in_browser};
@@ -8,7 +8,7 @@ use super::lessons::play;
 use super::story::{row, wait_for_chapter};
 use crate::{assert_sound, of};
 
-/// Plays every lesson of a theme to its end, in both languages, and calls `look` on the last screen of each.
+/// Plays every lesson of the group `theme` to its end, in both languages, and calls `look` on the last screen of each.
 async fn play_all(site: &Site, browser: &Browser, theme: Group, look: impl AsyncFn(&str, &Page)) {
     let of_theme = |card: &Card| card.group == theme;
     let cards = Lab::gallery().into_iter().filter(of_theme);

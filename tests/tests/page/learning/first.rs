@@ -36,7 +36,8 @@ fn is(file: &Path, start: &str, end: &str) -> bool {
     name.is_some_and(|name| name.starts_with(start) && name.ends_with(end))
 }
 
-/// Serves a copy of the built page. `halt` is called on each file, and damages those that the page needs to start.
+/// Serves a copy of the built page that cannot start. `halt` is called on every file of the copy, and chooses which ones to
+/// damage.
 fn halted(name: &str, halt: impl Fn(&Path)) -> (Site, PathBuf) {
     let folder = std::env::temp_dir().join(format!("zablab-{name}-{}", std::process::id()));
     copy_page(&folder);
@@ -139,7 +140,7 @@ fn the_single_file_of_the_release_opens_the_first_lesson_with_its_styles() {
     });
 }
 
-/// JavaScript for the number of times that the second wasm file was fetched.
+/// JavaScript that counts the fetches of `_rest.wasm`, the part of the code that the release page loads later.
 const FETCHED: &str =
     "performance.getEntriesByType('resource').filter(it => it.name.endsWith('_rest.wasm')).length";
 const FULL_VIEW: &str = "document.documentElement.dataset.view === 'full'";
@@ -150,7 +151,7 @@ fn the_rest_of_the_code_comes_with_the_end_of_the_first_lesson() {
         for (lang, width, height) in [("en", 1440, 900), ("zh-CN", 390, 844)] {
             let view = View::sized(width, height).lang(lang);
             let page = browser.open(&site.page(), "", "", &view).await;
-            // Play with animation first, because the animation code must also be in the wasm file that loads first.
+            // Play with animation first, to check that the animation code does not need `_rest.wasm`, which loads later.
             page.take_clock().await;
             page.keys(RIGHT).await;
             page.value(PLAY_TO_REST).await;

@@ -198,7 +198,8 @@ fn a_late_close_event_does_not_close_the_list_that_back_has_opened() {
     in_browser(async |site, browser| {
         let page = open_at(&browser, &site, "s=leader-dies", "").await;
         page.press("tool", "gallery").await;
-        // A busy browser delivers the dialog's `close` event only after Back was pressed. Delay the event to force that order.
+        // A busy browser may deliver the dialog's `close` event only after the user has pressed Back. Delay the event to
+        // force that order.
         page.value(
             "addEventListener('close', event => {
                 event.stopPropagation();
@@ -308,7 +309,8 @@ fn a_beat_is_told_by_its_author_and_what_he_points_at_can_be_looked_at() {
             page.press("spotlight", "S3").await;
             page.wait_until("document.querySelector('[data-kind=tab][data-id=inspect]').getAttribute('aria-pressed') === 'true'")
                 .await;
-            // One event after the chapter, the author's text is gone and only the engine's caption is shown.
+            // One event past the chapter's position, the lesson author's text is gone and only the automatically generated
+            // caption is shown.
             page.keys(".").await;
             page.wait_until("document.querySelector('.story') === null")
                 .await;

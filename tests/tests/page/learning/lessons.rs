@@ -169,7 +169,8 @@ fn in_a_lecture_hall_a_key_shows_the_answer() {
             assert_eq!(page.count(".hopt").await, 3);
             assert_eq!(page.count(".hopt.right").await, 0);
             wrong.extend(flaws(&page).await);
-            // The speaker marks "A" as the audience's answer, and then reveals the right one.
+            // In a presentation, the speaker presses "a" to mark the audience's answer, and then Space to reveal the right
+            // one.
             page.keys("a").await;
             page.wait_until("document.querySelector('.hopt.called') !== null")
                 .await;

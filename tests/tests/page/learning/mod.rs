@@ -1,5 +1,4 @@
-//! Tests of what a learner uses: the lessons with their animated picture, the list of lessons, tasks (exercises) and
-//! practice questions.
+//! Tests of what a student uses: the animated lessons, the list of lessons, tasks (exercises) and practice questions.
 
 mod beside;
 mod first;

@@ -22,7 +22,7 @@ const TRANSLATE: &str = "(() => {
     }
 })()";
 
-/// Takes away the elements that Yew has made, so that it panics when it next inserts one between them.
+/// Removes the DOM elements that Yew manages and advances the lesson, so that Yew panics when it inserts a new element.
 async fn panic_at_next_chapter(page: &Page) {
     page.value("document.querySelectorAll('.app *').forEach(it => it.remove())")
         .await;

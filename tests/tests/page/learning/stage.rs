@@ -15,7 +15,7 @@ use crate::{assert_sound, focused, of};
 const PAGE_DOWN: &str = "\u{e00f}";
 const PAGE_UP: &str = "\u{e00e}";
 
-/// JavaScript that advances the page's clock in long frames until playback stops, and returns the elapsed seconds.
+/// JavaScript that advances the test clock in large increments until playback stops, and returns the elapsed seconds.
 pub(crate) const PLAY_TO_REST: &str = "(async () => {
     const start = await testClock.frame();
     let now = start;
@@ -278,8 +278,8 @@ fn the_labels_of_the_buttons_below_the_servers_are_whole() {
         const out = (inner, outer) => inner.left < outer.left - 1 || inner.right > outer.right + 1 || inner.top < outer.top - 2 || inner.bottom > outer.bottom + 2;
         return out(box, area) || words.width > 2 && out(words, box) || !button.contains(document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2));
     }).map(button => button.textContent).join()";
-    // Only a task (exercise) without a goal gets a button for each action that it allows, such as `crash`, so three lessons are
-    // given such a task.
+    // The page shows a button for each allowed action, such as `crash`, only in a task (exercise) that has no goal. So
+    // replace the tasks of three lessons with goal-less ones.
     let with_verbs = |markdown: &str, keys: &str| {
         let (chapters, _) = markdown.split_once("## Task").expect("it has a task");
         carried(&format!(

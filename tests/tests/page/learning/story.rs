@@ -1,5 +1,5 @@
-//! Tests of the story view (the page's mode for lessons), as a reader who knows nothing about ZooKeeper meets it in the
-//! first minute.
+//! Tests of the story view (the page's mode for lessons). They check the first minute of a reader who knows nothing about
+//! ZooKeeper.
 
 use zablab_tests::browser::{Browser, Page, Site, View, in_browser};
 
@@ -12,7 +12,7 @@ pub(crate) const RIGHT: &str = "\u{e014}";
 const ENTER: &str = "\u{e007}";
 const TAB: &str = "\u{e004}";
 
-/// A window whose reader wants no motion, so that a press leads to the next chapter at once.
+/// Returns `view` with reduced motion, so that a press goes to the next chapter without an animation.
 pub(crate) fn without_motion(view: View) -> View {
     View {
         reduced_motion: true,
@@ -39,7 +39,8 @@ pub(crate) async fn wait_for_chapter(page: &Page, number: u32) {
     page.wait_until(PAUSED).await;
 }
 
-/// The text of a server's or client's row in the stage's table for screen readers. `part` selects the stage.
+/// The text of the row for the server or client `who`, in the table that describes the animated picture to screen readers.
+/// `part` is a CSS selector for the element that contains the picture.
 pub(crate) async fn row(page: &Page, part: &str, who: &str) -> String {
     let rows = format!("[...document.querySelectorAll('{part} [data-kind=stage-table] tr')]");
     let said = format!("{rows}.find(row => row.cells[0].textContent === '{who}').textContent");
@@ -56,7 +57,7 @@ pub(crate) async fn answer(page: &Page) {
         .await;
 }
 
-/// JavaScript that lists the elements that need scrolling. The next constants find faded texts and count tab stops.
+/// JavaScript that lists the scrollable elements whose content overflows.
 const SCROLLS: &str =
     "[document.documentElement, ...document.querySelectorAll('body *')].filter(e => {
     const style = getComputedStyle(e);
@@ -194,7 +195,8 @@ fn the_full_view_is_one_press_away_and_remembered() {
             .await;
         let page = open(&browser, &site, &View::default()).await;
         assert_eq!(page.root("data-view").await.as_deref(), Some("story"));
-        // A link to a moment or to the full view still opens the full view, as it did in earlier releases.
+        // A link to a position in the run, or with `ui=full`, opens the full view (the page's detailed mode), as in earlier
+        // releases.
         for (query, hash) in [
             ("s=happy-path", "at=beat:quorum"),
             ("", "at=beat:quorum"),

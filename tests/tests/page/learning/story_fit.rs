@@ -77,12 +77,12 @@ fn longest_answers(questions: &[Question], lang: Lang) -> Vec<char> {
     questions.iter().filter_map(longest).collect()
 }
 
-/// A window, and what must be in sight there.
+/// A window size and a view mode, with what must be visible there without scrolling.
 struct Window {
     ui: &'static str,
     size: (u32, u32),
     whole_text: bool,
-    /// The minimum height of the stage, in pixels.
+    /// The minimum height of the animated picture, in pixels.
     stage: u32,
 }
 
@@ -143,7 +143,8 @@ fn assert_in_sight(choose: impl Fn(usize) -> Vec<(Window, Lang)>) {
 
 #[test]
 fn in_a_frame_every_chapter_question_and_explanation_is_whole() {
-    // The margins of an article leave 684 of its 720 pixels. Test that width in English, whose texts are longer.
+    // In an article that is 720 pixels wide, the margins leave 684 for the frame. Test that width in English, which has the
+    // longer texts.
     assert_in_sight(|_| {
         vec![
             (window("embed", (684, 450), true, 230), Lang::En),

@@ -1,5 +1,5 @@
-//! Tests of tasks (the lessons' exercises) on the page: each bundled one is solved through its buttons, and hints, undo
-//! and the solution do what they say.
+//! Tests of tasks (the lessons' exercises) on the page. Every bundled task is solved by pressing buttons. Hints, undo and
+//! showing the solution are tested too.
 
 use zablab_core::lab::Library;
 use zablab_tests::browser::{Browser, Page, Site, View, in_browser};

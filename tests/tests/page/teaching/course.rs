@@ -3,7 +3,8 @@
 use serde_json::json;
 use zablab_tests::browser::{Browser, Page, Site, View, in_browser};
 
-/// Opens a scrolling article on the same origin, with its own text and with these frames.
+/// Opens a scrolling article on the page's origin. It has a focused text field, and one embedded ZabLab frame for each query
+/// string in `frames`.
 async fn article(browser: &Browser, site: &Site, view: &View, frames: &[&str]) -> Page {
     let page = browser.open(&site.page(), "", "", view).await;
     page.go(&(site.page() + "examples/article.html")).await;
@@ -162,7 +163,7 @@ fn a_deck_keeps_its_keys_whatever_it_shows() {
         key(&page, "ArrowRight", 39).await;
         page.wait_until("pressed === 3").await;
 
-        // At the end of the run, the next key press goes to the slide deck again.
+        // At the end of the lesson, the right arrow key hands the keyboard focus back to the slide deck.
         page.value("frames[0].location.hash = 'at=beat:returned'")
             .await;
         page.wait_until(&format!("{chapter} === '6/6'")).await;

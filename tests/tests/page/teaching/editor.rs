@@ -1,4 +1,4 @@
-//! Writing a lesson in the page.
+//! Tests of the editor in which a teacher writes a lesson on the page.
 
 use std::fs;
 
@@ -10,7 +10,7 @@ use crate::{assert_sound, of};
 
 const TWO_DISKS: &str = include_str!("../../../../static/examples/two-disks.md");
 const AREA: &str = "document.querySelector('[data-kind=editor-text][data-id=lesson]')";
-/// WebDriver's code for the Control key, then the letter.
+/// Ctrl+Z in WebDriver's key codes.
 const UNDO: &str = "\u{e009}z";
 
 fn still_view(width: u32, height: u32) -> View {

@@ -159,7 +159,7 @@ fn the_printed_full_view_has_its_picture_and_its_time_diagram_whole() {
 #[test]
 fn a_printed_lesson_has_every_chapter_whole_on_a_page_of_a4() {
     in_browser(async |site, browser| {
-        // What is left of A4 within the margins, in pixels.
+        // The size of a portrait A4 page within its margins, in pixels.
         let view = View::sized(688, 1_016).theme("dark");
         for (id, lang) in [("leader-dies", "en"), ("all-must-agree", "zh-CN")] {
             let query = format!("s={id}&lang={lang}");

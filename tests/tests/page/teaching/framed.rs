@@ -11,7 +11,7 @@ async fn host(browser: &Browser, site: &Site, frames: &[&str]) -> Page {
     let page = browser
         .open(&site.page(), "s=leader-dies", "", &View::default())
         .await;
-    // The host can be any document of this origin other than the page itself, so use the style sheet.
+    // The host page can be any document of this origin except ZabLab's own page, so open the style sheet as a document.
     let style = "document.querySelector('link[rel=stylesheet]').href";
     let address = page.value(style).await;
     page.go(address.as_str().expect("the page has a style sheet"))
@@ -55,7 +55,8 @@ fn a_frame_takes_nothing_from_its_host_and_does_what_it_is_told() {
         }
         assert_eq!(page.value("document.activeElement.id").await, "own");
 
-        // A link in the host's text moves the frame to a moment, even if the same link is followed twice.
+        // A link in the host page's text takes the embedded lesson to a position in its run, even if the same link is
+        // followed twice.
         let step = inside(0, "step");
         let writes = page.value(&step).await;
         let go = "(() => { const a = document.createElement('a'); a.target = 'z0';

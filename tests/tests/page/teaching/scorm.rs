@@ -1,4 +1,5 @@
-//! Tests of the SCORM package in a mock learning platform: what the package reports, and what it must not report.
+//! Tests of a lesson exported as a SCORM package (the format of e-learning platforms). A mock platform records what the
+//! package reports, such as progress and score.
 
 use std::fs;
 use std::io::Read;
@@ -25,7 +26,7 @@ const PLATFORM: &str = "<!DOCTYPE html><title>x</title><link rel='icon' href='da
 
 const LESSON: &str = "frames.sco.frames[0]?.document";
 
-/// A learner with a package that a teacher has saved.
+/// A student who takes a lesson from a SCORM package that a teacher has exported.
 struct Learner {
     page: Page,
     platform: String,
@@ -77,7 +78,7 @@ impl Learner {
             .await;
     }
 
-    /// Opens the package for a platform that has this record of the learner.
+    /// Opens the package in a mock platform that has already stored the values in `kept` for this student.
     async fn open_with(&self, kept: serde_json::Value) {
         let text = json!(kept.to_string());
         let store = format!("(API.LMSSetValue = () => 'true', sessionStorage.kept = {text})");
@@ -158,7 +159,7 @@ fn a_learning_platform_keeps_place_score_and_end() {
         learner.go("no-answer").await;
         learner.wait_kept("lesson_location", "beat:no-answer").await;
 
-        // After the learner leaves and returns, the lesson resumes at the same place.
+        // After the student leaves and returns, the lesson resumes at the same place.
         learner.open().await;
         learner
             .lesson_shows("documentElement.dataset.chapter.startsWith('4/')")
@@ -168,7 +169,7 @@ fn a_learning_platform_keeps_place_score_and_end() {
         learner.wait_kept("lesson_status", "completed").await;
         assert_eq!(learner.kept("score.raw").await, "100");
 
-        // A wrong answer stays wrong, whatever the learner does in the next lesson.
+        // A wrong answer keeps the score at 0, even if the student goes on to the next lesson and answers correctly there.
         learner
             .open_with(json!({ "cmi.core.lesson_location": "beat:power-loss" }))
             .await;
@@ -261,7 +262,7 @@ fn a_package_of_a_unit_has_one_score_and_is_completed_with_its_last_lesson() {
         learner.answer("a").await;
         assert_eq!(learner.kept("lesson_status").await, "incomplete");
 
-        // The learner comes back to the same question, and the first answer still counts.
+        // The student comes back to the same question, and the first answer still counts.
         learner.open().await;
         learner.answer("b").await;
         assert_eq!(learner.kept("score.raw").await, "33");
@@ -271,7 +272,7 @@ fn a_package_of_a_unit_has_one_score_and_is_completed_with_its_last_lesson() {
         learner.wait_kept("lesson_status", "completed").await;
         assert_eq!(learner.kept("score.raw").await, "67");
 
-        // Another learner at the same browser begins with nothing.
+        // Another student who uses the same browser starts with no progress.
         learner.open_with(json!({})).await;
         learner
             .wait_kept("lesson_location", "1 beat:your-write")
@@ -305,7 +306,7 @@ fn homework_takes_the_platforms_student_and_reports_its_points() {
             let is_there = format!("documentElement.dataset.chapter.startsWith('{chapter}/')");
             learner.lesson_shows(&is_there).await;
         }
-        // The question is one point, and the task the other.
+        // The question and the lesson's task (exercise) are worth one point each.
         learner.answer("b").await;
         learner.wait_kept("score.raw", "50").await;
         learner.open().await;

@@ -76,8 +76,8 @@ fn a_moment_is_shared_as_a_link_a_frame_and_a_line_for_a_notebook() {
                 article.starts_with(&format!("<iframe src=\"{framed}\" title=\"")),
                 "{article}"
             );
-            // The text is copied. If the clipboard is missing or forbidden, it is selected instead, so the button always
-            // has an effect.
+            // The button copies the text to the clipboard. If the clipboard is missing or forbidden, the button selects the
+            // text instead.
             if lang == "en" {
                 page.value(
                     "Object.defineProperty(navigator, 'clipboard', { value: undefined }) && 0",
@@ -295,7 +295,8 @@ fn help_links_to_the_manual_and_the_download_beside_the_page() {
 #[test]
 fn everything_in_share_works_from_a_plain_trunk_build_under_any_path() {
     in_browser(async |_, browser| {
-        // `cargo xtask test page` keeps trunk's own output here. It has an inline script, which a strict site forbids.
+        // `cargo xtask test page` keeps Trunk's unprocessed output here. It has an inline script, so it must be served
+        // without the strict content security policy.
         let built = Path::new(env!("CARGO_MANIFEST_DIR")).join("../target/trunk-page");
         let site = Site::lenient(&built);
         let page = browser

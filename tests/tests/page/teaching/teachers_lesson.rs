@@ -213,8 +213,8 @@ fn html_in_a_lesson_stays_text_in_the_page_and_in_every_export() {
         is_text(&page).await;
         page.value("dispatchEvent(new Event('afterprint'))").await;
 
-        // A page that is shared at the current moment holds the picture and its text as plain HTML, so the title must be escaped
-        // there too.
+        // An export that starts at the current position contains a static HTML preview of the picture and its text, so the
+        // title must be escaped there too.
         page.press("tool", "share").await;
         page.press("share-choice", "here").await;
         let mut exports = Vec::new();

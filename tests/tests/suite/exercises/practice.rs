@@ -1,5 +1,5 @@
-//! Tests of the practice questions: each has exactly one right answer, no fixed answer is right most of the time, and a
-//! question's name always gives the same question.
+//! Tests of the generated practice questions. Each must have exactly one right answer, always giving the same answer must not
+//! succeed most of the time, and a name such as `election-1-4711` must always generate the same question.
 
 use std::collections::BTreeMap;
 
@@ -9,7 +9,7 @@ use zablab_core::lab::{Action, Given, Lab};
 
 /// The number of seeds for each kind and level of question, unless `ZABLAB_SEEDS` asks for more.
 const SEEDS: u32 = 100;
-/// One in this many cases is also played as a lesson, which takes much longer.
+/// One in this many generated questions is also played as a full lesson, which takes much longer.
 const AS_LESSON: u32 = 25;
 const PERCENT_MAX: u32 = 60;
 /// Questions that must never change, because links and homework refer to them by name. Each line has a name, a hash of the

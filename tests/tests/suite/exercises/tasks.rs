@@ -16,7 +16,7 @@ fn in_task(id: &str) -> Lab {
     lab
 }
 
-/// The stage objects that can be pressed at a phone's size, each with its id.
+/// The objects in the animated picture that have a menu, each with its id. The picture is laid out for a phone.
 fn things(lab: &Lab) -> Vec<(String, Target)> {
     let picture = lab
         .shot()
@@ -126,7 +126,8 @@ fn operations(rows: Vec<MenuRow>) -> Vec<Operation> {
     rows.into_iter().flat_map(of).collect()
 }
 
-/// After any presses, the page enforces the task's rules and agrees with the grader.
+/// Makes random presses in each task (exercise). The page must enforce the task's rules, and agree with the grader on whether
+/// the task is solved.
 #[test]
 fn after_random_presses_the_page_and_the_judge_agree() {
     for (seed, (id, _)) in (0..).zip(WAYS_TO_WIN) {

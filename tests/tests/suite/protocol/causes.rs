@@ -1,4 +1,5 @@
-//! Checks the cause that is reported for a violation: without that cause, the same script must keep the guarantee.
+//! Checks that the cause reported for a violated guarantee is the real one: once that cause is removed, the same script must
+//! keep the guarantee.
 
 use std::sync::Arc;
 
@@ -33,7 +34,7 @@ fn cause(timeline: &Timeline, property: Property) -> Option<BrokenAssumption> {
         .clone()
 }
 
-/// The names of the corrections (bug fixes) that a cause blames for being turned off. It is empty for any other cause.
+/// If `cause` is that bug fixes were turned off, returns their names. Otherwise returns an empty list.
 fn corrections(cause: &BrokenAssumption) -> Vec<&'static str> {
     match cause {
         BrokenAssumption::SwitchOff(switch) => vec![switch.card().name],
@@ -42,9 +43,9 @@ fn corrections(cause: &BrokenAssumption) -> Vec<&'static str> {
     }
 }
 
-/// When the engine imitates a real release, turning on the corrections (bug fixes) that a violation blames must remove that
-/// violation. One that remains points to a bug in the engine. This misses engine bugs that a correction happens to avoid, so
-/// `core/tests/cli/real_servers/differential.rs` also starts real servers from the same random disks.
+/// When the engine imitates a real release, each violation names the missing corrections (bug fixes) that caused it. Turning
+/// them on must remove the violation; otherwise the engine has a bug. This test misses engine bugs that a correction happens
+/// to avoid, so `core/tests/cli/real_servers/differential.rs` also starts real servers from the same random disks.
 #[test]
 fn under_a_release_every_breach_is_cured_by_the_corrections_that_it_names() {
     let mut cured = 0;
@@ -75,8 +76,8 @@ fn under_a_release_every_breach_is_cured_by_the_corrections_that_it_names() {
     assert!(cured > 50, "only {cured} breaches");
 }
 
-/// A script whose violations are caused by the missing bug fix `settle-before-vote`. It has no TRUNC, so the fix that usually
-/// guards the same properties must not be blamed.
+/// A script whose violations are caused by the missing bug fix `settle-before-vote`. The same properties usually break
+/// because a fix for TRUNC is missing, but this run has no TRUNC, so that fix must not be blamed.
 const LOG_QUEUE_WRITES_ON: &str = "\
     ensemble servers=3 seed=424 profile=3.8.0 max-session-timeout=10m
     client c1 server=1 servers=1 timeout=10m
@@ -93,7 +94,8 @@ fn the_cause_comes_from_the_run_with_or_without_its_script() {
     let wanted = Some(BrokenAssumption::SwitchOff(Switch::SettleBeforeVote));
     let runner = run(LOG_QUEUE_WRITES_ON);
     let scripted = runner.timeline();
-    // A run made by clicks has only its recording, and a branch inherits the causes of its parent.
+    // A run that the user made by clicking has no script, only a recording of its inputs. It must report the same cause, and
+    // so must a branch forked from it.
     let clicked = Timeline::replay(scripted.recording(), scripted.len(), Keep::Everything);
     let branch = clicked.fork_at(clicked.len());
     for timeline in [scripted, &clicked, &branch] {

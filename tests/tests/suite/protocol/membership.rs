@@ -1,5 +1,5 @@
-//! Tests of member lists that comparing a script's output cannot cover: the files beside `zoo.cfg`, the cause of a
-//! violated guarantee, the errors of the script language, and that random scripts really reach the hard cases.
+//! Tests the parts of reconfiguration that a script's own expectations cannot check: the files beside `zoo.cfg`, the reported
+//! cause of a violated guarantee, the error messages of the script language, and that random scripts reach the hard cases.
 
 use std::collections::BTreeSet;
 

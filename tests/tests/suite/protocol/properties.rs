@@ -133,9 +133,10 @@ struct Meeting {
     learner: Vec<Zxid>,
 }
 
-/// Generates a leader's history, which uses only even epochs, and a learner whose history starts with a prefix of it. As in
-/// a real run, the learner may also have extra transactions that the leader lacks. These are either in the last epoch that
-/// the learner has completely, or in an odd epoch whose leader started with all older transactions.
+/// Generates a leader's history, which uses only even epochs, and a learner's history, which starts with a prefix of the
+/// leader's. As in a real run, the learner may also have a tail that the leader lacks. The tail either continues an epoch of
+/// which the learner has all the leader's transactions, or is in an odd epoch and follows all the leader's older
+/// transactions.
 fn meeting() -> impl Strategy<Value = Meeting> {
     let epochs = btree_set(1..9_i64, 1..5).prop_flat_map(|epochs| {
         let lengths = vec(1..6_u32, epochs.len());

@@ -1,8 +1,8 @@
 //! Runs the client recipes, such as the lock, with fixed seeds while servers crash, links break and clients freeze.
 //!
-//! These tests check what the clients rely on. The lock has one holder at a time unless a client freezes. A store with
-//! fencing always sees tokens in order. No client owns two znodes. Some client gets the lock once the faults are
-//! repaired.
+//! These tests check what the clients rely on. The lock has one holder at a time unless a client freezes. An external store
+//! that checks fencing tokens accepts writes only in token order. No client owns two lock znodes. Some client gets the lock
+//! once the faults are repaired.
 
 use std::sync::Arc;
 
@@ -35,7 +35,7 @@ struct Guard {
     exclusive: bool,
     /// How often a client acquired the lock.
     held: usize,
-    /// The number of steps at which two clients believed that they held it.
+    /// The number of steps at which two clients believed that they held the lock.
     doubled: usize,
     holders: usize,
 }

@@ -26,7 +26,7 @@ use zablab_tests::scripts::{self, lesson as scenario};
 
 /// The folder with the golden texts of the bundled lessons, which are named after their ids.
 const SCENARIOS: &str = "scenarios";
-/// The maximum length of a golden text, so that people still read it.
+/// The maximum number of lines in a golden file, so that people still read it.
 const LINES_MAX: usize = 150;
 /// The minimum number of words in a script's name, which should be a sentence.
 const WORDS_MIN: usize = 4;
@@ -67,7 +67,7 @@ fn every_script_is_a_sentence_with_a_reason() {
     all_of(|path| {
         let name = stem(path);
         if is_scenario(path) {
-            // A bundled lesson has a title, so its file name does not have to be a sentence.
+            // A test script's file name must be a sentence. A bundled lesson is exempt, because it has a title.
         } else if name.split('-').filter(|w| !w.is_empty()).count() < WORDS_MIN {
             return Err(format!(
                 "the name has fewer than {WORDS_MIN} words joined by -"

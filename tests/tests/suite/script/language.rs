@@ -482,7 +482,8 @@ fn mutated_scripts_never_panic_and_those_that_are_read_print_back() {
     assert!(read > 1_000, "only {read} mutants were still scripts");
 }
 
-/// A few declarations and two lines, one of them with one or two characters changed.
+/// Builds a script from a few declarations and two random entries of `lines`. The second of these gets one or two random
+/// character edits.
 fn mutated(lines: &[&str], dice: &mut Dice) -> String {
     let ensemble = if dice.chance(1, 2) { lines[2] } else { "" };
     let mut text = format!("{ensemble}\nclient a\nbackup full from=1 as=b1\n");

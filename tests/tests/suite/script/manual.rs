@@ -1,8 +1,8 @@
-//! The manual of the script language, `docs/scripts.md` and `docs/membership.md`: its scripts run and pass, and no word of the
-//! language is missing.
+//! Tests the manual of the script language, `docs/scripts.md` and `docs/membership.md`. Its example scripts must run and
+//! pass, and it must cover every keyword of the language.
 //!
-//! A script there that loads a directory starts from the disks that the script before it has left. The page says how a
-//! reader does the same with `zablab export`.
+//! An example that loads a data directory gets the disks that the previous example left. The manual tells a reader how to do
+//! the same with `zablab export`.
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -140,7 +140,7 @@ fn used<'a>(scripts: &[&'a str]) -> [BTreeSet<&'a str>; 3] {
         let words: Vec<&str> = line.split_whitespace().filter(|w| *w != "not").collect();
         match words[..] {
             ["#", ..] => {}
-            // A line of a multi.
+            // An indented line is one operation of a `multi` request.
             [request, ..] if line.starts_with(' ') => {
                 requests.insert(request);
             }

@@ -32,7 +32,7 @@ fn at_end(script: &str) -> Lab {
     lab
 }
 
-/// Runs the current job to its end.
+/// Runs the lab's pending background work, such as an import, to its end.
 fn finish(lab: &mut Lab) {
     while lab.work(500) {}
 }
@@ -83,7 +83,7 @@ fn bring_archive(lab: &mut Lab, name: &str, bytes: &[u8]) {
     finish(lab);
 }
 
-/// Imports files as a dropped directory delivers them.
+/// Imports files in chunks, as the page does when a directory is dropped onto it.
 fn bring_files(lab: &mut Lab, files: &[(String, Vec<u8>)]) {
     let id = lab.begin_import(files.iter().map(|(_, bytes)| bytes.len() as u64).sum());
     for (path, bytes) in files {

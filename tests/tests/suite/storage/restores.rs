@@ -1,7 +1,8 @@
-//! Checks that a joint restore, which restores all servers together, loses only the writes that it declares in advance.
+//! Checks joint restores, which restore all servers together from one backup. Such a restore declares in advance which writes
+//! it will lose, and must lose no others.
 //!
-//! The checker must catch a restore that declares too little, or gives a server a different history. To test that, some
-//! tests feed it falsified steps.
+//! The invariant checker must catch a restore that loses more than it declared, or gives a server a different history. To
+//! test that, some tests feed the checker falsified steps.
 
 use std::sync::Arc;
 
@@ -17,7 +18,7 @@ use zablab_core::world::{Outcome, Step, World};
 /// The number of random workloads.
 const SEEDS: u64 = 300;
 
-/// A history with a backup in the middle, and a restore of it.
+/// A script that writes, takes a backup, writes more, and then restores the backup to all servers.
 const RESTORED: &str = "until leader 3 within=10s\nclient a server=3\na create /p \"old\"\n\
     until reply a OK within=5s\nuntil quiet within=5s\nbackup cold from=2 as=b1\n\
     a set /p \"new\"\nuntil reply a OK within=5s\na create /q\nuntil reply a OK within=5s\n\
@@ -231,7 +232,8 @@ fn an_empty_server_that_was_left_out_comes_back_to_the_new_history() {
         "{script}until leader within=30s\nrestart 3\nuntil synced 3 within=30s\nuntil quiet within=30s\n\
          expect data /p \"old\" on=1,2,3\nexpect absent /q on=1,2,3\nexpect equal 1,2,3\nexpect lost none"
     ));
-    // The server lost its epoch files together with its disk, which violates only `EpochMonotone` (property S2).
+    // The wiped server lost its epoch files. That violates only the safety property S2 (`EpochMonotone`), which requires that
+    // a server's epoch files never go back.
     assert_eq!(broken(runner.timeline().monitor()), [Property::S2]);
 }
 
@@ -345,8 +347,8 @@ fn random(seed: u64, damaged: bool) -> String {
     lines.join("\n")
 }
 
-/// Runs a random script and drops the lines that are refused, such as a second restore while one runs, or a hot backup
-/// of a server that does not serve. If a backup cannot be restored, no verification may have accepted it.
+/// Runs a random script, and drops each line that is refused, such as a second restore while one is running, or a hot backup
+/// of a server that is not serving. Asserts that a backup which cannot be restored has not passed verification.
 fn played(seed: u64, damaged: bool) -> (Runner, [u32; 2]) {
     let mut lines: Vec<String> = random(seed, damaged).lines().map(str::to_owned).collect();
     let mut refused = 0;

@@ -1,5 +1,5 @@
-//! Backups, copies and the admin restore: what is refused, what a copy leaves on a disk, and that a durable restore is
-//! atomic under power loss.
+//! Tests backups, file copies and the admin server's restore command: which requests are refused, what a copy leaves on a
+//! disk, and that a durable restore is atomic under power loss.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -235,7 +235,8 @@ fn random_operators_use_the_vault_and_a_durable_restore_stays() {
     assert!(used.iter().all(|times| *times > 10), "{used:?}");
 }
 
-/// After a backup policy is replaced or a backup is stopped and resumed, the events scheduled before that are ignored.
+/// Replacing a backup policy, or stopping and resuming a backup, makes its scheduled timer events obsolete. They must be
+/// ignored.
 #[test]
 fn a_rule_that_was_replaced_wakes_nobody() {
     let runner = finished(&format!(

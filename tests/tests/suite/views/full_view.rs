@@ -14,7 +14,7 @@ use zablab_core::world::World;
 
 const SEEDS: u64 = 12;
 
-/// Calls `check` with the frame after each step of random runs, except for heartbeats.
+/// Plays random runs, and calls `check` with the `Frame` (what the page would show) after every step that is not a heartbeat.
 fn in_random_runs(mut check: impl FnMut(&Frame, &World, &str)) {
     let fixed = (1..=SEEDS).map(|seed| (format!("seed {seed}"), generate::play(seed, Class::A).0));
     let changing = (1..=SEEDS / 2).map(|seed| {

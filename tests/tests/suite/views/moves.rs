@@ -1,7 +1,7 @@
-//! Tests of moves, which group the steps of a run under one caption: their expected (golden) texts for some lessons, and
-//! the rules that hold for any run.
+//! Tests of moves. A move is a group of simulation steps that is animated at once, under one caption. The moves of some
+//! lessons are compared with golden files, and those of random runs are checked against general rules.
 //!
-//! `ZABLAB_ACCEPT=1` rewrites the texts in `tests/moves/`. Review the resulting diff like a change of code.
+//! `ZABLAB_ACCEPT=1` rewrites the golden files in `tests/moves/`. Review the resulting diff like a change of code.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -16,8 +16,8 @@ use zablab_core::view::moves::{self, Kind, Move};
 use zablab_core::world::{Actor, Cause, Command, Outcome, Step};
 use zablab_tests::scripts;
 
-/// Together these cover writes, a power loss, elections, DIFF, TRUNC and SNAP, a partition, an observer, recoveries and
-/// a restore.
+/// The lessons whose moves are compared with golden files. Together they cover writes, a power loss, elections, DIFF, TRUNC
+/// and SNAP, a partition, an observer, recoveries and a restore.
 const GOLDEN: [&str; 8] = [
     "leader-dies",
     "tail-truncated",
@@ -108,8 +108,8 @@ pub(super) fn keep_the_rules(
     if let Some(pair) = moves.windows(2).find(|it| it[0].position >= it[1].position) {
         return Err(format!("the positions do not rise: {pair:?}"));
     }
-    // A move (one animation) usually covers whole simulation steps, but some moves only lead up to a step. The next move must
-    // then contain that step. Only a recovery has several such preparatory moves in a row.
+    // A move (one animation with a caption) normally describes the simulation steps that it contains. A few kinds of move
+    // only prepare for a step, which must then be in the next move. A recovery may take several preparatory moves in a row.
     for (at, part) in moves.iter().enumerate() {
         let is_of_recovery = |it: &&Move| matches!(it.kind, Kind::Recovery(_));
         let whole = match part.kind {
@@ -151,8 +151,8 @@ pub(super) fn keep_the_rules(
             Cause::Delivered(message) => place_of.get(&message.step).copied(),
             _ => None,
         };
-        // The steps of one actor must stay in order. The world's own steps are exempt, because commands to different
-        // clients are independent of each other.
+        // The steps of each server or client must stay in order. Steps of `Actor::World` are exempt, because the script's
+        // commands to different clients are independent of each other.
         let own = last_of
             .insert(step.actor, place)
             .filter(|_| step.actor != Actor::World);

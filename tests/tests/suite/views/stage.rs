@@ -58,8 +58,8 @@ fn seeds() -> RangeInclusive<u64> {
     number("ZABLAB_SEED").map_or(1..=number("ZABLAB_SEEDS").unwrap_or(SEEDS), |it| it..=it)
 }
 
-/// Checks the animated picture of one random run. With an even seed it shows every detail of the run. The language
-/// alternates from one move (a group of similar steps) to the next.
+/// Checks the animated picture of one random run. For an even seed, all optional details are drawn. The language alternates
+/// from one move (a group of similar steps) to the next.
 fn check(seed: u64, timeline: &Timeline) -> Result<(), String> {
     let mut story = Story::default();
     if seed.is_multiple_of(2) {
@@ -190,8 +190,9 @@ pub(super) fn can_be_read(
     }
 }
 
-/// Checks that after each move (a group of similar steps), the picture shows every server as the engine has it. The
-/// engine's state is taken after the last step shown for that server, or after the last fault shown if that is later.
+/// Checks that after each move (a group of similar steps), the picture shows every server in the state that it has in the
+/// engine. Moves may reorder steps, so each server is compared at its own last step shown so far, or at the last fault shown
+/// if that is later.
 fn equals_engine(stage: &Stage, timeline: &Timeline) -> Result<(), String> {
     let mut actors = Vec::new();
     timeline.replay_from(0, &mut |step| {
@@ -208,7 +209,8 @@ fn equals_engine(stage: &Stage, timeline: &Timeline) -> Result<(), String> {
                 _ => {}
             }
         }
-        // These two kinds of move end partway through an engine step, where the engine has no state to compare with.
+        // Skip these two kinds of move (animation). They end partway through a simulation step, so the engine has no matching
+        // state.
         if !matches!(it.kind, Kind::BeforeFault | Kind::Recovery(_)) {
             wanted.extend(
                 (1..)
@@ -236,7 +238,7 @@ fn equals_engine(stage: &Stage, timeline: &Timeline) -> Result<(), String> {
     Ok(())
 }
 
-/// Checks that the animation of a server's recovery ends with the data tree that this server has in the engine once started.
+/// Checks that the animation of a server's recovery ends with the same data tree that the engine recovered for that server.
 fn recoveries_end_as_the_engines(stage: &Stage, timeline: &Timeline) -> Result<(), String> {
     let mut walk = timeline.walk(0);
     for (moves, pair) in (1..).zip(stage.moves().windows(2)) {
@@ -313,8 +315,9 @@ fn is_as(shown: &Server, host: &Host) -> Result<(), &'static str> {
         .records
         .iter()
         .find(|it| it.zxid == last.record.zxid());
-    // A release with a defect can log a write twice, and it is durable if either copy was fsynced. A scan from the first
-    // log file stops at the first damaged record, so also scan from the last record's own file.
+    // When a defect of a real release is simulated, a write can be logged twice, and it is durable if either copy was
+    // fsynced. A scan from the first log file stops at the first damaged record, so also scan from the file that holds the
+    // last record.
     let all = logged(Zxid::ZERO).chain(logged(last.record.zxid()));
     let mut copies = all.filter(|it| it.record == last.record);
     let is_forced = copies.any(|copy| {

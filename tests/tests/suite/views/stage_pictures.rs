@@ -354,7 +354,7 @@ fn a_chapter_points_at_servers_clients_and_files_but_not_at_all_servers() {
     assert!(pointed("disk-full", "all equal again").is_empty());
 }
 
-/// A lesson whose last chapter points at the older of two backups.
+/// A lesson with two backups, whose last chapter names the older one in its `show:` setting.
 fn lesson_of_backups() -> Lab {
     let lesson = "# Backups\n```zab\nuntil quiet\n```\n## Before\nNone yet.\n## After\n```lesson\nshow: last-night\n```\n\
         ```zab\nbackup full from=1 as=last-night\nrun 1s\nbackup cold from=2 as=today\ncrash 3 power\nrestart 3\nrun 1s\n```\nTwo.\n";

@@ -1,8 +1,8 @@
-//! Compares the `Writes` model, which says where each write is and what became of it, with the invariant checker, with real
-//! recovery, and with the views that display it.
+//! Tests the `Writes` model, which tells where each write is stored and whether it was kept or lost. The model must agree
+//! with the invariant checker, with the result of recovering each disk, and with the views that display it.
 //!
-//! The checker tracks disks through the effects of each step, while the model reads their bytes. They are compared after
-//! every step that is not a heartbeat.
+//! The checker tracks disks through the effects of each step, while the model reads the bytes on the disks. The two are
+//! compared after every step that is not a heartbeat.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -203,8 +203,8 @@ fn with_checker(
         let is_found = || !lost.contains(&zxid) || write.durable_on.iter().all(has_fault);
         let agrees = match write.fate {
             Fate::Kept => is_found() && !overruled,
-            // The checker may count an at-risk write as present or as discarded by a leader, because it ignores copies that
-            // are only in memory and tracks only the newer of two leaders. Accept both.
+            // For an at-risk write, accept either verdict of the checker: still present, or discarded by a leader. The
+            // checker ignores copies that are only in memory, and tracks only the newer of two leaders.
             Fate::AtRisk => is_found() || overruled,
             Fate::Lost(Gone::Overruled { .. }) | Fate::Dropped(Gone::Overruled { .. }) => overruled,
             Fate::Lost(_) => lost.contains(&zxid) || zxid <= monitor.origin(),
@@ -231,8 +231,8 @@ fn keeps_promises(world: &World, monitor: &Monitor) -> bool {
     monitor.assumptions_hold() && world.config().protocol.has_leader()
 }
 
-/// Compares the writes with those of the previous step. As long as ZooKeeper's fault assumptions hold, a write that was
-/// reported as gone must not come back, except through a restore.
+/// Compares the state of each write with its state one step earlier. As long as ZooKeeper's fault assumptions hold, a write
+/// that was reported as gone must not come back, except through a restore.
 fn with_step_before(monitor: &Monitor, before: &States, now: &States) -> Result<(), String> {
     for (old, new) in before
         .values()

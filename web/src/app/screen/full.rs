@@ -1,8 +1,8 @@
-//! Lays out the full view (the page's detailed mode). Its widest layout, called the cockpit, shows everything at once,
-//! and the narrower ones show one panel at a time.
+//! Lays out the full view (the page's detailed mode). Its widest layout, called the cockpit, shows everything at once, and
+//! the narrower ones show one panel at a time.
 //!
-//! This file only composes. [`Looks`] holds which panel is shown, and the lab (the simulator's interface) supplies its
-//! content.
+//! This file only arranges components. [`Looks`] holds which panel is shown, and `Lab` (the simulator's interface) supplies
+//! the content of the panels.
 
 use std::sync::Arc;
 
@@ -32,15 +32,15 @@ use crate::widgets::live_region::LiveRegion;
 use crate::widgets::toast::veil;
 use crate::words::{self, Word};
 
-/// From this window height, the `Embed` layout shows the events below the caption.
+/// In a window at least this many pixels high, the `Embed` layout also shows the event list below the caption.
 const TALL: u32 = 640;
 
 pub(in crate::app) struct FullView<'a> {
     pub(in crate::app) screen: &'a Screen<'a>,
     pub(in crate::app) looks: &'a Looks,
-    /// The answer and the confidence that the reader has selected.
+    /// The indexes of the answer and of the confidence level that the user has selected for the lesson's open question.
     pub(in crate::app) chosen: (Option<usize>, Option<usize>),
-    /// How often the "go to" field was requested by key.
+    /// How often the keyboard shortcut for the "go to" field was pressed. The field opens when this count grows.
     pub(in crate::app) go_requests: u32,
 }
 
@@ -180,7 +180,7 @@ impl FullView<'_> {
         }
     }
 
-    /// What just happened, or what the lesson says.
+    /// The caption: a description of the current step, or the lesson's text.
     fn caption(&self, context: &PageContext, lab: &Lab, frame: &Frame) -> Html {
         let story = lab.story_view();
         if !story.lesson && !lab.is_course_or_teachers() {
@@ -297,7 +297,8 @@ fn spotlight(lab: &Lab) -> Vec<Target> {
     spotlight.into_iter().map(|(_, target)| target).collect()
 }
 
-/// The description of the ensemble. If it does not fit, whole parts are dropped from its end.
+/// The one-line description of the ensemble. Each comma-separated phrase is its own `<span>`, so that trailing phrases are
+/// hidden as a whole if the line does not fit.
 fn about(lang: Lang, ensemble: &EnsembleView) -> Html {
     let parts = words::about(lang, ensemble);
     let between = lang.pick(", ", "，");
@@ -314,7 +315,8 @@ fn events(lab: &Lab, frame: &Frame) -> Html {
     }
 }
 
-/// The text that screen readers announce at this moment: the lesson author's text comes before the engine's caption.
+/// The text that screen readers announce at the current step. Usually that is the lesson's text. For a scenario that is not a
+/// lesson, it is the author's note, if there is one, followed by the generated caption.
 fn spoken(lab: &Lab, frame: &Frame, lang: Lang) -> String {
     let lesson = lab.story_view();
     if lesson.lesson || lab.is_course_or_teachers() {

@@ -28,7 +28,7 @@ pub(super) struct Screen<'a> {
     pub(super) frame: &'a Arc<Frame>,
     pub(super) context: &'a PageContext,
     pub(super) callbacks: &'a Callbacks,
-    /// How often help was requested by key.
+    /// How often the keyboard shortcut for Help was pressed. The dialog opens when this count grows.
     pub(super) help_requests: u32,
     /// Whether files are being dragged over the page.
     pub(super) is_dragging: bool,
@@ -82,7 +82,8 @@ impl Screen<'_> {
     }
 }
 
-/// The zxid of the highlighted log column, whose write is still undecided.
+/// The zxid of the column that is highlighted in the server table's logs. That write is not yet known to be committed or
+/// lost.
 fn lens(frame: &Frame) -> Option<Zx> {
     frame.columns.shown.get(frame.columns.lens?).copied()
 }

@@ -34,7 +34,8 @@ pub(in crate::app) fn story_view(
     let on_story = screen.callbacks.story.clone();
     let embedded = context.ui == Ui::Embed;
     if embedded {
-        // The host chooses what its frame shows, so offer a next lesson only within a course.
+        // The embedding site chooses what its frame shows, so offer a next lesson only within a course (lessons meant to be
+        // taken in order).
         story.then.take_if(|it| !it.group.is_course());
         story.leads_to_list = false;
     }
@@ -46,7 +47,7 @@ pub(in crate::app) fn story_view(
     let (size, lang) = editing
         .preview_looks(&session.room, lang)
         .unwrap_or((size, lang));
-    // The smallest size has no room for a second run to compare with.
+    // The smallest window size has no room for the side-by-side comparison with a second run.
     let beside = lab.beside().filter(|_| size != Size::Card);
     let pictures = story::pictures(
         lab,

@@ -99,7 +99,8 @@ impl Session {
         self.fit_room();
     }
 
-    /// Advances the simulator to the moment on screen and applies `change` to it. Also clears the previous action's notices.
+    /// Applies `change` to the simulator, after advancing it by the playback time since the clock's last tick. Also clears
+    /// the previous action's notices.
     pub(super) fn change<T>(&mut self, change: impl FnOnce(&mut Lab) -> T) -> T {
         self.notices.clear();
         self.time.catch_up();
@@ -107,7 +108,8 @@ impl Session {
     }
 
     pub(super) fn dispatch(&mut self, action: Action) {
-        // While the animated picture is shown, an action from a panel starts playback at once, like a click in the picture.
+        // While the animated picture is shown, turn these actions into `Action::Act`, so that their effect is played at once.
+        // Actions chosen in the picture itself behave the same way.
         let at_once = |operation| Action::Act {
             operation,
             watch: !is_still(),
@@ -121,14 +123,16 @@ impl Session {
         self.change(|lab| lab.dispatch(action));
     }
 
-    /// Starts the lab's pending work: one slice now, the rest in later animation frames.
+    /// Starts the simulator's pending work, such as running a script. A short batch runs now, and the rest in later animation
+    /// frames.
     pub(super) fn begin_work(&self) {
         let working = progress::slice(&mut self.lab.borrow_mut());
         self.time
             .set_running(working || self.lab.borrow().is_playing());
     }
 
-    /// Runs the pending script before the next render, up to a time limit, so that no other scenario flashes up first.
+    /// Runs the pending script before the next render, up to a time limit, so that the previous scenario is not shown briefly
+    /// first.
     pub(super) fn work_ahead(&self) {
         let until_ms = now_ms() + FIRST_WAIT_MS;
         while progress::slice(&mut self.lab.borrow_mut()) && now_ms() < until_ms {}

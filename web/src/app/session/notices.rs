@@ -1,4 +1,4 @@
-//! The page's own notices, which are not part of the run, and the toast that shows them together with the simulator's.
+//! Collects the page's own notices, such as "link copied", and renders the toast that shows them or the simulator's notices.
 
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -54,7 +54,8 @@ impl Notices {
         !self.needs_disks && self.copied.is_none() && self.complaints.is_empty()
     }
 
-    /// Copies a link to the current moment, or notes why there is none. `on_copied` gets the clipboard's answer.
+    /// Copies a link to the current position in the run, or records why the run cannot be shared as a link. `on_copied` is
+    /// called with the result of the clipboard write.
     pub(crate) fn copy_link(
         &mut self,
         lab: &Lab,

@@ -19,7 +19,7 @@ pub(crate) struct Time {
     stages: Stages,
     wait_line: WaitLine,
     deferred: Rc<DeferredRender>,
-    /// Whether anything other than the step has changed since the last render.
+    /// Whether the next render must update all panes, because something other than the playback position has changed.
     hurries: Cell<bool>,
     /// Whether the page is visible. Playback is suspended while it is not.
     seen: Rc<Cell<bool>>,
@@ -50,7 +50,8 @@ impl Time {
         }
     }
 
-    /// Advances the simulator to the moment on screen, so that the next action applies to that moment.
+    /// Advances the simulator by the playback time since the clock's last tick, so that the next action applies to what the
+    /// user sees.
     pub(crate) fn catch_up(&self) {
         self.clock.catch_up();
     }
@@ -71,7 +72,7 @@ impl Time {
         self.deferred.pane(name, draw)
     }
 
-    /// If `more` is true, makes the next render update all panes, including the deferred ones.
+    /// If `more` is true, makes the next render update all panes, including those that are throttled during playback.
     pub(crate) fn hurry(&self, more: bool) {
         self.hurries.set(self.hurries.get() || more);
     }
@@ -97,7 +98,8 @@ impl Time {
         self.deferred.end();
     }
 
-    /// Updates the progress line in the main button. `hold_ms` is how long the current picture stays before playback goes on.
+    /// Updates the progress bar in the lesson's main button, which counts down a pause for reading. `hold_ms` is the length
+    /// of the pause.
     pub(crate) fn show_wait(&mut self, lab: &Lab, root: Option<&Element>, hold_ms: Option<u32>) {
         let hold_ms = hold_ms.filter(|_| self.seen.get() && !is_still());
         let wait = hold_ms.map(|hold_ms| (lab.held_ms(), hold_ms));
@@ -123,7 +125,8 @@ impl Time {
     }
 }
 
-/// Creates the playback clock. It notifies Yew only when another step is shown or a deferred pane is due.
+/// Creates the playback clock. It triggers a Yew render only when the shown step changes or a throttled pane is due for an
+/// update.
 fn clock(
     on_step: Callback<()>,
     lab: &Rc<RefCell<Lab>>,
@@ -163,7 +166,8 @@ fn clock(
         }
         match lab.wait_us() {
             _ if works => Next::Frame,
-            // An animation frame of the stage needs no Yew render, so no pause is needed after it.
+            // A frame of the animated picture is drawn without a Yew render, so the minimum interval between renders does not
+            // apply.
             Some(0) if watching.get() && lab.motion_ms().is_some() => Next::Frame,
             Some(wait_us) if watching.get() => {
                 let due_us = wait_us.min(waiting.due_us().unwrap_or(u64::MAX));

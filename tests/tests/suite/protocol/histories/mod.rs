@@ -1,9 +1,9 @@
 //! Runs random client programs in an ensemble with faults, and checks the histories that the clients observed.
 //!
-//! - 500 programs by fixed seeds against five servers: every answer, event and last read is that of one
-//!   sequential tree, in the order of the zxids (`check::history` lists the conditions).
-//! - A history that is corrupted in one place is rejected with the right kind of error, which shows that the checker
-//!   can fail.
+//! - 500 programs with fixed seeds run against five servers. Every reply, watch event and final read must match a single tree
+//!   to which the transactions are applied in zxid order (`check::history` lists the conditions).
+//! - A history that is corrupted in one place is rejected with the right kind of error, which shows that the checker can
+//!   fail.
 //! - When a real defect and a power loss make a confirmed write disappear, the histories alone reveal the loss.
 
 use std::sync::atomic::{AtomicU64, Ordering};

@@ -75,7 +75,7 @@ pub fn swap_zxids(histories: &mut Histories) -> Option<()> {
     Some(())
 }
 
-/// A successful read of a znode by one of the clients that read everything back.
+/// Finds a successful `getData` by one of the clients that read the whole tree at the end of the run.
 fn last_read(histories: &Histories) -> Option<At> {
     let last: Vec<bool> = histories.stories.iter().map(|s| s.last).collect();
     find(histories, |(client, _), asked, reply, _| {
@@ -103,7 +103,7 @@ pub fn skip_a_last_read(histories: &mut Histories) -> Option<()> {
     Some(())
 }
 
-/// Makes a final read older than the last confirmed write before it.
+/// Makes a read at the end of the run stale, by setting its reply's zxid to just below that of a write confirmed before it.
 pub fn read_stale_after_sync(histories: &mut Histories) -> Option<()> {
     let named_last = |name: &str| name.starts_with("last");
     let names: Vec<String> = histories.stories.iter().map(|s| s.name.clone()).collect();
@@ -245,8 +245,8 @@ pub fn repeat_an_event(histories: &mut Histories) -> Option<()> {
     None
 }
 
-/// Finds an event between two reads of its znode that return different data, the first with a watch. Returns the client
-/// and the event's index.
+/// Finds a watch event that a client received between two reads of the watched znode, where the first read set a watch and
+/// the second saw changed data. Returns the indexes of the client and of the event.
 fn told_between(histories: &Histories) -> Option<(usize, usize)> {
     let places = histories.stories.iter().enumerate();
     let mut places =

@@ -1,9 +1,9 @@
 //! Checks that the page's colours have enough contrast and can be told apart, also with colour blindness.
 //!
-//! `static/tokens.css` is read as it is shipped, and its figures are computed anew:
-//! - contrast by the formula of WCAG 2, between 1 and 21;
-//! - the difference of hues by CIEDE2000, as seen by people with full colour vision and by people who
-//!   lack one kind of cone (Machado et al. 2009, severity 1.0).
+//! The tests read the colours from `static/tokens.css`, and compute:
+//! - the contrast ratio by the formula of WCAG 2, between 1 and 21;
+//! - the difference of hues by CIEDE2000, as seen by people with full colour vision and by people who lack one kind of cone
+//!   (Machado et al. 2009, severity 1.0).
 //!
 //! The numbers in these tests are the minimums that the design requires.
 
@@ -60,7 +60,8 @@ impl Theme {
         );
     }
 
-    /// Asserts that a hue has the stated contrast, to one decimal, with the backgrounds `paper` and `panel`.
+    /// Asserts that the contrast ratios of `hue` against the background colours `paper` and `panel` equal `shown`, to one
+    /// decimal.
     fn assert_stated(&self, hue: &str, shown: [f64; 2]) {
         for (ground, stated) in ["paper", "panel"].into_iter().zip(shown) {
             let contrast = self.contrast(hue, ground);
@@ -72,8 +73,8 @@ impl Theme {
         }
     }
 
-    /// The smallest difference between any two hues under any kind of colour vision, and a text that names them and that
-    /// kind.
+    /// Finds the two hues that are hardest to tell apart under any kind of colour vision. Returns their difference, and a
+    /// text that names the hues and the kind of vision.
     fn worst_pair(&self) -> (f64, String) {
         let mut worst = (f64::MAX, String::new());
         for eyes in Eyes::ALL {
