@@ -1,5 +1,7 @@
-//! The status button for the six invariants. It shows how many were violated in the first step that violated any, and opens
-//! a list of all six when pressed. Its state is shown by shape as well as by colour.
+//! The status button for the six safety invariants that the simulator checks. Pressing it opens a list of all six.
+//!
+//! After a violation, the button counts only the invariants that broke in the earliest violating step. Its state is shown
+//! by shape as well as by colour.
 
 use yew::prelude::*;
 use zablab_view::frame::InvariantView;
@@ -13,11 +15,11 @@ plurals! {
     broken(n: usize): "{n} guarantee broken" | "{n} guarantees broken", "{n} 项保证不成立";
 }
 
-/// Renders the chip and its popover.
+/// Renders the status button and the list that it opens.
 pub(crate) fn invariants(context: &PageContext, invariants: &[InvariantView]) -> Html {
     let first = guarantee::broken_first(invariants);
     let (holds, said) = match first.len() {
-        // Saying that all hold would give away the answer to the open question.
+        // While the reader is being asked a question, stay neutral: "Guarantees hold" could give away the answer.
         _ if context.asks => (None, context.lang.pick("Guarantees", "各项保证").to_owned()),
         0 => (
             Some(true),

@@ -1,4 +1,4 @@
-//! A component's handle to the lab (the simulator's interface).
+//! The handle through which a component queries the `Lab`, the object that runs the simulation for the page.
 //!
 //! Znode trees and lists of writes or events are expensive, so they are not computed at every step. A panel holds a
 //! [`LabHandle`] and queries the lab again only when the handle has changed. A closed panel queries nothing.
@@ -8,8 +8,8 @@ use std::rc::Rc;
 
 use zablab_lab::{Lab, Shown};
 
-/// A handle for querying the lab. Two handles are equal if their keys are, so the key must cover whatever the results
-/// depend on. By default it is the moment shown.
+/// A handle for querying the lab. Two handles to the same lab are equal if their keys are, and an equal handle causes no
+/// new query. The key must therefore cover whatever the results depend on. The default key is the moment shown.
 #[derive(Clone)]
 pub(crate) struct LabHandle<K = Shown> {
     lab: Rc<RefCell<Lab>>,

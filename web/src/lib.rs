@@ -1,4 +1,4 @@
-//! The ZabLab page.
+//! The ZabLab web app, built with Yew.
 //!
 //! This is a library so that tests can import the components; `main.rs` only mounts [`App`]. The page holds no state of
 //! the run: it sends actions to `zablab_lab` and renders the frames (the data for one instant) that come back. The
@@ -7,8 +7,8 @@
 //! | Folder | Holds |
 //! | --- | --- |
 //! | `app` | the root component: the lab, the clock, the keys, and which view is shown |
-//! | `story`, `task`, `practice`, `homework` | the views of a learner, and the teacher's table of grades |
-//! | `stage`, `motion`, `figure` | the picture of a run: mounted, animated, and saved as a file |
+//! | `story`, `task`, `practice`, `homework` | the views for a student, and the teacher's table of grades |
+//! | `stage`, `motion`, `figure` | the picture of a run: shown in the page, animated, and saved as a file |
 //! | `server_table`, `space_time`, `panels`, `inspect`, `transport` | the parts of the full view |
 //! | `gallery`, `lesson_source`, `editor` | the list of lessons, where a lesson comes from, and where one is written |
 //! | `share`, `upload` | exported links and files, and imported files |

@@ -1,7 +1,7 @@
 //! The page's general texts in English and Chinese.
 //!
-//! These are the names of buttons, panels and states. The engine's captions, verdicts and messages come from
-//! `zablab_view`. A text that lacks one of the languages does not compile.
+//! These are the names of buttons, panels and states. Texts that describe a run (captions, verdicts and messages) come
+//! from `zablab_view`. A text that lacks one of the languages does not compile.
 
 use zablab_lab::{LINK_MAX, ServerId, Work, WorkKind};
 use zablab_view::Lang;
@@ -205,14 +205,14 @@ phrases! {
     back_then(step: u64, time: &str): "Back at #{step}, {time} s: ", "当时（#{step}，{time} s）：";
     back_to_break(step: u64): "Back to step {step}, where it broke", "回到出问题的第 {step} 步";
     more(n: u32): "+{n} more", "另有 {n} 句";
-    /// The tooltip that explains the `+2 more` button.
+    /// The tooltip of the `+2 more` button, which shows the remaining sentences of a step's caption.
     more_long(n: u32): "{n} more: press to see all of this step", "另有 {n} 句：点击查看整个步骤";
 }
 
 plurals! {
     voters(n: u8): "{n} voter" | "{n} voters", "{n} 台投票";
     and_observers(n: u8): ", {n} observer" | ", {n} observers", "，{n} 台 Observer";
-    /// `3 voters in sync`: voters that follow in broadcast, the leader included.
+    /// `3 voters in sync`: the number of voters that are in the broadcast phase, including the leader.
     in_step(n: u8): "{n} voter in sync" | "{n} voters in sync", "{n} 台已同步";
 }
 
@@ -288,7 +288,7 @@ pub(crate) fn session(lang: Lang, timeout_ms: u64) -> String {
     say!(lang, "session {s} s", "会话 {s} s"; s = timeout_ms / 1_000)
 }
 
-/// `1 leads, 6 follow, 2 down`, where there is no room for every row at once.
+/// Summarizes the servers' roles, for layouts that cannot show all servers at once: `1 leads, 6 follow, 2 down`.
 pub(crate) fn counts(lang: Lang, rows: &[ServerRow]) -> String {
     let count = |role: Role| {
         let up = rows.iter().filter(|row| row.power == Power::Up);
@@ -392,7 +392,7 @@ pub(crate) fn named(lang: Lang, word: Word, name: &str) -> String {
     say!(lang, "{word}: {name}", "{word}：{name}"; word, name)
 }
 
-/// What was wrong with the address, and what is shown instead.
+/// Says what was wrong with the page's URL, and what is shown instead.
 pub(crate) fn complaint(lang: Lang, complaint: &Complaint) -> String {
     match complaint {
         Complaint::Scenario(id, Some(title)) => say!(
@@ -447,7 +447,7 @@ pub(crate) fn complaint(lang: Lang, complaint: &Complaint) -> String {
     }
 }
 
-/// `on disk up to e1·2`, for a folded range of log columns whose entries differ in state.
+/// The label of a collapsed range of log entries that are not all in the same state: `on disk up to e1·2`.
 pub(crate) fn held_part(lang: Lang, part: &Part) -> String {
     let zxid = part.last;
     if !part.rest.state.is_held() {

@@ -2,7 +2,7 @@
 
 use crate::{places, shell};
 
-/// The arguments that select what is animated: the first lesson, up to its question.
+/// The arguments that select what is animated: the first lesson, up to the point where it asks the reader a question.
 const MOVES: &str = "leader-dies --animate --from your-write --at power-loss";
 
 pub(crate) fn run(args: &[String]) -> Result<(), String> {

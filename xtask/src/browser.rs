@@ -28,7 +28,7 @@ pub(crate) const HEADLESS: [&str; 8] = [
     "--disable-sync",
 ];
 
-/// A browser besides Chromium, in which a short suite runs.
+/// A browser other than Chromium. Only a short test suite runs in it.
 pub(crate) struct Other {
     pub(crate) name: &'static str,
     /// The name of its test in `tests/tests/page/browsers/`.

@@ -35,7 +35,7 @@ const PATIENCE: Duration = Duration::from_mins(2);
 
 /// The result for one run.
 enum Verdict {
-    /// The specification allows the run. The text says so if only a part was checked, and why.
+    /// The specification allows the run. If only part of the run was checked, the string says so and why.
     Accepted(String),
     /// No behaviour of the specification matches the next line of the trace.
     Refused(String),

@@ -1,7 +1,8 @@
 //! Writes the bundled lessons as the files that the page fetches. `library.rs` in the crate `zablab-lab` describes the
 //! format and reads it.
 //!
-//! They end in `.txt`, because site generators turn every `.md` file of a copied folder into a web page.
+//! The files contain Markdown but end in `.txt`, because site generators turn every `.md` file of a copied folder into a
+//! web page.
 
 use std::collections::BTreeMap;
 use std::fs;
@@ -68,7 +69,7 @@ fn files(lessons: &Lessons) -> Vec<(&str, String)> {
     files
 }
 
-/// The text before the first chapter. Its code blocks keep only the lines that the lesson list needs.
+/// The part of a lesson before its first chapter, with its code blocks cut down to the lines that the lesson list needs.
 fn head(text: &str) -> String {
     const NEEDED: [&str; 7] = [
         "group:",

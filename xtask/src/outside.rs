@@ -70,7 +70,7 @@ pub(crate) fn command_line(git: &Path) -> Result<(), Stop> {
 }
 
 /// Prepares a Cargo target folder that keeps the compiled dependencies between runs, but nothing of our own crates. Cargo
-/// would mistake those for up to date, and could run the build script of an older commit.
+/// would take old builds of our crates to be up to date, and could run the build script of an older commit.
 fn dependencies_only() -> Result<PathBuf, Stop> {
     let target = places::cache().join("build/install");
     for folder in [".fingerprint", "build", "deps"] {

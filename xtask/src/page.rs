@@ -49,8 +49,8 @@ pub(crate) fn build_quickly(tools: &Toolbox) -> Result<PathBuf, String> {
     Ok(folder)
 }
 
-/// Runs trunk and copies its output to `folder`. The original stays, so that a page test can try what a plain
-/// `trunk build` gives without compiling it again.
+/// Runs trunk and copies its output to `folder`. Trunk's own output is kept unmodified, so that a browser test can check
+/// the result of a plain `trunk build` without compiling again.
 fn run_trunk(trunk: &mut Command, folder: &Path) -> Result<(), String> {
     let original = places::root().join("target/trunk-page");
     shell::run(trunk.arg("--dist").arg(&original))?;

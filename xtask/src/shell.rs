@@ -50,7 +50,7 @@ pub(crate) fn cargo(args: &[&str]) -> Command {
     command
 }
 
-/// Runs `work` so that its calls of [`cargo`] have the lowest priority, if the system has `nice`.
+/// Runs `work`. Any [`cargo`] command that it starts gets the lowest CPU priority, if the system has `nice`.
 pub(crate) fn at_low_priority<T>(work: impl FnOnce() -> T) -> T {
     HAS_LOW_PRIORITY.set(true);
     let result = work();

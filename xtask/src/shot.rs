@@ -12,7 +12,8 @@ pub(crate) fn run(bin: &str, args: &[String]) -> Result<(), String> {
     start(bin, "test", args)
 }
 
-/// Like `run`, but with a fully optimized native engine, whose speed is compared with the page's.
+/// Like `run`, but builds the program with full optimization, because it compares the native simulator's speed with the
+/// page's.
 pub(crate) fn measure(bin: &str, args: &[String]) -> Result<(), String> {
     start(bin, "measure", args)
 }

@@ -1,4 +1,5 @@
-//! Splits the page's wasm into two files: what the first lesson calls, and the rest.
+//! Splits the page's wasm into two files, so that the page starts sooner: the code that the first lesson needs, and the
+//! rest.
 //!
 //! An instrumented copy of the wasm plays the first lesson in Chromium and records which functions ran. Those go into
 //! `…_bg.wasm`, which is fetched before the page starts. The other functions and their data go into `…_rest.wasm`, which
@@ -153,7 +154,7 @@ fn joined(script: &str) -> Result<String, String> {
     Ok(script + include_str!("../../static/rest.js"))
 }
 
-/// Plays the first lesson and returns a digit for each function, which is 1 if it ran.
+/// Plays the first lesson and returns one digit per wasm function: 1 if the function ran.
 fn first_lesson(
     dist: &Path,
     name: &str,
@@ -193,7 +194,7 @@ fn first_lesson(
     Ok(String::from_utf8_lossy(&ran).into_owned())
 }
 
-/// Plays the lesson once in Chromium, and returns the digits that the page recorded at its end.
+/// Plays the lesson once in Chromium, and returns the page's record of which wasm functions ran, one digit per function.
 fn play(chromium: &Path, page: &Path, window: &str, asked: &str) -> Option<String> {
     let mut chromium = shell::command(chromium);
     chromium

@@ -32,7 +32,8 @@ pub(crate) fn gather(dist: &Path) -> Result<(), String> {
         .map_err(|error| format!("cannot write the page: {error}"))
 }
 
-/// The page with one link to `{style}`, and the names of the files that it linked.
+/// Replaces the page's style sheet links by one link to the placeholder `{style}`. Returns the new HTML and the names of
+/// the files that were linked.
 fn split_links(html: &str) -> Option<(String, Vec<String>)> {
     let start = html.find(OPEN)?;
     let (mut rest, mut page, mut names) = (&html[start..], html[..start].to_owned(), Vec::new());

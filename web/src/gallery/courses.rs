@@ -1,4 +1,4 @@
-//! The courses, and the reader's progress in each.
+//! The course cards of the lesson list, with the reader's progress in each course.
 
 use yew::prelude::*;
 use zablab_lab::course::{lessons_of, recommended};
@@ -106,7 +106,7 @@ const fn about(course: Group) -> Word {
     }
 }
 
-/// A progress bar with a segment for each lesson, and the same as text.
+/// A progress bar with one segment per lesson, and a text that gives the same progress in words.
 fn progress(lang: Lang, lessons: &[(&Card, bool)]) -> Html {
     let words = match lessons.iter().filter(|it| it.1).count() {
         0 => {

@@ -43,9 +43,9 @@ crate::words::words! {
 crate::words::phrases! {
     lessons_and_minutes(number: usize, minutes: u32): "{number} lessons, {minutes} min", "{number} 课，{minutes} 分钟";
     done_of(done: usize, all: usize): "{done} of {all} done", "已学 {done}/{all}";
-    /// The course and position of a search result.
+    /// Says which course a search result belongs to, and its number in that course.
     in_course(course: &str, number: u32): "{course}, lesson {number}", "{course}，第 {number} 课";
-    /// Not all results are shown.
+    /// The status line of a search that found more lessons than it shows.
     best_of(shown: usize, all: usize): "The best {shown} of {all} lessons", "共 {all} 课，显示最相关的 {shown} 课";
     /// The number of results, and the words that were not found.
     none_has(results: &str, words: &str): "{results}. None has “{words}”.", "{results}。没有找到“{words}”。";

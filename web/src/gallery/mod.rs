@@ -1,5 +1,5 @@
-//! The lesson list, a dialog over the page: the courses, then myths, themes and defects, then the sandbox and the
-//! reader's own lessons.
+//! The lesson list, a dialog that covers the page. It shows the courses, then the lessons on myths about ZooKeeper, on
+//! single themes and on ZooKeeper's defects, then the sandbox (a run without a lesson) and the reader's own lessons.
 //!
 //! Typing searches, Enter opens the first result, the arrow keys move through the list, and Escape closes it.
 
@@ -52,11 +52,11 @@ pub enum Destination {
     Course(Group),
     /// Practice questions of this kind, or of the kind that was practised last.
     Practice(Option<Kind>),
-    /// The run of this script.
+    /// The simulation that this scenario script describes.
     Script(String),
 }
 
-/// The button that opens the list in the story view.
+/// The button that opens the lesson list from the story view, which shows a lesson one text at a time.
 pub(crate) fn list_button(context: &PageContext) -> Html {
     html! {
         <button type="button" class="tool" onclick={context.visit(Destination::List)} aria-haspopup="dialog"
@@ -64,7 +64,7 @@ pub(crate) fn list_button(context: &PageContext) -> Html {
     }
 }
 
-/// The title of the full view, which opens the list.
+/// The page title in the full view (the layout with all panels). It is a button that opens the lesson list.
 pub(crate) fn title_button(context: &PageContext, title: &Text) -> Html {
     html! {
         <h1 class="lesson">
@@ -167,7 +167,7 @@ fn field(
             // While a Chinese word is being composed, these keys belong to the input method.
             _ if is_composing(&event) => {}
             ("Enter", Some(first)) => {
-                // Otherwise the same key would press the button that gets the focus when the sheet closes.
+                // Otherwise this Enter would also press the button that gets the focus when the lesson list closes.
                 event.prevent_default();
                 go.emit(first.clone());
             }

@@ -9,7 +9,7 @@ use super::gallery_words::{Word, practise};
 use crate::context::PageContext;
 use crate::widgets::icon::Icon;
 
-/// The button in the top bar. It continues with the kind that was practised last.
+/// The "Practice" button in the top bar. It opens the kind of question that was practised last.
 pub(super) fn tool(context: &PageContext) -> Html {
     html! {
         <button type="button" class="tool" onclick={context.visit(Destination::Practice(None))}
@@ -17,7 +17,7 @@ pub(super) fn tool(context: &PageContext) -> Html {
     }
 }
 
-/// The practice button below the first course. That course teaches enough to answer the questions that the button opens.
+/// The practice button below a course. Only the first course has one: it teaches enough to answer these questions.
 pub(super) fn after_course(context: &PageContext, course: Group) -> Html {
     let (kind, lang) = (Kind::Survival, context.lang);
     html! {

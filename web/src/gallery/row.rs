@@ -1,4 +1,4 @@
-//! A lesson as a row of the list: its title, and the textbook's term below it.
+//! A row of the lesson list: the lesson's title and, below it, the textbook term for its topic.
 
 use yew::prelude::*;
 use zablab_lab::{Badge, Card};
@@ -8,7 +8,7 @@ use super::Destination;
 use super::gallery_words::{Word, long};
 use crate::context::PageContext;
 
-/// The button that opens a lesson. `shown` is the id of the lesson behind the list.
+/// The button that opens a lesson. `shown` is the id of the lesson that is already open; its row is marked as current.
 pub(super) fn row(
     context: &PageContext,
     card: &Card,
@@ -17,7 +17,7 @@ pub(super) fn row(
     inside: Html,
 ) -> Html {
     let onclick = context.visit(Destination::Lesson(card.id.clone()));
-    // The lesson's description could give away the answer to the open question.
+    // No tooltip while the reader is being asked a question: the lesson's description could give away the answer.
     let about = (!context.asks).then(|| card.about.get(context.lang).to_owned());
     html! {
         <button type="button" class={classes!("list-row", class)} {onclick} title={about}
@@ -28,7 +28,8 @@ pub(super) fn row(
 /// The lesson's title and the textbook term for its topic, each rendered by `written`.
 pub(super) fn names(lang: Lang, card: &Card, written: impl Fn(&str) -> Html) -> Html {
     let rules = match card.badge {
-        // The badge says whether a lesson runs a ZooKeeper release's rules or corrected ones, which does not matter in a course.
+        // The badge tells a simulation of a real ZooKeeper release from one with its defects fixed. In a course that does
+        // not matter.
         _ if card.group.is_course() => None,
         Badge::None => None,
         Badge::Shipped(_) => Some(Word::Release),

@@ -54,7 +54,7 @@ fn place_of_shown(cards: &[Card], props: &GroupProps) -> Option<usize> {
 fn Shelf(props: &GroupProps) -> Html {
     let context = use_page_context();
     let (lang, cards) = (context.lang, bundled::library().cards());
-    // Side by side, show as many rows as there are themes, so that the columns are about equally long.
+    // When the sections are side by side, each shows as many rows as the list of themes, so they are about equally long.
     let few = match context.width < THREE_COLUMNS {
         true => 3,
         false => themes().count(),

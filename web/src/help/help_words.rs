@@ -82,7 +82,7 @@ crate::words::words! {
         "9 台投票服务器和 4 台 Observer，1,000,000 步，脚本 64 KiB、2,000 条命令，链接 2,000 个字符，拖入文件 64 MiB。";
 }
 
-/// The headings and texts of the section on what the page is and is not.
+/// The headings and texts of the help section that says what the simulator models and where its limits are.
 pub(super) const ABOUT: [[Word; 2]; 6] = [
     [Word::RealHead, Word::Real],
     [Word::SimulatedHead, Word::Simulated],

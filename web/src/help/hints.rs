@@ -1,7 +1,7 @@
 //! Hints for a first visit: one small card at a time, next to the element that it explains.
 //!
-//! They block nothing and take no focus. They are not shown in a small window, in an `<iframe>`, after a link to a
-//! moment, or once they have been closed. Without local storage they appear again on the next visit.
+//! They block nothing and take no focus. They are not shown in a small window, in an `<iframe>`, if the URL points to a
+//! particular moment of a run, or once they have been closed. Without local storage they appear again on the next visit.
 
 use yew::prelude::*;
 use zablab_view::Lang;

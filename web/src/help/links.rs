@@ -1,7 +1,7 @@
-//! The links at the top of the help dialog: the manual, the page as one file, and the list of releases.
+//! The links at the top of the help dialog: the manual, a single-file download of the app, and the list of releases.
 //!
-//! These files lie beside the page only if its build put them there, and then a `<meta>` element gives their relative
-//! address. A saved file and `trunk serve` have no such element, so they show no link.
+//! Not every build includes these files. A build that does gives their relative URLs in `<meta>` elements. A downloaded
+//! copy and `trunk serve` have no such elements, so they show no links.
 
 use yew::prelude::*;
 use zablab_view::Lang;

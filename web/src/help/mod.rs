@@ -1,4 +1,4 @@
-//! The help dialog: links to the manual, the legend, the keys, what the page is and is not, and the glossary.
+//! The help dialog: links to the manual, the legend, the keyboard shortcuts, the simulator's scope, and the glossary.
 //!
 //! The legend's symbols are drawn by the same code as in the server table, so the legend cannot differ from it.
 

@@ -58,7 +58,7 @@ pub(crate) enum Shortcut {
     Help,
     /// Closes what is open, or else releases the focus.
     Leave,
-    /// A request to the story view.
+    /// A command for the story view (a lesson shown one text at a time), such as "next" or the choice of an answer.
     Story(StoryRequest),
 }
 
@@ -111,7 +111,7 @@ macro_rules! keys {
 }
 
 keys! {
-    /// The keys of the full view.
+    /// The keys of the full view, the layout with all panels.
     FULL:
     Plain [" ", "k", "K"], "Space, K" => Shortcut::Play, "play or pause", "播放或暂停";
     Plain ["ArrowRight"], "→" => Shortcut::Step(FORWARD), "one step forward, in the chosen size", "按当前步长前进一步";
@@ -147,7 +147,7 @@ keys! {
 }
 
 keys! {
-    /// The keys of the story view.
+    /// The keys of the story view, which shows a lesson one text at a time.
     STORY:
     Plain ["ArrowRight", " ", "PageDown"], "→, Space, PageDown" => Shortcut::Story(StoryRequest::Next), "next", "继续";
     Plain ["ArrowLeft"], "←" => Shortcut::Story(StoryRequest::Back), "one chapter back", "后退一章";
@@ -199,7 +199,7 @@ pub(crate) fn shortcut(ui: Ui, key: &str, shift: bool, ctrl: bool) -> Option<Sho
     if let ([digit @ b'1'..=b'9'], false, false) = (key.as_bytes(), shift, ctrl) {
         return Some(Shortcut::Chapter(usize::from(digit - b'0')));
     }
-    // F is left out, because the table uses it for full screen.
+    // The letters A to H choose an answer. F is left out, because it is the key for full screen.
     if let ([letter @ (b'a'..=b'e' | b'g' | b'h')], "story", false, false) =
         (key.to_ascii_lowercase().as_bytes(), ui.view(), shift, ctrl)
     {

@@ -1,8 +1,8 @@
-//! The homework that a link has opened: whose work is shown, and where it is stored.
+//! The state of a homework assignment opened from a link: which student is working on it, and where the work is stored.
 //!
 //! The work is stored in the format of a hand-in (the file that a student submits), either in the browser under the
-//! student's name or by the learning platform that embeds the page. The tab remembers the name and the position for a
-//! reload.
+//! student's name or by the learning platform that embeds the page. The browser tab also remembers the student's name and
+//! current position, so that they survive a reload.
 
 use std::rc::Rc;
 
@@ -106,7 +106,7 @@ impl Assigned {
         ))
     }
 
-    /// The position and the student's name, which the tab stores for a reload.
+    /// Serializes the current part and chapter and the student's name, so that the browser tab can resume after a reload.
     pub(crate) fn place(&self, lab: &Lab) -> Option<String> {
         let work = self.work.as_ref().filter(|_| !self.is_hosted())?;
         let (part, story) = (work.part_in(lab)?, lab.story_view());
@@ -135,8 +135,8 @@ impl Assigned {
         self.hand_ins += 1;
     }
 
-    /// The label of the main button at the end of the current part. It is `None` while the lesson's task is unsolved,
-    /// because the task has its own button.
+    /// The label of the button that leads on from the current part (the lesson or a practice question). It is `None` in a
+    /// lesson whose hands-on task is still unsolved, because that task has its own button.
     pub(crate) fn onward(&self, lab: &Lab) -> Option<Word> {
         let work = self.work.as_ref()?;
         let is_in_lesson = work.part_in(lab)? == 0;

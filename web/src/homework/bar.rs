@@ -1,4 +1,5 @@
-//! The student's screens around the lesson: the name form, the top bar and the receipt.
+//! What a student sees in addition to the lesson when doing homework: the name form, the top bar, and the receipt after
+//! handing in.
 
 use std::rc::Rc;
 
@@ -74,8 +75,8 @@ pub(crate) struct BarProps {
     pub(crate) on_theme: Callback<MouseEvent>,
 }
 
-/// The homework's top bar. It replaces that of the story, so the list, the editor and the other views cannot be
-/// reached.
+/// The homework's top bar. It replaces the normal one, so the student cannot reach the lesson list, the editor or other
+/// views.
 #[component]
 pub(crate) fn Bar(props: &BarProps) -> Html {
     adopt_style();
@@ -112,7 +113,7 @@ fn parts(lang: Lang, work: &Work, props: &BarProps) -> Html {
             </button>
         }
     };
-    // Once all are answered, the button cycles through the questions, which then show their answers.
+    // Once all practice questions are answered, the practice button cycles through them, so their answers can be reviewed.
     let practice = work
         .next_practice()
         .unwrap_or(props.part % progress.practice.1.max(1) + 1);

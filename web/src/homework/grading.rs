@@ -31,7 +31,7 @@ use crate::widgets::sheet::Sheet;
 
 /// Grading yields to the browser after this many milliseconds.
 const SLICE_MS: f64 = 150.0;
-/// How many files of a drop are checked for a hand-in before the drop is treated as something else.
+/// How many of the dropped files are inspected to decide whether the drop contains hand-ins (students' submissions).
 const LOOKED_AT_MAX: usize = 30;
 
 type Files = Vec<(String, File)>;
@@ -87,7 +87,7 @@ pub(crate) fn file_button(
 
 #[derive(Properties)]
 pub(crate) struct Props {
-    /// The files dropped last. Earlier ones stay in the table.
+    /// The most recently dropped files. Files from earlier drops stay in the table of grades.
     pub(crate) files: Rc<Files>,
     /// The homework whose link is open.
     pub(crate) assigned: Option<Rc<Homework>>,
@@ -123,7 +123,7 @@ pub(crate) struct Grading {
     graded: usize,
     book: Option<Gradebook>,
     rows: Rc<Vec<Row>>,
-    /// Why no lesson was found for grading, or why the added one is not used.
+    /// Why no lesson was found to grade against, or why the lesson file that the teacher added is not used.
     problem: Option<Text>,
     dialog: NodeRef,
     field: NodeRef,
@@ -277,8 +277,8 @@ async fn read(files: Rc<Files>) -> Step {
     Step::Read(read, Some(homework))
 }
 
-/// Finds the homework that these hand-ins belong to. It tries the open homework link, the open lesson, and a bundled lesson
-/// with the title that the hand-ins name.
+/// Finds the homework that the submitted files belong to; `typical` is one of them. It tries the open homework link or,
+/// without one, the open lesson, and then the bundled lesson with the title that `typical` names.
 async fn find(
     typical: Option<HandIn>,
     assigned: Option<Rc<Homework>>,

@@ -18,7 +18,7 @@ use crate::widgets::icon::Icon;
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
     pub(super) replay: Replay,
-    /// The replay restarts whenever this changes. Initially it shows the end.
+    /// The replay plays from the start whenever this counter changes. Until then the player shows the end of the replay.
     pub(super) calls: u32,
     pub(super) lang: Lang,
 }
@@ -130,8 +130,8 @@ impl Component for Player {
     }
 }
 
-/// Opens the replay in a new simulator. That succeeds for any replay that could be graded. The fallback is an empty
-/// simulator, which renders nothing.
+/// Opens the replay in a new simulator. Any submission that could be graded can also be opened, so the fallback (an empty
+/// simulator, which renders nothing) should not be needed.
 fn lab_of(props: &Props) -> Lab {
     props
         .replay

@@ -1,5 +1,5 @@
-//! The table of hand-ins (the files that students submit), and beside it the replay of the selected one and the class's
-//! results for each question.
+//! The teacher's table of hand-ins (the files that students submit). Beside the table are a replay of the selected hand-in
+//! and the whole class's results for each question.
 
 use std::rc::Rc;
 

@@ -88,7 +88,7 @@ pub(crate) fn contents(lang: Lang, homework: &Homework) -> String {
     parts.join(lang.pick(", ", "，"))
 }
 
-/// The contents and the number of variants, for the teacher.
+/// A summary for the teacher: what the homework contains, and how many different variants of it students can get.
 pub(crate) fn summary(lang: Lang, homework: &Homework) -> String {
     let variants = match homework.variant_count() {
         1 => Word::OneVariant.get(lang).to_owned(),

@@ -107,7 +107,7 @@ fn place(open: &Wanted) -> String {
     format!("x{x} y{y}")
 }
 
-/// Whether an element is inside our menu, where a second press of the menu key must not open the browser's.
+/// Whether an element is inside this context menu. Pressing the menu key there must not open the browser's own menu.
 fn is_in_menu(at: &Element) -> bool {
     at.closest(".ctx").ok().flatten().is_some()
 }
@@ -155,8 +155,8 @@ fn long_press(
     wanted: UseStateSetter<Option<Wanted>>,
 ) -> Vec<EventListener> {
     let document = gloo_utils::document();
-    // Dropping `timer` cancels the long press. `lifted` holds a listener that suppresses the click, from the opening of the
-    // menu to the next press.
+    // Dropping `timer` cancels the long press. From the moment the menu opens until the next press, `lifted` holds a
+    // listener that stops the lifted finger from causing a click.
     let timer = Rc::new(RefCell::new(None));
     let lifted = Rc::new(RefCell::new(None));
     // A finger that scrolls causes `pointercancel`.

@@ -1,4 +1,5 @@
-//! A list of operations in collapsible groups, of which the first is expanded.
+//! Renders the actions that the user can take on a selected item, such as crashing a server. They are listed in
+//! collapsible groups, and the first group starts expanded.
 
 use yew::prelude::*;
 use zablab_lab::Action;
@@ -24,7 +25,7 @@ pub(super) fn operations(context: &PageContext, offers: &[Offers], on_done: &Cal
     }
 }
 
-/// One operation: its label, and the script line that it adds or the reason why it is disabled.
+/// The button for one action. Under its label it shows the script line that the action adds, or why it is disabled.
 fn operation(context: &PageContext, offer: &Offer, on_done: &Callback<()>) -> Html {
     let action = Action::from(offer.operation.clone());
     let act = callback!([context.act, on_done], move |_| {
@@ -55,7 +56,7 @@ pub(crate) struct MenuProps {
     pub(crate) target: Target,
 }
 
-/// A popover with the operations on an item such as a server. It closes when one is chosen.
+/// A popover with the actions that the user can take on an item such as a server. It closes when one is chosen.
 #[component]
 pub(crate) fn FaultMenu(props: &MenuProps) -> Html {
     let (context, close) = (use_page_context(), use_close());

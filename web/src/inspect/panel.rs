@@ -1,4 +1,4 @@
-//! The inspector panel.
+//! The inspector panel, which shows the state and history of a selected item, such as a server or a message.
 
 use yew::prelude::*;
 use zablab_lab::Action;
@@ -162,7 +162,7 @@ fn later(found: &Inspection, step: u64) -> Option<u64> {
     ahead.filter(|at| at + 1 > step).min()
 }
 
-/// A name for a kind of target, for tests and styles.
+/// The name of the inspected item's kind, such as `server`, for tests and style sheets.
 fn kind(target: &Target) -> &'static str {
     match target {
         Target::Server(_) => "server",

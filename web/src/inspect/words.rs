@@ -21,6 +21,6 @@ crate::words::words! {
 }
 
 crate::words::phrases! {
-    /// Says how far back a history was searched.
+    /// Says how far back the run was searched for steps that involve the inspected item.
     searched(from: u64): "Steps before #{from} were not searched.", "#{from} 之前的步骤未检索。";
 }

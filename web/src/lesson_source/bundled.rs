@@ -14,7 +14,7 @@ use zablab_lab::{Card, Library, USUAL_SCENARIO};
 use crate::browser::place::Place;
 use crate::browser::saved_run;
 
-/// The id of the element in which a saved file holds all lessons.
+/// The id of the HTML element that holds all lessons when the page has been saved as a single file.
 pub(crate) const SAVED_LESSONS: &str = "zablab-lessons";
 
 thread_local! {
@@ -70,7 +70,7 @@ pub(crate) async fn load_side_by_side(ids: impl Iterator<Item = &str>) {
     let _ = JsFuture::from(Promise::all(&loading.collect::<Array>())).await;
 }
 
-/// All lessons as one text, for the search and for a saved file.
+/// All lessons as one text, for the search and for saving the page as a single file.
 pub(crate) async fn all() -> Option<String> {
     text("all")
         .await

@@ -45,14 +45,14 @@ const FILES_MAX: usize = 500;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Found {
     pub(crate) lesson: Arc<Lesson>,
-    /// The URL fragment, which may name a moment and a run.
+    /// The URL fragment, which may say which run to open and at which moment.
     pub(crate) fragment: String,
     /// Whether it was fetched from the URL in `?lesson=`.
     pub(crate) is_served: bool,
     /// Warnings for the author. They are only collected for a lesson opened from a file, so readers who follow a link
     /// do not see them.
     pub(crate) warnings: Problems,
-    /// The unit that the lesson belongs to.
+    /// The unit (a teacher's sequence of lessons) that the lesson belongs to.
     pub(crate) unit: Option<Rc<Unit>>,
     /// The homework, if the link assigns the lesson as one.
     pub(crate) homework: Option<Rc<Homework>>,
@@ -63,8 +63,8 @@ impl Found {
     pub(crate) fn has_saved_run(&self, saved: &str) -> bool {
         let parts = self.unit.iter().flat_map(|it| &it.course.parts);
         let mut lessons = parts.map(|it| &it.lesson).chain([&self.lesson]);
-        // Never restore a saved run for homework. Homework stores its own progress, and a restored run would not be
-        // restricted to it.
+        // Never restore an autosaved run for homework. Homework stores its own progress, and a restored run would bypass
+        // its restrictions.
         self.homework.is_none() && lessons.any(|it| it.has_saved_run(saved))
     }
 }
@@ -100,7 +100,7 @@ pub(crate) async fn from_address() -> Option<Outcome> {
     Some(from_site(&names, fragment).await)
 }
 
-/// Loads a bundled course as a unit.
+/// Loads all lessons of a bundled course as one sequence (a unit).
 pub(crate) async fn from_course(course: Group) -> Option<Outcome> {
     let cards = bundled::library().cards();
     let unit = as_unit(&cards, course)?;
@@ -130,7 +130,7 @@ async fn from_site(names: &[&str], fragment: String) -> Outcome {
     })
 }
 
-/// Whether the URL fragment contains a unit. Only [`from_address`] can load that.
+/// Whether the URL fragment contains a unit (a sequence of lessons). Only [`from_address`] can load a unit.
 pub(crate) fn is_unit_in_fragment() -> bool {
     CourseFiles::from_fragment(&place::hash()).is_some()
 }
@@ -153,8 +153,8 @@ pub(crate) fn from_fragment() -> Option<Outcome> {
     }))
 }
 
-/// Loads a lesson from a file and an optional translation. It is also run and checked, so that an author without the
-/// command line learns when an answer disagrees with the run.
+/// Loads a lesson from a file and an optional translation. The lesson is also simulated and checked, so an author who does
+/// not use the command-line tool still finds out if a stated answer disagrees with the simulation.
 pub(crate) async fn from_files(mut picked: Vec<(String, File)>) -> Outcome {
     if picked.iter().any(|(path, _)| path.contains('/')) {
         // A folder also holds slides and pictures, and macOS puts a hidden file beside each.
@@ -194,7 +194,7 @@ pub(crate) async fn from_files(mut picked: Vec<(String, File)>) -> Outcome {
     })
 }
 
-/// Whether the names are one lesson, alone or with its translation. The shorter name must come first.
+/// Whether these file names are those of one lesson, alone or with its translation. The shorter name must come first.
 pub(crate) fn is_one_lesson(names: &[&str]) -> bool {
     match names {
         [_] => true,
@@ -221,8 +221,7 @@ pub(crate) async fn bytes(file: &File) -> Result<Vec<u8>, Text> {
     Ok(Uint8Array::new(&buffer.map_err(unreadable)?).to_vec())
 }
 
-/// Combines the text of a lesson and of its optional translation, in that order, or reports those that could not be
-/// read.
+/// Combines `texts`, a lesson followed by its optional translation, or reports the files that could not be read.
 fn both_files(names: &[&str], texts: Vec<Result<String, Text>>) -> Result<LessonFiles, Problems> {
     let mut problems = Problems::default();
     for (name, text) in names.iter().zip(&texts) {

@@ -1,4 +1,4 @@
-//! The problems of a lesson, all listed at once with file and line.
+//! The errors and warnings found in a teacher's lesson files, and the dialog that lists them with file and line.
 
 use yew::prelude::*;
 use zablab_lab::lesson;
@@ -15,7 +15,7 @@ crate::words::words! {
     Warning: "Warning: ", "警告：";
 }
 
-/// The problems of a lesson, or of a unit and its lessons.
+/// The errors and warnings for a lesson, or for a unit (a sequence of lessons) and its lessons.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Problems {
     all: Vec<Problem>,

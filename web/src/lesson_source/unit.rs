@@ -19,7 +19,7 @@ pub(crate) struct Unit {
     pub(crate) course: Course,
     /// The unit encoded as the end of a URL fragment. It is cached because compressing is too slow for every render.
     pub(crate) fragment: String,
-    /// Where its file was fetched from.
+    /// The URL that the unit's file was fetched from.
     address: Option<String>,
 }
 
@@ -111,8 +111,8 @@ impl Source<'_> {
     }
 }
 
-/// Loads a unit. It opens at the lesson that `fragment` names, or else where the reader left off. `names` are the
-/// unit's own file names. A unit from local files is also run and checked for its author.
+/// Loads a unit from `files`, whose file names are `names`. The unit opens at the lesson that `fragment` names, or else
+/// where the reader left off. A unit from local files is also simulated and checked, to report mistakes to its author.
 pub(super) async fn read(
     files: LessonFiles,
     names: &[&str],
@@ -153,7 +153,7 @@ pub(super) async fn read(
     })
 }
 
-/// The unit among the reader's files; `None` if there is none.
+/// Finds and loads the unit among the dropped or picked files. Returns `None` if there is no unit among them.
 pub(super) async fn among(files: &Brought) -> Option<Outcome> {
     let texts = files
         .iter()

@@ -4,9 +4,9 @@
 //! While the clock runs, it ticks in animation frames. After each tick, a [`Next`] value tells it to tick again in the next
 //! frame, to set a timer for a longer wait, or to stop.
 //!
-//! Time advances in each animation frame, and before each action so that the action applies to the moment on screen.
-//! All elapsed time counts, even that of a slow frame, because the symbols of messages in flight have kept moving and
-//! the lab must keep up.
+//! Time advances in each animation frame, and also before each user action, so that the action applies to the moment on
+//! screen. All elapsed time counts, even during a slow frame: the browser has kept animating the messages in flight, and
+//! the simulation must not fall behind them.
 
 use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
@@ -18,7 +18,7 @@ use wasm_bindgen::prelude::Closure;
 
 /// The most time that one frame can advance. A longer gap means that the computer was asleep.
 const SLEPT_MS: f64 = 3_000.0;
-/// Longer waits are split into several, so that they are not mistaken for sleep.
+/// The longest timer. Longer waits are split into several, so that they do not look as if the computer had been asleep.
 const LONGEST_US: u64 = 2_000_000;
 /// Shorter waits use animation frames, because a timer would cost more than it saves.
 const SOON_US: u64 = 20_000;
@@ -41,13 +41,13 @@ pub(crate) struct Clock {
 
 /// The `requestAnimationFrame` callback, which receives the time in milliseconds.
 type OnFrame = Closure<dyn FnMut(f64)>;
-/// Advances time. Receives the elapsed microseconds and the page's time in milliseconds.
+/// Advances the simulation. Receives the elapsed microseconds and the current `performance.now()` time in milliseconds.
 type Pass = Box<dyn Fn(u64, f64)>;
 
 struct Inner {
     pass: Pass,
     next: Box<dyn Fn() -> Next>,
-    /// The page's time up to which the simulation has been advanced, or `None` while the clock is stopped.
+    /// The `performance.now()` time up to which the simulation has been advanced, or `None` while the clock is stopped.
     stands_ms: Cell<Option<f64>>,
     frame: Cell<Option<i32>>,
     /// Dropping the timer cancels it.
@@ -57,8 +57,8 @@ struct Inner {
 }
 
 impl Clock {
-    /// Creates a stopped clock. On each tick, `pass` receives the elapsed microseconds and the page's time, and then
-    /// `next` says when to tick again.
+    /// Creates a stopped clock. On each tick, `pass` receives the elapsed microseconds and the `performance.now()` time,
+    /// and then `next` says when to tick again.
     pub(crate) fn new(
         pass: impl Fn(u64, f64) + 'static,
         next: impl Fn() -> Next + 'static,
@@ -104,7 +104,7 @@ impl Clock {
         }
     }
 
-    /// The page's time up to which the simulation has been advanced, or `None` while the clock is stopped.
+    /// The `performance.now()` time up to which the simulation has been advanced, or `None` while the clock is stopped.
     pub(crate) fn stands_ms(&self) -> Option<f64> {
         self.inner.stands_ms.get()
     }

@@ -36,8 +36,8 @@ pub(crate) fn grow(change: impl FnOnce() + 'static) {
     let ends = ["ready", "updateCallbackDone", "finished"].map(promise);
     spawn_local(async move {
         for end in ends.into_iter().flatten() {
-            // The promise rejects if the transition was skipped, for a newer one or in a hidden page. It is over then
-            // too.
+            // The promise rejects if the browser skipped the transition, because a newer one began or the page is hidden.
+            // A skipped transition is over too, so ignore the error.
             let _ = JsFuture::from(end).await;
         }
         let _ = root.remove_attribute("data-growing");

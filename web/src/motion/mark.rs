@@ -1,7 +1,7 @@
 //! The marks (small symbols) of messages in flight, and the animations that move them.
 //!
-//! Yew renders a mark but never sets its position. After each render the marks are collected again. A mark with the
-//! same element and path keeps its animation, and that of a removed mark is cancelled.
+//! Yew renders a mark but never sets its position. After each render the marks are looked up in the DOM again. A mark
+//! whose element and path are unchanged keeps its animation. The animation of a removed mark is cancelled.
 
 use std::cell::RefCell;
 
@@ -12,7 +12,7 @@ use zablab_lab::{Flight, Lab};
 
 use super::{is_still, way};
 
-/// The animation time for the whole path, so one unit is a thousandth of the path.
+/// The nominal time that an animation takes for a whole path, chosen so that one unit of time is a thousandth of the path.
 pub(super) const WHOLE: f64 = 1_000.0;
 /// Times that differ by less than this count as equal. Even at the highest speed, a message's symbol moves less than two
 /// pixels in this time.
@@ -40,8 +40,8 @@ impl Marks {
         }
     }
 
-    /// Moves every message symbol to where the simulator has its message. `stands_ms` is the page's time that corresponds
-    /// to the simulator's time, or `None` while the clock is stopped.
+    /// Moves every message symbol to the position of its message in the simulation. `stands_ms` is the `performance.now()`
+    /// time up to which the simulation has been advanced, or `None` while the clock is stopped.
     pub(crate) fn follow(&mut self, lab: &Lab, stands_ms: Option<f64>) {
         let stands_ms = stands_ms.filter(|_| lab.is_playing());
         for mark in &mut self.marks {
@@ -57,7 +57,7 @@ impl Marks {
 enum Course {
     /// It stands still at a position, in thousandths of its path.
     Stands(f64),
-    /// It moves, with a start time and a duration in milliseconds of the page's time.
+    /// It left its start at `left_ms` (a `performance.now()` time) and takes `whole_ms` for the whole path.
     Moves { left_ms: f64, whole_ms: f64 },
 }
 
@@ -127,8 +127,8 @@ impl Mark {
             return;
         }
         if self.course.is_none() {
-            // The mark is hidden until it is placed, because a slow machine may paint a frame before this. Setting a
-            // valid attribute name cannot fail.
+            // The symbol is hidden until this attribute is set, because a slow machine may paint a frame before the symbol
+            // has its position. Setting an attribute with a valid name cannot fail.
             let _ = self.element.set_attribute("data-placed", "");
         }
         self.course = Some(course);
@@ -151,11 +151,11 @@ impl Drop for Mark {
     }
 }
 
-/// Creates an animation that moves an element along a path. The element rests at the start before it, and at the end after
-/// it.
+/// Creates an animation that moves an element from one end of a path to the other. The element stays at the start before
+/// the animation, and at the end afterwards.
 ///
-/// The movement takes only the first half of the animation, and the second half holds the end position. Browsers update the
-/// page in the frames in which an animation is about to finish, so this lets the mark be removed before that cost arises.
+/// The movement takes only the first half of the animation, and the second half holds the end position. Browsers do extra
+/// work in the frames just before an animation finishes, and the idle half lets the element be removed before then.
 fn animation(element: &Element, ends: [String; 2]) -> Result<Animation, JsValue> {
     let [from, to] = ends.map(JsValue::from);
     transforming(element, &Array::of3(&from, &to, &to))
@@ -185,7 +185,7 @@ impl Shift {
     }
 }
 
-/// Creates a paused animation through a list of transforms.
+/// Creates a paused animation whose keyframes are the CSS transforms in `places`.
 pub(super) fn transforming(element: &Element, places: &Array) -> Result<Animation, JsValue> {
     let keyframes = Object::new();
     Reflect::set(&keyframes, &"transform".into(), places)?;

@@ -17,12 +17,13 @@ use crate::words::Word;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
-    /// Used for the fault menu.
+    /// Lets the menu of faults ask the simulator which faults can be injected.
     pub(crate) lab: LabHandle,
     pub(crate) rows: Vec<ServerRow>,
-    /// Whether any link is cut.
+    /// Whether any network link is cut.
     pub(crate) cut: bool,
-    /// Adds undo and redo, for layouts whose playback bar has no room for them.
+    /// The playback state. If given, the panel also has undo and redo buttons, for layouts whose playback bar has no room
+    /// for them.
     #[prop_or_default]
     pub(crate) transport: Option<Transport>,
 }

@@ -12,7 +12,7 @@ use crate::words::{self, Word};
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
     pub(crate) lab: LabHandle,
-    /// The violations. Those of the six invariants come first, and the rest follow in order of time.
+    /// The violated properties. The six main invariants come first, and the other properties follow in order of time.
     pub(crate) breaches: Vec<Breach>,
     /// The current step.
     pub(crate) step: u64,
@@ -35,8 +35,8 @@ pub(crate) fn BreachCard(props: &Props) -> Html {
         .or(just_now)
         .unwrap_or(first);
     let head = match (&breach.lamp, &breach.why) {
-        // This finding violates none of the six invariants and was caused by an action on a server, so call it a side
-        // effect.
+        // The violated property is not one of the six main invariants, and an action on a server caused the violation, so
+        // the heading calls it a side effect.
         (None, Some(_)) => Word::SideEffect,
         _ if is_safe_again => Word::BrokenEarlier,
         _ if breach.at > first.at => Word::BrokenLater,

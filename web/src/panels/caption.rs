@@ -1,4 +1,5 @@
-//! The caption: what just happened and, at a chapter, the author's text.
+//! The caption, which says what just happened in the simulation. When the run reaches a chapter of a lesson, it also shows
+//! that chapter's text.
 
 use yew::prelude::*;
 use zablab_lab::{Action, Lab, Story, StoryView};
@@ -43,7 +44,8 @@ pub(crate) fn caption(
     }
 }
 
-/// Buttons for the targets that the chapter highlights.
+/// The "Look at" buttons, one for each item (such as a server) that the chapter highlights. `goes_on` adds a "Continue"
+/// button.
 fn look_at(context: &PageContext, story: &Story, goes_on: bool) -> Html {
     let button = |(word, target): &(String, Target)| {
         let onclick = context.look_at(target.clone());

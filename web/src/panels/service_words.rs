@@ -10,8 +10,8 @@ use zablab_view::znode::{DataView, NodeKind};
 
 use crate::words;
 
-/// Up to this many servers, the text names all that have applied a write. In a larger ensemble, it names the servers that
-/// have not applied the write if that list is shorter.
+/// In an ensemble of up to this many servers, the text names every server that has applied a write. In a larger ensemble,
+/// it names the servers that have not applied the write instead, if that list is shorter.
 const FEW: usize = 5;
 
 words::words! {
@@ -24,7 +24,7 @@ words::words! {
         "名称像顺序 znode，但数据树不记录创建时是不是。";
     NothingTold: "Apart from sessions, no write got an OK yet.", "除了打开会话，还没有写入返回成功。";
     AfterAnswer: "What became of it: after your answer", "结果在你回答之后显示";
-    // What the step did to a znode.
+    // What the current simulation step did to a znode.
     Created: "created", "新建";
     Changed: "data set", "数据更新";
     AclChanged: "ACL set", "ACL 更新";
@@ -44,10 +44,10 @@ words::words! {
 
 words::phrases! {
     removed(paths: &str): "This step removes {paths}", "这一步删除 {paths}";
-    /// Rows that are left out.
+    /// The note below a list that is too long to show in full.
     more(more: u64): "{more} more are not shown.", "另有 {more} 行未显示。";
     absent(path: &str, server: ServerId): "{path} is not on {server} at this moment.", "此刻 {server} 上没有 {path}。";
-    /// Older writes that are left out.
+    /// The note that the list of writes leaves out older ones.
     older(more: u64): "{more} older ones are not shown.", "另有 {more} 条更早的写入未显示。";
     /// The accessible name of a tree.
     tree_of(server: ServerId): "Znodes of {server}", "{server} 的 znode";
@@ -189,7 +189,7 @@ pub(super) fn equality(lang: Lang, view: &TreeDifference) -> String {
     }
 }
 
-/// Says how far each server has applied, and which one is behind.
+/// Says up to which zxid each of the two servers has applied transactions, and which server is behind.
 pub(super) fn progress(lang: Lang, view: &TreeDifference) -> String {
     let [left, right] = view.sides;
     let late = view
@@ -228,10 +228,11 @@ pub(super) fn progress(lang: Lang, view: &TreeDifference) -> String {
     )
 }
 
-/// The counts in the "Writes" panel: `6 OK`, `none lost` or `1 at risk`, and, if there are any, `1 unknown`.
+/// The three counts in the "Writes" panel: confirmed writes (`6 OK`), losses (`none lost`, `1 at risk`), and writes with
+/// an unknown outcome (`1 unknown`), if there are any.
 pub(super) fn summary(lang: Lang, view: &LedgerView) -> (String, String, Option<String>) {
     let at_risk = |row: &&LedgerRow| row.fate == Fate::AtRisk;
-    // This also counts writes that were committed although their client never got an OK.
+    // Unlike `view.lost`, this also counts lost writes that were committed although their client never got an OK.
     let is_lost = |row: &&LedgerRow| matches!(row.fate, Fate::Lost(_));
     let lost = match view.lost {
         0 if let at_risk @ 1.. = view.rows.iter().filter(at_risk).count() => {
@@ -252,7 +253,7 @@ pub(super) fn summary(lang: Lang, view: &LedgerView) -> (String, String, Option<
     (confirmed, lost, unknown)
 }
 
-/// What the client was told, by which server and when.
+/// Says what answer the client got to its write, from which server and when.
 pub(super) fn who_was_told(lang: Lang, row: &LedgerRow) -> String {
     let (name, at) = (&row.name, words::instant(row.at_us));
     match row.told {
@@ -349,8 +350,8 @@ fn applied(lang: Lang, row: &LedgerRow) -> String {
         words::server_names(&row.applied),
         words::server_names(&missing),
     );
-    // Say "applied" only if the cells beside the text show the same servers as applied. The two can differ, because a write
-    // can also enter a server's data through a restart, or be overwritten by a concurrent write.
+    // Say "applied" only if the per-server cells beside this text mark the same servers as applied. They may not: a server
+    // can also get a write into its data tree by restarting, or a concurrent write can overwrite it.
     let drawn = row.slots.iter().filter(|it| it.state == CellState::Applied);
     if have.is_empty() {
         lang.pick("not applied", "目前没有服务器应用").to_owned()

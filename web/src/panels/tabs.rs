@@ -37,7 +37,7 @@ impl Panel {
         Self::Inspect,
     ];
 
-    /// Its id for tests and host pages, and its label.
+    /// The panel's id, used by tests and by pages that embed the app, and the label of its tab.
     pub(crate) const fn names(self) -> (&'static str, Word) {
         match self {
             Self::Caption => ("caption", Word::Caption),

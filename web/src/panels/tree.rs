@@ -219,7 +219,7 @@ fn item(
     let now = current == Some(at);
     let path = row.path.clone();
     let onclick = choice.changing(move |choice, _| choice.path = Some(path.clone()));
-    // A leaf cannot be expanded, so a click there selects the row as it does elsewhere.
+    // A leaf gets no toggle handler, so a click in the place of its toggle just selects the row.
     let ontoggle = (row.children > 0).then(|| {
         callback!([choice, row.path], move |event: MouseEvent| {
             event.stop_propagation();

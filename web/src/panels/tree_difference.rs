@@ -38,7 +38,7 @@ pub(super) fn differences(
     </>}
 }
 
-/// The table of differences, with the two names as column headings.
+/// The table of differences, with the names of the two trees as column headings.
 pub(super) fn table(
     context: &PageContext,
     [left, right]: [String; 2],

@@ -12,7 +12,7 @@ use super::service_words::{self as words, Word};
 use crate::context::{PageContext, use_page_context};
 use crate::lab_handle::LabHandle;
 
-/// Height of a slot, in pixels.
+/// The height in pixels of the small box that shows a write's state on one server.
 const HEIGHT: &str = "18";
 
 #[derive(PartialEq, Properties)]
@@ -52,7 +52,7 @@ fn summary(context: &PageContext, view: &LedgerView) -> Html {
 
 fn write(context: &PageContext, row: &LedgerRow) -> Html {
     let id = format!("{}/{}", row.name, row.entry);
-    // The write's outcome would give away the answer to the open question.
+    // While the reader is being asked a question, hide the write's outcome, which could give away the answer.
     let class = if context.asks { "veiled" } else { class(row) };
     // A write that a restore discarded on purpose is not drawn as a failure, but `data-state` still reports it as lost.
     let look = match row.fate {

@@ -1,5 +1,5 @@
-//! Servers as answers: a large button over each server on the stage (the animated picture of a run), with its label
-//! above it.
+//! Lets the reader answer a practice question by clicking a server. It lays a large button, with a label above it, over
+//! each server in the animated picture.
 //!
 //! The buttons are in a second `<svg>`, because only SVG can position them without a style attribute.
 

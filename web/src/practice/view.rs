@@ -42,7 +42,8 @@ pub(crate) fn PracticeView(props: &Props) -> Html {
     );
     let context = use_page_context();
     let (lang, case) = (context.lang, &props.practice.case);
-    // Move the focus on, because the pressed button is gone and keyboard users would have to start again at the top.
+    // The pressed button disappears, so move the focus to the new question or to the button that continues. Otherwise
+    // keyboard users would have to start again at the top of the page.
     let is_first = use_mut_ref(|| true);
     use_effect_with(props.is_open, move |is_open| {
         if !is_first.replace(false) {

@@ -33,8 +33,8 @@ pub(super) fn PhaseBand(props: &Props) -> Html {
     }
 }
 
-/// Draws a slot for each voter, with its name and what it has sent. The voters that count towards the quorum come first, so
-/// their slots reach the tick mark when they form a quorum.
+/// Draws a box for each voter, with its name and what it has sent, above a progress bar with a tick at the quorum size.
+/// Voters that count towards the quorum come first, so their boxes reach the tick exactly when there is a quorum.
 fn bar(view: &PhaseView, lang: Lang) -> Html {
     let names: Vec<String> = view.slots.iter().map(|slot| say::say(lang, slot)).collect();
     let pitch: u32 = match (view.slots.len(), view.phase) {

@@ -20,7 +20,7 @@ pub(super) struct Shape {
     pub(super) h: u32,
 }
 
-/// The CSS class of a cell's outline, which is also its state for tests and host pages.
+/// The CSS class of a cell's outline. Tests and pages that embed the app also read it as the log entry's state.
 pub(super) fn look(cell: Cell) -> &'static str {
     match (cell.record, cell.state) {
         _ if cell.displaced => "undone",
@@ -89,7 +89,7 @@ pub(super) fn is_long(number: &str) -> Option<&'static str> {
     }
 }
 
-/// Draws a crossed-out cell for a write that another one overwrote, or that a restore discarded on purpose.
+/// Draws a crossed-out cell for a write that was overwritten by a concurrent write, or discarded on purpose by a restore.
 pub(super) fn undone(shape: Shape, label: &str) -> Html {
     let Shape { x, w, h } = shape;
     let (half, mid) = (h as i32 / 2, (x + w / 2) as i32);

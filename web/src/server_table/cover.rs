@@ -1,4 +1,4 @@
-//! Brackets that show which transactions are covered outside the log: a server's snapshots under its cells, and the
+//! Draws brackets that show which transactions a snapshot or a backup contains: a server's snapshots under its log, and the
 //! backups under all rows.
 //!
 //! ```text
@@ -29,8 +29,8 @@ fn end(strip: &Strip, m: Metrics, zx: Zx) -> Option<u32> {
     }
 }
 
-/// The newest zxid up to `zx` that a server holds. A server can lack some of the columns, because its leader may have
-/// started its epoch without those transactions.
+/// The newest zxid up to `zx` that this server holds. It may lack some transactions that have a column in the table,
+/// because its leader may have started the epoch without them.
 fn held(strip: &Strip, row: &ServerRow, zx: Zx) -> Zx {
     let mut columns = strip.columns.iter().zip(strip.cells(row)).rev();
     let found = columns.find(|(column, cell)| **column <= zx && cell.state.is_held());
@@ -139,8 +139,8 @@ pub(super) fn backups(
 /// A backup that is drawn as a bracket on a line of its own.
 struct Tier<'a> {
     backup: &'a BackupView,
-    /// The first backup of its chain of incremental backups, if the earlier ones are not drawn. This backup's bracket then
-    /// spans the whole chain.
+    /// For an incremental backup whose ancestors have no bracket of their own, the oldest such ancestor. This backup's
+    /// bracket then spans them too.
     root: Option<&'a BackupView>,
     /// The indices of the backups that its bracket stands for.
     stands_for: Vec<usize>,
@@ -219,8 +219,8 @@ fn begin(strip: &Strip, m: Metrics, zx: Zx) -> u32 {
     }
 }
 
-/// Draws a backup's bracket from its first transaction to its last. It is hatched over the fuzzy range, where no point
-/// can be restored, and dashed while the backup is incomplete.
+/// Draws a backup's bracket from its first transaction to its last. The bracket is dashed while the backup is incomplete.
+/// It is hatched over the writes that the fuzzy snapshot may include, because none of them can be a restore point.
 fn bracket(
     tier: &Tier<'_>,
     y: u32,
@@ -325,8 +325,8 @@ impl Gap {
     fn draw(&self, room: u32, tiers: u32) -> Html {
         let (x1, x2) = (self.x1, self.x2);
         let y = (tiers - 1) * TIER + 5;
-        // Put the label inside the "not backed up" range, or else after it. Failing that, put it on the line above, whose
-        // older backup ends further left, or before the range if there is only one line.
+        // Put the label inside the "not backed up" range, or else after it. Failing that, put it one line up, where there
+        // is room because that line's backup is older and ends further left. With only one line, put it before the range.
         let behind = x2 + 6 + self.width <= room;
         let (x, line, side) = match (self.holds_words(), tiers) {
             (true, _) => (u32::midpoint(self.free, x2), y + 8, None),

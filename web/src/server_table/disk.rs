@@ -1,4 +1,5 @@
-//! The disk column: a bar of bytes, on the same scale in every row, below the numbers of durable and pending bytes.
+//! The disk column of the server table. It shows how many bytes are durable and how many wait for an fsync, as numbers and
+//! as a bar. All rows use the same scale.
 
 use std::sync::Arc;
 
@@ -13,7 +14,7 @@ use crate::words::{self, Word};
 #[derive(Properties)]
 pub(super) struct Props {
     pub(super) frame: Arc<Frame>,
-    /// The index of the server's row in the frame.
+    /// The index of the server's row in `frame.servers`.
     pub(super) at: usize,
 }
 

@@ -35,8 +35,9 @@ pub(crate) fn Definitions() -> Html {
     }
 }
 
-/// A message in flight: a moving mark with a button that inspects it, and `words` beside it. Single marks are not tab
-/// stops, because they pass each other as they move. Their group is one tab stop, in which the arrow keys select a mark.
+/// Renders a message in flight: a moving symbol that opens the inspector when clicked, and `words` beside it. The symbols
+/// are not tab stops of their own, because they overtake each other as they move. Their group is one tab stop, in which
+/// the arrow keys select a symbol.
 pub(super) fn flight(context: &PageContext, message: &MessageView, way: Way, words: Html) -> Html {
     let number = message.id;
     let title = message.title.get(context.lang).to_owned();
@@ -85,7 +86,7 @@ pub(super) fn flight(context: &PageContext, message: &MessageView, way: Way, wor
     }
 }
 
-/// Draws a mark around the origin.
+/// Draws a message's symbol, centred on the origin.
 pub(crate) fn mark(glyph: Glyph) -> Html {
     match glyph {
         Glyph::Proposal => html! {

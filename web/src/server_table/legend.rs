@@ -1,4 +1,5 @@
-//! The legend of the log cells: the common states, and the rare ones that currently occur.
+//! The legend below the server table. It explains the common states of a log entry, and any rare ones that currently
+//! occur.
 
 use yew::prelude::*;
 use zablab_view::frame::{Cell, CellState, Damage, Frame, InLog};
@@ -12,7 +13,7 @@ use crate::words::Word;
 /// The number of entries that fit in any window.
 const ROOM: usize = 5;
 
-/// The legend of a frame.
+/// Renders the legend for the moment shown.
 pub(super) fn legend(context: &PageContext, frame: &Frame, strip: &Strip) -> Html {
     let lang = context.lang;
     let cell = |state, record, told| Cell {

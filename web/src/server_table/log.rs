@@ -1,4 +1,4 @@
-//! The log columns: one column per zxid, the same in every row.
+//! Draws the servers' logs in the server table: one column per zxid, the same in every row.
 //!
 //! ```text
 //!        ‹ 1–60    ┌ epoch e1, led by S1 ─────┐          a bracket for each epoch
@@ -6,9 +6,9 @@
 //!   S1  [ 1–60 ]   [61]  [62]  [63]  [64]  ▐65▌          one server's entries, each a button
 //!       └ snapshot e1·62 ──┘▨▨                           what a snapshot holds
 //! ```
-//! Older columns are folded at the left. Clicking the fold shows them and folds the newer ones at the right. All cells
-//! form one tab stop, in which the arrow keys move from cell to cell. The lens is the highlight on the column of the
-//! undecided write.
+//! Older columns are collapsed into one cell at the left, the *fold*. Clicking it shows them and collapses the newer ones.
+//! All cells form one tab stop, in which the arrow keys move from cell to cell. The *lens* is the highlight on the column
+//! of an undecided write.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -59,7 +59,7 @@ impl Props {
         &self.frame.servers
     }
 
-    /// Whether a column is crossed out as lost. That is hidden while a question is open.
+    /// Whether a column's write is crossed out as lost. Losses are hidden while the reader is being asked a question.
     fn is_lost(&self, at: usize, context: &PageContext) -> bool {
         !context.asks && self.strip.lost.contains(&at) && !self.is_given_up(at, context)
     }
@@ -248,7 +248,7 @@ pub(super) fn LogColumns(props: &Props) -> Html {
     }
 }
 
-/// The line between two rows, at `y` thousandths of a percent.
+/// The line between two rows. `y` is in thousandths of a percent of the height of all rows.
 pub(super) fn rule(y: u32) -> Html {
     let y = percent(y);
     html! { <line class="rowrule" x1="0" x2="100%" y1={y.clone()} y2={y} /> }
@@ -317,7 +317,8 @@ impl Line<'_> {
             Some(part) => words::held_part(lang, &part),
             None => words::cell(lang, cell),
         };
-        // A partly purged range is normal after a snapshot, so mark it as purged only if the server has no log at all.
+        // It is normal for part of the collapsed range to be purged after a snapshot, so mark the range as purged only if
+        // the server has no log file at all.
         let record = match cell.record {
             InLog::Damaged(_) => cell.record,
             _ if row.disk.file.is_none() && cell.durable => InLog::Purged,
@@ -380,7 +381,8 @@ fn fold_cell(shape: Shape, fold: Fold, cell: Cell, part: Option<Part>) -> (Cell,
     (plain, written, drawn)
 }
 
-/// The width in pixels of the part of a collapsed range that a server holds. It is proportional, but has a visible minimum.
+/// The width in pixels of the part of a collapsed range that a server holds. It is proportional to that share of the
+/// range, but never too small to see.
 fn part_width(fold: Fold, reaches: Zx, whole: u32) -> u32 {
     if fold.first.epoch != fold.last.epoch {
         return whole / 2;

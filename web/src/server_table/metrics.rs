@@ -28,7 +28,7 @@ pub(crate) struct Metrics {
     pub(crate) span_label: bool,
     /// How far cells are shifted below the middle of their row.
     pub(crate) drop: u32,
-    /// Width of the cell for a range of columns.
+    /// Width of the cell that stands for a collapsed range of log columns.
     pub(crate) range: u32,
 }
 

@@ -53,7 +53,7 @@ fn parcel(context: &PageContext, cargo: &CargoView, y: Thousandths, bracket: u32
     // If the layout has no disk column, the server's end of the path is where the log ends.
     let (across, x, lower) = match context.layout {
         _ if cargo.course == Course::ToMemory => (0, -i64::from(half), 0),
-        // Aim at the disk's bar. It is lower than the middle of the row, except in a wide window, where the epochs are below it.
+        // Aim at the bar in the disk column. That bar is below the middle of the row, except in a wide window.
         Layout::Cockpit if context.width >= 1424 => (100, i64::from(half) + 16, 0),
         Layout::Cockpit => (100, i64::from(half) + 16, 9),
         Layout::Embed if context.width >= 760 => (100, i64::from(half) + 8, 9),

@@ -1,5 +1,5 @@
-//! A server's name plate: its icon and up to three lines of text. A click selects the server. In the widest layout (the
-//! cockpit), or if it is already selected, the click also inspects it.
+//! A server's name plate: its icon and up to three lines of text. A click selects the server. The click also opens the
+//! server in the inspector if it is already selected, or if the page is in its widest layout (`Cockpit`).
 
 use std::sync::Arc;
 
@@ -15,7 +15,7 @@ use crate::words::{self, Word};
 #[derive(Properties)]
 pub(super) struct Props {
     pub(super) frame: Arc<Frame>,
-    /// The index of the server's row in the frame.
+    /// The index of the server's row in `frame.servers`.
     pub(super) at: usize,
     pub(super) metrics: Metrics,
 }
@@ -64,8 +64,8 @@ pub(super) fn Plate(props: &Props) -> Html {
     };
     let metrics = &props.metrics;
     let id = row.id;
-    // Showing that a leader has no followers would give away the answer to the open question, unless a second leader is
-    // visible.
+    // While the reader is being asked a question, do not reveal that a leader has no followers, which could give away the
+    // answer. If two leaders are on screen, it is shown anyway.
     let row = &ServerRow {
         claims: row.claims && (!context.asks || props.has_two_leaders()),
         ..row.clone()
@@ -87,7 +87,7 @@ pub(super) fn Plate(props: &Props) -> Html {
     });
     let why = row.ballot.as_ref().map(|ballot| &ballot.why);
     let why = why.or(row.sync.as_ref().map(|sync| &sync.told));
-    // The tooltip falls back to the lines, because they are cut off where there is little room.
+    // Without an explanation to show, the tooltip repeats the plate's text, which may be cut off on the plate itself.
     let title = why.map_or_else(|| lines.join("\n"), |why| why.get(context.lang).to_owned());
     html! {
         <button type="button" class="plate" {onclick} {title} aria-pressed={(context.selected == id).to_string()}
@@ -101,7 +101,8 @@ pub(super) fn Plate(props: &Props) -> Html {
     }
 }
 
-/// A short summary of the current phase, for plates with a single line: `→ S3 · 2/9`, `DIFF e1·7`.
+/// A short summary of the current phase, for plates with a single line: `→ S3 · 2/9` (it votes for S3, and 2 of 9 voters
+/// agree) or `DIFF e1·7`.
 fn short(row: &ServerRow) -> Option<String> {
     let ballot = row.ballot.as_ref().zip(row.vote).filter(|_| !row.read_only);
     let vote = ballot.map(|(b, vote)| format!("→ {} · {}/{}", vote.leader, b.agree, b.heard.len()));
@@ -131,8 +132,8 @@ pub(crate) fn lines(row: &ServerRow, lang: Lang) -> Vec<String> {
     lines
 }
 
-/// Adds "read-only" or "no vote", and the server's own list of voters if it has a different one. The first two go into the
-/// first line, because there may be no room for more lines.
+/// Adds "read-only" or "no vote" as the first line, because there may be no room for later lines. If the server's own list
+/// of voters differs from the ensemble's, that list is added as the last line.
 fn mark_membership(lines: &mut Vec<String>, row: &ServerRow, lang: Lang) {
     let has_no_vote = row.power == Power::Up && !row.counts && !row.observer;
     if row.read_only {
@@ -217,7 +218,7 @@ fn on_disk(row: &ServerRow, lang: Lang) -> String {
     if row.disk.lost > 0 {
         return words::lost_bytes(lang, row.disk.lost);
     }
-    // Damaged records sort last, so the maximum finds any damage.
+    // Damaged states are the greatest in the ordering of `InLog`, so `max` finds any damage.
     let worst = row
         .cells
         .iter()
@@ -233,7 +234,7 @@ fn on_disk(row: &ServerRow, lang: Lang) -> String {
     word.get(lang).to_owned()
 }
 
-/// The state in one word, for tests and hosts.
+/// The server's state in one word, for tests and for pages that embed the app.
 fn state_word(row: &ServerRow) -> &'static str {
     match (&row.power, row.role) {
         (Power::Up, Some(role)) => role.word(),

@@ -1,12 +1,14 @@
-//! Quorum bars: one slot per voter, those with the write on disk first, and a tick at the majority.
+//! Quorum bars, which show how close a write is to a quorum. A bar has one box (slot) per voter, and a tick at the
+//! majority. Voters that have the write on disk come first.
 //!
-//! The full bar is in the verdict line, and a compact one is above each undecided column. A slot's outline shows the
-//! transaction's state on that voter, and hatching shows that the voter is down.
+//! The full bar is in the line below the log columns (see `verdict`), and a compact one is above the column of each
+//! undecided write. A slot's outline shows the transaction's state on that voter, and hatching shows that the voter is
+//! down.
 
 use yew::prelude::*;
 use zablab_view::frame::{Cell, CellState, Deciders, ServerRow, Slot, counted_first};
 
-/// The state of one transaction on each voter. A voter whose machine has not been added has no row, and counts as down.
+/// The state of one transaction on each voter. A voter that is in the configuration but does not exist yet counts as down.
 pub(super) fn slots(
     deciders: &Deciders,
     rows: &[ServerRow],

@@ -1,4 +1,5 @@
-//! The spotlight in the server table: the inspected object, or else the one to three items that the chapter highlights.
+//! The spotlight in the server table. It highlights the item that is open in the inspector, or else the one to three items
+//! that the lesson's current chapter points at.
 //!
 //! The style sheet turns it off during playback.
 

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 use zablab_view::frame::{Power, Role, ServerRow};
 
-/// Draws the icon at `size` pixels. A small one fills its box and has a relatively larger name.
+/// Draws the icon at `size` pixels. A small icon has no margin, and the server's name takes up more of it.
 pub(crate) fn token(row: &ServerRow, size: u32) -> Html {
     let look = Look::of(row);
     let small = size < 42;

@@ -12,7 +12,8 @@ use crate::words::Word;
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
     pub(super) verdict: WriteVerdict,
-    /// Whether to show a whole sentence, with the words between the zxid and the servers and with the reason.
+    /// Whether there is room for a whole sentence, which adds "is on" or "not on" after the zxid, and the reason at the
+    /// end.
     pub(super) full: bool,
 }
 
@@ -35,7 +36,7 @@ pub(super) fn VerdictLine(props: &Props) -> Html {
     }
 }
 
-/// One slot per voter, those with the write on disk first, and a tick at the majority.
+/// The quorum bar: one box per voter, and a tick at the majority. Voters that have the write on disk come first.
 fn bar(context: &PageContext, verdict: &WriteVerdict) -> Html {
     let many = verdict.slots.len() > 5;
     let pitch: u32 = if many { 28 } else { 34 };

@@ -173,8 +173,9 @@ impl Drawing<'_> {
         a.enters == b.enters && both_fly && (self.context.still || apart <= slack)
     }
 
-    /// The offset that keeps a message's symbol from covering earlier ones. Messages lost together are spread out. Of those
-    /// that travel together, the first stays in place and the rest share one offset.
+    /// The vertical offset that keeps a message's symbol from covering earlier ones. Messages that are lost together each
+    /// get their own offset. Among messages that travel together, the first stays in place and all the others share one
+    /// offset.
     fn aside(&self, bracket: &Bracket, flight: &lanes::Flight) -> i32 {
         let is_lost = |it: &lanes::Flight| self.messages[it.message].fate == MessageFate::Lost;
         let mut same = bracket.flights.iter().filter(|other| {

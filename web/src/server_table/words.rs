@@ -31,7 +31,7 @@ phrases! {
     more(count: usize): ", {count} more", "，另 {count} 份";
     /// `round 2 · 2 of 3`: how many of the votes received match the server's own.
     agree(round: u64, agree: u8, of: usize): "round {round} · {agree} of {of}", "第 {round} 轮 · {agree}/{of} 票";
-    /// `14 not backed up`, said of writes.
+    /// `14 not backed up`: the number of writes that no backup contains.
     gap(n: u64): "{n} not backed up", "{n} 个未备份";
     /// The tooltip of the line that shows a network partition. `groups` is like `S1 | S2 S3`.
     wall(groups: &str): "no connection: {groups}", "网络不通：{groups}";
@@ -133,7 +133,7 @@ pub(super) fn say(lang: Lang, say: &Say) -> String {
     say!(lang, "{server}: {says}", "{server}：{says}"; server, says)
 }
 
-/// A slot of the quorum bar.
+/// The accessible description of one voter's box in the quorum bar.
 pub(super) fn slot(lang: Lang, server: &str, durable: bool, down: bool) -> String {
     let what = match (durable, down) {
         (true, false) => lang.pick("on disk", "已落盘"),

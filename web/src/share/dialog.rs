@@ -1,5 +1,5 @@
-//! The "Share" dialog: the start moment and the language at the top, and below them a row with one button for each
-//! format.
+//! The "Share" dialog. At the top the user chooses where the shared run starts and in which language. Below is one row,
+//! with a button, for each export format.
 
 use std::rc::Rc;
 
@@ -80,7 +80,7 @@ crate::words::words! {
 }
 
 crate::words::phrases! {
-    /// Says why the page could not copy itself.
+    /// Says why the page could not be saved as a single file.
     not_delivered(name: &str): "Nothing was saved, because the server did not deliver {name}. The site may have been updated, or you are offline. Reload the page and save again.",
         "服务器没有返回 {name}，因此未能保存。可能是网站已更新或网络已断开，请刷新页面后重试。";
 }
@@ -136,7 +136,8 @@ pub(crate) fn Share(props: &Props) -> Html {
     let unit = context.lesson.unit.as_ref();
     let is_teachers = props.lab.ask(|lab| link::is_teachers(lab, unit));
     let onclick = callback!([opened, done, wanted, homework], move |_: MouseEvent| {
-        // Default to the beginning for a teacher's lesson, because a teacher who has just tried it is at its end.
+        // For a lesson that a teacher wrote, share from the beginning by default. A teacher who has just tried the lesson
+        // is at its end, which is not where students should start.
         if was_teachers.replace(is_teachers) != is_teachers {
             wanted.set(Wanted {
                 begin: is_teachers,
@@ -346,7 +347,7 @@ fn is_on_web() -> bool {
     protocol.is_ok_and(|it| it.starts_with("http"))
 }
 
-/// If the page was opened from a file, rewrites its URL to point to the site where students find ZabLab.
+/// If the page was opened from a local file, rewrites `address` to point to `site`, the URL where students find ZabLab.
 fn on_site(address: String, site: Option<&str>) -> String {
     let Some(site) = site.filter(|_| !address.is_empty() && !is_on_web()) else {
         return address;
@@ -379,7 +380,8 @@ fn site_row(lang: Lang, site: &UseStateHandle<Option<String>>) -> Html {
 /// The HTML of a reveal.js slide that embeds the page. Each moment after the first becomes a reveal.js fragment (a step
 /// within the slide). The frame fits the default slide size of 960 by 700.
 fn slide(framed: &str, title: &str, moments: &[String]) -> String {
-    /// Sends the frame the moment of the last visible reveal.js fragment, so that stepping works forwards and backwards.
+    /// Tells the `<iframe>` to go to the moment of the last visible reveal.js fragment, so that stepping works in both
+    /// directions.
     const SCRIPT: &str = "(s => ['fragmentshown', 'fragmenthidden'].forEach(name => document.addEventListener(name, e => \
         s.contains(e.fragment) && s.querySelector('iframe').contentWindow.postMessage({ zablab: { at: \
         ([...s.querySelectorAll('.fragment.visible')].pop() || s).dataset.at } }, '*'))))(document.currentScript.parentNode)";

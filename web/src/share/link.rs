@@ -1,8 +1,8 @@
 //! Builds and parses links to a run, and copies them to the clipboard.
 //!
-//! An unchanged bundled lesson needs only its id and a moment. An edited run is encoded in the link, as long as that
-//! stays short enough for programs that pass links on. So is a teacher's lesson or unit (sequence of lessons), unless
-//! the page's own site serves it.
+//! A link to an unchanged bundled lesson needs only the lesson's id and a moment. An edited run is encoded in the link, as
+//! long as the link stays short enough for the programs that pass it on. A teacher's lesson or unit (sequence of lessons)
+//! is encoded too, unless the page's own site serves it.
 
 use wasm_bindgen_futures::JsFuture;
 use zablab_lab::{Action, LESSON_LINK_MAX, LINK_MAX, Lab, Shared};
@@ -39,8 +39,8 @@ pub(crate) fn is_teachers(lab: &Lab, unit: Option<&InUnit>) -> bool {
     lab.lesson_files().is_some() || unit.is_some()
 }
 
-/// The URL at the bottom of a printed page. It names the scenario and the moment but encodes no run, which nobody would
-/// type.
+/// The URL at the bottom of a printed page. It names only the scenario and the moment, because nobody would type in a URL
+/// that encodes a whole run.
 pub(crate) fn printed(lab: &Lab, unit: Option<&InUnit>, lang: Lang) -> String {
     let shown = lab
         .scenario()
@@ -55,7 +55,7 @@ pub(crate) fn printed(lab: &Lab, unit: Option<&InUnit>, lang: Lang) -> String {
     )
 }
 
-/// In a unit, prefixes a moment with the number of its lesson.
+/// Prefixes `moment` with the number of the open lesson, if that lesson is part of a unit (a sequence of lessons).
 fn in_part(unit: Option<&InUnit>, moment: String) -> String {
     match unit {
         Some(unit) => format!("part={}&{moment}", unit.at + 1),
@@ -102,7 +102,7 @@ pub(crate) fn address(lab: &Lab, unit: Option<&InUnit>, wanted: Wanted) -> Strin
         Some(_) => in_part(unit, lab.shared().fragment()),
         None => in_part(unit, place::moment(&lab.anchor())),
     };
-    // Keep the comparison with the corrected run in the link.
+    // If a second run with the bug fixed is shown beside this one, the link shows it too.
     let beside = match lab.compares() {
         Some(true) => "&beside=on",
         _ => "",

@@ -1,7 +1,7 @@
-//! Fetches the page's own files again, to save a copy of it.
+//! Fetches the page's own style sheets, script and wasm again, so that the page can be saved as a single file.
 //!
-//! After a new release they may be gone, and the server then sends an error or an HTML page with status 200. So each
-//! response is checked for the expected content.
+//! After a new release these files may be gone, and the server then sends an error or an HTML page with status 200. So
+//! each response is checked for the expected content.
 
 use js_sys::{Array, Uint8Array, WebAssembly};
 use wasm_bindgen::{JsCast, JsValue};
@@ -52,7 +52,7 @@ pub(crate) async fn code() -> Result<String, Failure> {
     text(&first("link[rel=modulepreload]")?, "script").await
 }
 
-/// The wasm, and its second part if the page has one.
+/// The main wasm module, and the second module if the build split the code in two.
 pub(crate) async fn wasm() -> Result<(Uint8Array, Option<Uint8Array>), Failure> {
     let first = module(&first("link[rel=preload][as=fetch]")?).await?;
     match addresses("meta[name=zablab-rest]", "content")?.first() {
@@ -66,7 +66,8 @@ fn first(css: &str) -> Result<String, Failure> {
     first.ok_or_else(|| missing(css))
 }
 
-/// The same-origin URLs that these elements name. Extensions and translators add links to other origins.
+/// The URLs in `attribute` of the elements that match `css`. Only same-origin URLs are returned, because browser
+/// extensions and translators add links to other origins.
 fn addresses(css: &str, attribute: &str) -> Result<Vec<String>, JsValue> {
     let document = gloo_utils::document();
     let page = Url::new(&document.base_uri()?.unwrap_or_default())?;

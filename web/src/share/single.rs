@@ -150,7 +150,7 @@ pub(crate) fn escaped(text: &str) -> String {
     text.replace('"', "&quot;")
 }
 
-/// The text of an element, which exists if this page is itself a saved file.
+/// The text of the element with this id. The element exists only if the running page is itself a saved single file.
 fn own(id: &str) -> Option<String> {
     gloo_utils::document().get_element_by_id(id)?.text_content()
 }
@@ -174,7 +174,7 @@ async fn packed(bytes: &Uint8Array) -> Result<String, JsValue> {
     Ok(letters)
 }
 
-/// Builds the page as one HTML file that opens as it does without a query in its URL. `cargo xtask dist` calls this.
+/// Builds the app as one HTML file that opens on the default start screen. `cargo xtask dist` calls this.
 ///
 /// # Errors
 ///

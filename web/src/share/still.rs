@@ -1,8 +1,8 @@
-//! A static HTML copy of the story view (the page's mode for lessons), shown in a saved file and on the page before its
-//! code has loaded.
+//! Makes a static HTML copy of the story view (the page's mode for lessons). The copy is a placeholder that the page, or a
+//! saved file, shows until its code has loaded.
 //!
-//! It has no working controls. An empty `.loads` element for a loading message replaces the main button. Without a
-//! style sheet only the texts are visible.
+//! The copy has no working controls. Its main button is replaced by an empty `.loads` element, which takes the loading
+//! message. Without a style sheet only the texts are visible.
 
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};

@@ -1,8 +1,8 @@
 //! The time axis of the space-time diagram: its direction, and the conversion of positions to SVG coordinates.
 //!
-//! Time is counted in halves, that is, half columns, so that the middle of a column is a whole number. Coordinates
-//! along the time axis are pixels from the start of the slab, the element that holds the rendered tiles (sections of
-//! the diagram). Coordinates across it are thousandths of a percent, so the diagram can change its height without being
+//! The time axis is divided into equal slots called columns. Positions are counted in half columns, so that the middle of
+//! a column is a whole number. Coordinates along the axis are pixels from the start of the first rendered tile (a section
+//! of the diagram). Coordinates across it are thousandths of a percent, so the diagram can change its height without being
 //! rendered again.
 
 use yew::prelude::*;
@@ -17,7 +17,8 @@ use crate::motion::percent;
 pub(super) struct Axis {
     /// Whether time runs from top to bottom instead of from left to right.
     pub(super) down: bool,
-    /// The width of a column in pixels. It is even, so that half a column is a whole number of pixels.
+    /// The width in pixels of a column (one slot of the time axis). It is even, so that half a column is a whole number of
+    /// pixels.
     pub(super) pitch: u64,
     /// The position at which the first rendered tile starts, in half columns.
     pub(super) start: u64,

@@ -11,8 +11,8 @@ use zablab_view::space_time::{Band, Tile};
 use super::axis::Axis;
 use super::space_time_words as words;
 
-/// Draws the bands of a tile. `badge` is the pixel range of the badge with the current time, and a label that would overlap
-/// it is moved after it.
+/// Draws the bands above one tile (a section of the diagram). `badge` is the pixel range of the badge that shows the
+/// current time. A band's label that would overlap the badge is moved past it.
 pub(super) fn bands(tile: &Tile, axis: Axis, lang: Lang, badge: Range<i64>) -> Html {
     let last = tile.bands.len().saturating_sub(1);
     let one = |(at, band): (usize, &Band)| {

@@ -1,4 +1,5 @@
-//! The buttons of the space-time diagram, one for each column. Pressing a button goes to the column's event.
+//! The row of buttons along the space-time diagram. Each event takes one slot (a column) of the time axis, and its button
+//! goes to that event.
 //!
 //! The buttons form one tab stop, normally on the current event, and the arrow keys move between them. Pressing the button
 //! of the current event highlights that event's causes and effects.
@@ -18,7 +19,7 @@ pub(super) struct Props {
     pub(super) tile: Arc<Tile>,
     pub(super) axis: Axis,
     pub(super) lang: Lang,
-    /// The current step, if it is in this tile.
+    /// The current step, if it is in this tile (section of the diagram).
     pub(super) now: Option<u64>,
     /// The step whose button is the tab stop, if it is in this tile.
     pub(super) stop: Option<u64>,

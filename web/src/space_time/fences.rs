@@ -2,7 +2,7 @@
 //! a line across the diagram, called a fence.
 //!
 //! The labels of all tiles (sections of the diagram) share one row and are laid out together. A label goes after its
-//! line, or before it if the next line is too close. It is left out if it would overlap an earlier label. The label of
+//! fence, or before it if the next fence is too close. A label that would overlap an earlier one is left out. The label of
 //! a future event never extends back across the cursor that marks the current moment.
 
 use yew::prelude::*;
@@ -61,7 +61,7 @@ impl<'a> Fences<'a> {
         }
     }
 
-    /// Draws the labels of the columns for which `wanted` returns true.
+    /// Draws the labels of the events for which `wanted` returns true.
     pub(super) fn draw(&self, wanted: impl Fn(&Column) -> bool) -> Html {
         let wanted = self.placed.iter().filter(|(column, _)| wanted(column));
         wanted

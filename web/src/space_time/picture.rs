@@ -1,4 +1,5 @@
-//! Renders the parts of the space-time diagram: the toolbar, the line names, the bands, the plot and the column buttons.
+//! Renders the parts of the space-time diagram: the toolbar, the names of servers and clients, the bands that name the
+//! leader, the plot, and a button for each event.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -21,7 +22,7 @@ use crate::widgets::icon::Icon;
 use crate::widgets::lists::{keyed, list};
 use crate::words::{Word, instant};
 
-/// How many pixels a label can extend beyond the last column.
+/// How many pixels a label can extend beyond the last event on the time axis.
 const WORDS: i64 = 240;
 
 impl SpaceTimeView {
@@ -244,7 +245,7 @@ impl SpaceTimeView {
         self.axis.stamp(here, marks::glyph(arrow.glyph), class)
     }
 
-    /// A labelled line at the point where the two compared branches first differ.
+    /// When two branches (alternative continuations of a run) are compared, draws a labelled line where they first differ.
     fn parting(&self) -> Html {
         let Some(at) = self.picture.parts_at else {
             return Html::default();

@@ -1,5 +1,5 @@
-//! Draws one tile (a fixed number of columns) of the space-time plot: the servers' lines, disk operations, message
-//! arrows and events.
+//! Draws one tile (a fixed-length section of the time axis) of the space-time plot: the servers' lines, disk operations,
+//! message arrows and events.
 //!
 //! A tile is rendered again only when its content, its layout or the highlight changes. Its layer of messages is also
 //! rendered at each step while one of those messages is in flight.
@@ -22,10 +22,10 @@ use super::marks;
 use crate::widgets::lists::keyed;
 use crate::words;
 
-/// The assumed width of an event's label in pixels, used where the real label is in another tile.
+/// The width in pixels assumed for an event's label when it is in another tile, so that its real width is unknown.
 const WORDS: i64 = 90;
-/// A label does not fit between two lines that are closer than this. The unit is a thousandth of a percent of the plot's
-/// height.
+/// A label does not fit between two server or client lines that are closer than this, in thousandths of a percent of the
+/// plot's height.
 const CLOSE: u32 = 20_000;
 
 /// The layers of a tile, from bottom to top.
@@ -46,8 +46,8 @@ pub(super) struct Props {
     pub(super) lanes: Rc<Vec<Lane>>,
     pub(super) axis: Axis,
     pub(super) lang: Lang,
-    /// The current moment, if one of the tile's messages is in flight. Otherwise it is `None`, so that a step causes no
-    /// render.
+    /// The current moment, if one of the tile's messages is in flight. Otherwise it is `None`, so that advancing the
+    /// simulation does not re-render the tile.
     pub(super) now: Option<u64>,
     pub(super) focus: Option<Rc<Focus>>,
 }
@@ -107,8 +107,8 @@ fn of_server(server: ServerId, from: u64) -> u64 {
     from << 8 | u64::from(server.0)
 }
 
-/// Draws the current event again, and earlier events whose labels extend past the cursor, so that the overlay that dims the
-/// future does not cover them.
+/// Redraws the current event, and earlier events whose labels extend past the current moment, on top of the translucent
+/// layer that dims the future. That keeps their labels readable.
 pub(super) fn events_on_top(props: &Props, now: u64) -> Html {
     let passed = props.tile.columns.iter().filter(|column| column.at <= now);
     let reach =
@@ -312,8 +312,9 @@ impl Props {
         ends > tile || later.any(|c| axis.along(c.at) < ends)
     }
 
-    /// Whether an event's label must go below its line, because it fits neither after the icon nor above it. The room above
-    /// the first line is taken by the bands, and the room above another line may be taken by a label from a higher line.
+    /// Whether an event's label must go below its server's or client's line, because it fits neither after the icon nor
+    /// above it. There is no room above the top line, where the bands that name the leader are. Above any other line, the
+    /// label of an event on a higher line may be in the way.
     fn has_words_below(&self, column: &Column) -> bool {
         let Some(who) = column.who.filter(|_| self.is_followed_closely(column)) else {
             return false;
@@ -321,7 +322,7 @@ impl Props {
         let (axis, height) = (self.axis, self.height(who));
         let is_first = |line: u32| self.lanes.iter().all(|lane| line <= lane.at);
         let is_above = |line: u32, room: u32| line < height && height - line < room;
-        // A label that is itself below its line needs twice the distance.
+        // If the label on the higher line hangs below that line, two labels must fit between the lines.
         let room = |below: bool| if below { 2 * CLOSE } else { CLOSE };
         // The previous tile's labels are not known here, so near the start of this tile assume that they are in the way.
         let begins = axis.along(self.tile.index * TILE * 2);

@@ -10,7 +10,8 @@ use zablab_view::space_time::{ConeView, Life, SpaceTime};
 
 use crate::lab_handle::LabHandle;
 
-/// A handle for querying the lab about the branch and the moment that are shown.
+/// A handle for querying the lab about the moment and the branch (one of the run's alternative continuations) that are
+/// shown.
 pub(crate) type Run = LabHandle<Drawn>;
 
 /// The state of the lab that the diagram depends on. The diagram is rendered again only when this changes.
@@ -50,7 +51,7 @@ impl Run {
     }
 
     /// A cache key for the diagram's highlights (a step's causes and effects, or the steps of one write). It changes when
-    /// the run is edited or extended, or another branch is shown.
+    /// the run is edited or extended, or when a different fork of the run is shown.
     pub(super) fn age(&self) -> (u64, usize, u64) {
         let key = self.key();
         (key.shown.edition, key.branch, key.total)

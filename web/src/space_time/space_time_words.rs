@@ -20,7 +20,7 @@ crate::words::words! {
 
 crate::words::phrases! {
     life_of(zxid: Zx): "Life of {zxid}", "{zxid} 的全过程";
-    /// The tooltip of a quiet period that the diagram has collapsed into one column.
+    /// The tooltip of a quiet period that the diagram has collapsed into one slot of its time axis.
     fold(lasts: &str, quiet: u64): "nothing new for {lasts}, {quiet} heartbeat steps", "{lasts} 内没有新情况，只有 {quiet} 步心跳";
     /// The accessible name of the diagram.
     picture(first: u64, last: u64):

@@ -23,18 +23,19 @@ use crate::words::Word;
 
 /// The total height in pixels of the bands above the plot and the buttons below it.
 const AROUND: u64 = 42;
-/// If each line has fewer pixels than this across the time axis, the compact layout without disk lines is used.
+/// If there are fewer pixels than this per server or client line, the compact layout without disk lines is used.
 const APART: u64 = 17;
 /// Browsers limit the length of a scrollable element. In a longer diagram, one scrolled pixel stands for several pixels.
 const SCROLL_MAX: u64 = 8_000_000;
 /// During playback, the scroll bar's thumb may lag behind the diagram by this many pixels.
 const LAG: u64 = 12;
-/// The diagram scrolls to keep the current moment between these two positions, in percent of the window's length.
+/// The diagram scrolls to keep the current moment between these two positions, in percent of the length of its visible
+/// part.
 const EASY: (u64, u64) = (12, 80);
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
-    /// The branch and the moment to draw.
+    /// The handle to the run and the moment to draw.
     pub(crate) run: Run,
     /// The transaction for which the toolbar offers a button that highlights all of its steps.
     pub(crate) offers: Option<Zx>,
@@ -50,13 +51,13 @@ pub(crate) enum Msg {
     Again,
     /// The size of the scroll box may have changed.
     Measured,
-    /// The button of this step's column was pressed.
+    /// The button of the event at this step was pressed.
     Press(u64),
-    /// A key was pressed while a column's button had the focus.
+    /// A key was pressed while an event's button had the focus.
     Key(KeyboardEvent),
     /// Scrolls back to the current moment.
     ToNow,
-    /// Scrolls by four fifths of the window: forward if true, and otherwise back.
+    /// Scrolls by four fifths of the visible length: forward if true, and otherwise back.
     Page(bool),
     /// Toggles the highlight on the causes and effects of the current step.
     Causes,
@@ -67,7 +68,7 @@ pub(crate) enum Msg {
 /// The inputs of a highlight: the selected step, the selected transaction, and the run's cache key from `Run::age`.
 type Picked = (Option<u64>, Option<Zx>, (u64, usize, u64));
 
-/// The space-time view.
+/// The space-time diagram, which shows servers and clients as lines and messages as arrows.
 pub(crate) struct SpaceTimeView {
     pub(super) context: PageContext,
     _context: ContextHandle<PageContext>,
@@ -80,13 +81,13 @@ pub(crate) struct SpaceTimeView {
     /// The observer that reports when the scroll box is resized.
     size: Option<Size>,
     pub(super) axis: Axis,
-    /// The size of the visible window along the time axis, in pixels.
+    /// The length of the visible part of the diagram along the time axis, in pixels.
     length: u64,
     /// The size of the plot across the time axis, in pixels.
     pub(super) breadth: u64,
-    /// The distance from the start of the diagram to the visible window, in pixels.
+    /// The distance from the start of the diagram to the start of its visible part, in pixels.
     pub(super) offset: u64,
-    /// The index of the first rendered tile, and the index after the last one.
+    /// The index of the first rendered tile (section of the diagram), and the index after the last one.
     pub(super) drawn: (u64, u64),
     /// Whether the reader has scrolled during playback. The diagram then stops following the current moment.
     held: bool,
@@ -97,8 +98,8 @@ pub(crate) struct SpaceTimeView {
     pub(super) focus: Option<Rc<Focus>>,
     /// The inputs that `focus` was computed from, so that it is computed again only when they change.
     picked: Option<Picked>,
-    /// Whether the current column's button must get the focus after the next render, because a key or a press has moved to
-    /// it.
+    /// Whether the current event's button must get the focus after the next render, because a key or a click led to that
+    /// event.
     refocus: bool,
 }
 
@@ -156,7 +157,7 @@ impl Component for SpaceTimeView {
                 let axis = Axis::of(&self.context);
                 let turned = (axis.down, axis.pitch) != (self.axis.down, self.axis.pitch);
                 if turned {
-                    // The direction or scale of the time axis has changed, so the window must be measured again.
+                    // The direction or scale of the time axis has changed, so the visible area must be measured again.
                     self.axis = axis;
                     self.size = None;
                     self.look(run, true);
@@ -292,7 +293,7 @@ impl SpaceTimeView {
         }
     }
 
-    /// The tiles that the window needs, and one more on each side.
+    /// The range of tiles (sections of the diagram) to render: the visible ones, and one more on each side.
     fn needed(&self) -> (u64, u64) {
         let tile = self.axis.px(TILE * 2);
         let first = (self.offset / tile).saturating_sub(1);
@@ -358,7 +359,7 @@ impl SpaceTimeView {
         }
     }
 
-    /// Measures the visible window along the time axis and the plot across it, in pixels.
+    /// Measures the visible length along the time axis and the size of the plot across it, in pixels.
     fn measure(&self) -> Option<(u64, u64)> {
         let scroll = self.scroll.cast::<Element>()?;
         let wide = u64::try_from(scroll.client_width()).ok()?;
@@ -396,8 +397,8 @@ impl SpaceTimeView {
 // --- Mouse and keyboard input ---
 
 impl SpaceTimeView {
-    /// Goes to the event of a pressed column. If that event is already shown, toggles the highlight on its causes and
-    /// effects.
+    /// Goes to the event whose button was pressed. If it is already the current event, toggles the highlight on its causes
+    /// and effects.
     fn press(&mut self, step: u64, run: &Run) {
         self.refocus = true;
         if step + 1 != run.key().step {
@@ -455,7 +456,8 @@ impl SpaceTimeView {
         }
     }
 
-    /// Updates the highlight from the selected or inspected step or transaction, if that or the run has changed.
+    /// Recomputes which part of the diagram is highlighted, if the run has changed or a different step or transaction is
+    /// selected or inspected.
     fn pick_out(&mut self, run: &Run) {
         let life = match &self.context.inspected {
             Some(Target::Transaction(zx) | Target::Entry(_, zx)) => Some(*zx),

@@ -63,7 +63,7 @@ impl Stages {
         moving.unwrap_or(AT_REST)
     }
 
-    /// Registers an `<svg>`. It follows the lab until the returned drawing is dropped.
+    /// Registers an `<svg>`. It is redrawn at the simulator's animation time until the returned drawing is dropped.
     pub(super) fn mount(&self, svg: Element) -> Rc<RefCell<Drawing>> {
         let drawing = Rc::new(RefCell::new(Drawing {
             svg,
@@ -88,7 +88,8 @@ pub(super) struct Drawing {
     groups: Vec<(Group, Element)>,
 }
 
-// The library's attribute names are valid and all elements are children of the `<svg>`, so no DOM call here can fail.
+// No DOM call here can fail: the attribute names from `zablab_view` are valid, and all elements are children of the
+// `<svg>`.
 impl Drawing {
     pub(super) fn begin(&mut self, animation: Animation, ms: u32) {
         self.animation = Some(animation);

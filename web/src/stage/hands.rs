@@ -1,8 +1,8 @@
-//! Makes the objects on the stage (the animated picture of a run) clickable. A click pauses playback and opens a menu,
-//! and closing the menu without a choice resumes it.
+//! Makes the objects on the stage (the animated picture of a run) clickable. A click pauses playback and opens a menu.
+//! Closing the menu without a choice resumes playback.
 //!
-//! The buttons are in a second `<svg>` over the picture, measured in pixels, so that a knob has the same size on every
-//! stage. Together they form one tab stop.
+//! The buttons are in a second `<svg>` over the picture. It is measured in pixels, so that the small round handles on the
+//! objects keep their size however the picture is scaled. Together the buttons form one tab stop.
 
 use std::rc::Rc;
 
@@ -64,7 +64,8 @@ impl Layout {
         for (_, (x, y)) in &mut power_buttons {
             (*x, *y) = (*x * zoom, *y * zoom);
         }
-        // In an exercise, offer site-wide faults only in the menus, which check whether a fault is allowed and show its cost.
+        // In an exercise, faults that hit a whole site (data centre) get no buttons of their own. They are offered only in
+        // the menus, which check whether the exercise allows a fault and show its cost.
         let mut site_buttons = match lab.task() {
             Some(_) => Vec::new(),
             None => animation.site_buttons(),

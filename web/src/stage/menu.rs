@@ -195,7 +195,8 @@ fn place(props: &Props, rows: usize) -> Area {
         true => thing.right() + GAP,
         false => (thing.x - GAP - width).max(GAP / 2.0 - left),
     };
-    // Keep the icon and role of the neighbouring server visible, and the main button too if there is room.
+    // Start the menu low enough that the neighbouring server's icon and role stay visible and, if there is room, high
+    // enough that it does not cover the page's main button.
     let (below_role, needed) = ((thing.height / 5.0).min(84.0), HEAD + ROW * rows as f32);
     let wanted = (thing.y + below_role).min((height - needed).max(2.0 * below_role));
     let y = wanted.min(bottom - needed).max(GAP / 2.0 - top);

@@ -1,5 +1,5 @@
-//! The component that shows the stage (the animated picture of a run). The library lays it out and draws it; this
-//! component measures its box and mounts it.
+//! The component that shows the stage (the animated picture of a run). `zablab_view::stage` lays the picture out and draws
+//! it; this component measures the available box and puts the result into the page.
 //!
 //! When a move (a group of similar steps) begins, Yew renders the component and the move is laid out for the size of
 //! the box. In each animation frame after that, `Stages::follow` writes the SVG groups that have changed directly to
@@ -61,7 +61,7 @@ pub(crate) enum Change {
     ButtonsMoved,
 }
 
-/// The inputs of the last layout, so that each move is laid out only once.
+/// The inputs of the last layout, so that the picture is not laid out again while they stay the same.
 #[derive(PartialEq)]
 struct LaidOut {
     shot: Arc<Shot>,

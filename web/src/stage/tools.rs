@@ -1,4 +1,4 @@
-//! The buttons below the servers in the reader's own run.
+//! The action buttons below each server in the animated picture, shown when the reader controls the run.
 //!
 //! They are in a second `<svg>` over the picture. An image cannot contain buttons, and only SVG can position them
 //! without a style attribute.

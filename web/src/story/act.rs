@@ -10,7 +10,7 @@ use crate::app::StoryRequest;
 use crate::context::{PageContext, set_to, toggle, use_page_context};
 use crate::widgets::icon::Icon;
 
-/// The controls of one moment of a story.
+/// The inputs for rendering a lesson's controls at the current moment.
 pub(super) struct Controls<'a> {
     pub(super) lang: Lang,
     pub(super) lesson: &'a LessonContext,
@@ -46,12 +46,13 @@ impl Controls<'_> {
         html! { <div class={classes!("answers", many(question))} lang={self.lesson.lang_tag()} role="radiogroup" aria-labelledby="stem">{ for (0..question.answers.len()).map(option) }</div> }
     }
 
-    /// The main button is the same element at every moment, so that it keeps the focus.
+    /// Renders the main button and the secondary links. The button is the same element at every moment, so it keeps the
+    /// focus.
     pub(super) fn act(&self) -> Html {
         html! { <div class="act">{ self.main_button() }<div class="links">{ self.links() }</div></div> }
     }
 
-    /// What the reader may try at the end of a lesson.
+    /// Renders the task or suggestion that invites the reader to experiment at the end of a lesson.
     pub(super) fn challenge(&self) -> Html {
         let story = self.story;
         html! {
@@ -63,7 +64,7 @@ impl Controls<'_> {
         }
     }
 
-    /// The label of the button that leads from the end of a lesson to the reader's own run.
+    /// The label of the button at the end of a lesson that lets the reader take control of the simulation.
     const fn own_turn(&self) -> Word {
         match self.story.task {
             Some(_) => Word::DoTask,
@@ -191,7 +192,8 @@ impl Controls<'_> {
             </>};
         }
         if story.is_end {
-            // If no lesson follows, the main button already leads to the reader's own run, so this link is not needed.
+            // The link that lets the reader take control of the simulation. If nothing follows this lesson, the main
+            // button already does that, so the link is left out.
             return html! {
                 if story.leads_to_list || story.then.is_some() || self.ending_unit().is_some() || (self.lesson.onward.is_some() && story.task.is_some()) { { self.link("next", "story", signed(if story.task.is_some() { Icon::Flag } else { Icon::Power }, self.own_turn()), StoryRequest::FreePlay) } }
             };

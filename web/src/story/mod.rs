@@ -51,7 +51,7 @@ pub(crate) struct LessonContext {
     pub(crate) unit: Option<InUnit>,
     /// Whether a link to a bundled lesson opens in this page instead of a new tab.
     pub(crate) opens_lessons: bool,
-    /// Whether the lesson is homework, which has no other view.
+    /// Whether the lesson is homework, in which case the student cannot switch to another view.
     pub(crate) is_homework: bool,
     /// For homework, the label of the main button that leads on from the end of this lesson.
     pub(crate) onward: Option<crate::homework::Word>,
@@ -64,7 +64,7 @@ impl LessonContext {
     }
 }
 
-/// The CSS class for the story's state, which selects the layout below the picture.
+/// The CSS class for the lesson's current state, such as an open question. It selects the layout below the picture.
 pub(crate) fn state(story: &StoryView) -> &'static str {
     match (&story.question, &story.answer) {
         (Some(_), None) => "asks",

@@ -29,7 +29,7 @@ pub(crate) fn pictures(
         let Some(shot) = shot else {
             return Html::default();
         };
-        // There is no caption before the first move, so use the story's text.
+        // The picture has no caption until the run has advanced, so use the lesson's current text as its label.
         let label = match shot.line.get(lang) {
             "" => story.plain().get(lang).to_owned(),
             line => line.to_owned(),
@@ -57,7 +57,7 @@ struct HalvesProps {
     there: Html,
 }
 
-/// Two stages. If only one fits, the style sheet hides the other and shows a switch.
+/// The two pictures of a comparison. If only one fits, the style sheet hides the other and shows a switch.
 #[component]
 fn Halves(props: &HalvesProps) -> Html {
     let chosen = use_state_eq(|| "here");

@@ -1,5 +1,5 @@
-//! Renders the formatted text of a lesson. Its author is not trusted, so it is built from elements and text nodes,
-//! never from raw HTML.
+//! Renders a lesson's formatted text (parsed Markdown). The lesson's author is not trusted, so the output is built from
+//! elements and text nodes, never from raw HTML.
 
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
@@ -55,7 +55,7 @@ pub(crate) fn formatted(nodes: &[Node]) -> Html {
     nodes.iter().enumerate().map(one).collect()
 }
 
-/// Renders a text where only one paragraph fits. Anything else falls back to `plain`, without formatting.
+/// Renders a text in a place that has room for only one paragraph. If `nodes` is anything else, shows `plain` instead.
 pub(crate) fn paragraph(nodes: &[Node], plain: &str) -> Html {
     match nodes {
         [Node::Element(Element::Paragraph, inside)] => formatted(inside),

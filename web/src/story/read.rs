@@ -17,7 +17,7 @@ use crate::widgets::icon::Icon;
 pub(super) fn read(lang: Lang, lesson: &LessonContext, story: &StoryView, scrolls: bool) -> Html {
     let question = story.question.as_ref().filter(|_| asks(story));
     let nodes = nodes(lang, story);
-    // The caption of a move comes from the engine, so it is in the page's language.
+    // Automatic captions, unlike the author's texts, are in the page's language, so they need no `lang` attribute.
     let text_lang = lesson.lang_tag().filter(|_| !nodes.is_empty());
     html! {<>
         <div lang={text_lang} key={key(story, nodes)} class={classes!("prose", box_classes(nodes))} tabindex={(scrolls || needs_box(nodes)).then_some("0")}>{ prose(lang, lesson, story) }</div>

@@ -18,7 +18,7 @@ pub(crate) enum Size {
 }
 
 impl Size {
-    /// The size for a box.
+    /// The size class for a window of this size in pixels.
     pub(crate) const fn of(width: u32, height: u32) -> Self {
         match (width, height) {
             (..=639, _) => Self::Phone,
@@ -29,7 +29,7 @@ impl Size {
         }
     }
 
-    /// The size for a frame in another page.
+    /// The size class for an `<iframe>` of this size in pixels.
     pub(crate) const fn framed(width: u32, height: u32) -> Self {
         match Self::of(width, height) {
             Self::Phone if height <= 600 => Self::Card,

@@ -17,9 +17,9 @@ use crate::widgets::icon::{Icon, icon_button};
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
     pub(crate) story: StoryView,
-    /// Whether there is a lesson to return to from the reader's own run.
+    /// Whether there is a lesson to return to after the reader has taken control of the simulation.
     pub(crate) is_lesson: bool,
-    /// Whether the timeline is shown, or `None` if there is no room for it.
+    /// Whether the space-time diagram (the "timeline") is shown, or `None` if there is no room for it.
     pub(crate) timeline: Option<bool>,
     /// `Some` in an embedded page, which offers no other views. The value is true once the reader has left the moment that
     /// the page opened at, and the bar then shows a button to return there.
@@ -135,8 +135,8 @@ fn keys(lang: Lang, story: &StoryView, on_story: &Callback<StoryRequest>) -> Htm
     }
 }
 
-/// The dots form one tab stop, and the up and down arrows move between them. The page uses left and right for the
-/// story.
+/// Moves the focus between the chapter dots, which form one tab stop, with the up and down arrows. Left and right are not
+/// used, because they step through the lesson.
 fn walk(event: KeyboardEvent) {
     let here: Option<Element> = event.target_dyn_into();
     let stop = here.and_then(|button| button.parent_element());

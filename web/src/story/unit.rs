@@ -38,11 +38,11 @@ crate::words::plurals! {
     questions(count: usize): "{count} question" | "{count} questions", "{count} 道题";
 }
 
-/// The unit whose lesson is shown.
+/// The unit (sequence of lessons) that the open lesson belongs to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct InUnit {
     pub(crate) unit: Rc<Unit>,
-    /// The index of that lesson, from 0.
+    /// The index of the open lesson in the unit, from 0.
     pub(crate) at: usize,
 }
 
@@ -51,7 +51,8 @@ impl InUnit {
         self.unit.course.parts.get(self.at + 1)
     }
 
-    /// The two lines of the main button at the end of the lesson: the small one and the large one.
+    /// The label of the main button at the end of the lesson, as a small line and a large one: the next lesson's number
+    /// and title or, after the last lesson, an invitation to see the result.
     pub(super) fn onward(&self, lang: Lang) -> (String, &str) {
         let all = self.unit.course.parts.len();
         match self.next() {

@@ -1,10 +1,10 @@
-//! The screen of a task (a lesson's exercise). It replaces the lesson's chapters while the learner is in the task. In
-//! the sketch, the stage is the animated picture, and a move is a group of similar steps.
+//! The screen of a task (a lesson's exercise). It replaces the lesson's chapters while the reader works on the task.
+//! It is laid out like this:
 //!
 //! ```text
 //!   Task  title                               goals      state, faults
-//!   the stage, whose menus hold what is allowed
-//!   the task, the line of a move, or a hint              let time pass; skip, undo, hint
+//!   the animated picture, whose objects open menus with the actions that the task allows
+//!   the task, a caption of what happened, or a hint      let time pass; skip, undo, hint
 //!   the actions so far                                   step back, restart, back to the lesson
 //! ```
 
@@ -30,7 +30,7 @@ pub(crate) struct Props {
     pub(crate) task: TaskView,
     pub(crate) story: StoryView,
     pub(crate) playing: bool,
-    /// Whether another lesson follows this one, in its unit or in the list.
+    /// Whether another lesson follows this one, in its unit (a teacher's sequence of lessons) or in the lesson list.
     pub(crate) has_next_lesson: bool,
     pub(crate) on_story: Callback<StoryRequest>,
     pub(crate) pictures: Html,

@@ -1,4 +1,5 @@
-//! The goals of a task (a lesson's exercise), whether it is solved, and the faults that are used and left.
+//! Shows the goals of a task (a lesson's exercise), whether it is solved, and how many of the allowed faults the reader
+//! has injected.
 
 use yew::prelude::*;
 use zablab_lab::task::{GoalView, TaskView};

@@ -111,7 +111,7 @@ pub(super) fn shown(lang: Lang, t: &Transport) -> String {
     shown.map(|branch| label(lang, branch)).unwrap_or_default()
 }
 
-/// `b2: S1 crashes before writing`.
+/// A branch's name and title: `b2: S1 crashes before writing`.
 pub(super) fn label(lang: Lang, branch: &Branch) -> String {
     let (name, title) = (&branch.name, branch.title.get(lang));
     if title.is_empty() {

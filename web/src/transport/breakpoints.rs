@@ -1,4 +1,4 @@
-//! The list of breakpoints, each with a checkbox and its hit count on this branch, and buttons that go to the previous
+//! The list of breakpoints, each with a checkbox and its hit count in the run shown, and buttons that go to the previous
 //! or next hit.
 
 use web_sys::{HtmlInputElement, HtmlSelectElement};
@@ -56,7 +56,7 @@ fn check(context: &PageContext, b: &Breakpoint) -> Html {
     }
 }
 
-/// Breakpoints with a parameter: a transaction, a server, a message.
+/// The controls that add a breakpoint on a particular transaction, server or kind of message.
 fn own(context: &PageContext, servers: u8, zxid: NodeRef, wrong: &UseStateHandle<bool>) -> Html {
     let lang = context.lang;
     let onsubmit = callback!([zxid, wrong, context.act], move |event: SubmitEvent| {

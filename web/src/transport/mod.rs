@@ -1,5 +1,5 @@
-//! The playback bar: play, step, the slider, speed, branches, breakpoints, bookmarks and "go to". The sketch shows it
-//! in the widest layout (the cockpit), in an embedded page and on a phone.
+//! The playback bar: play, step, the slider, speed, branches (forks of the run), breakpoints, bookmarks and "go to".
+//! It has three forms, for the widest layout (the cockpit), for an embedded page and for a phone:
 //!
 //! ```text
 //!   branch ⌄ | first  ◂◂  ◂  ▶  ▸  ▸▸ | slider | 44/68 | step ⌄ speed ⌄ undo ⚑ ★ link      cockpit

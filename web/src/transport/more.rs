@@ -36,7 +36,7 @@ pub(super) fn More(props: &Props) -> Html {
     let shown = use_state(|| Shown::Menu);
     let t = &props.transport;
     let (page, first) = (use_node_ref(), use_mut_ref(|| true));
-    // The pressed item is gone, so move the focus to the new page.
+    // The pressed item disappears, so move the focus into the menu or submenu that replaces it.
     use_effect_with((page.clone(), *shown), move |(page, _)| {
         if let Some(page) = page.cast().filter(|_| !first.replace(false)) {
             focus_first(&page);

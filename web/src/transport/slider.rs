@@ -1,7 +1,8 @@
 //! The slider, which shows the run as a line with a thumb at the current step.
 //!
 //! Marks on the line show chapters, breakpoints and crashes, with labels above them that never overlap. Below the line are
-//! the branches that fork from this one, the parent branch, and the backups.
+//! the backups and the related branches (alternative histories of the run): those that fork from the branch shown, and its
+//! parent.
 
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, HtmlInputElement};
@@ -59,8 +60,8 @@ pub(super) fn slider(context: &PageContext, t: &Transport, sentence: &str) -> Ht
     }
 }
 
-/// An overlay that handles the pointer when a stretch of the run is shortened on the track. The `<input type="range">`
-/// below it can only space its steps evenly, so it then handles only keys.
+/// An overlay that handles the pointer when the track compresses part of the run, so that steps are not evenly spaced. The
+/// `<input type="range">` below the overlay can only space steps evenly, so it is then used only for the keyboard.
 fn pointer_area(context: &PageContext, scale: Scale) -> Html {
     let act = context.act.clone();
     let seek = Callback::from(move |event: PointerEvent| {
@@ -89,7 +90,7 @@ pub(super) fn track(context: &PageContext) -> u64 {
     u64::from(context.width.saturating_sub(AROUND).max(100))
 }
 
-/// Draws the branches that fork from this one, and a stub for its parent.
+/// Draws the branches (alternative histories of the run) that fork from the branch shown, and a stub for its parent.
 fn forks(context: &PageContext, t: &Transport, roomy: bool) -> Html {
     let track = track(context);
     let mut free = 0;
@@ -215,7 +216,7 @@ fn sign(kind: MarkKind, x: String) -> Html {
     html! { <svg class="ov" {x} y="54%" width="1" height="1">{ inside }</svg> }
 }
 
-/// Where this branch differs first from the one it is compared with.
+/// Draws a diamond on the track at the first difference between the two branches that are being compared.
 fn difference(step: u64, scale: Scale) -> Html {
     html! { <svg class="ov" x={place(step + 1, scale)} y="54%" width="1" height="1"><path class="differs" d="M0-8 6 0 0 8-6 0Z" /></svg> }
 }

@@ -1,7 +1,8 @@
 //! Decompresses data in portions that are small enough for one animation frame.
 //!
-//! The browser's `DecompressionStream` is not used, because it fails on anything after the first gzip member: on the
-//! zeros with which BSD tar pads a pipe, and on the further members that `bgzip` or `cat` leave.
+//! The browser's `DecompressionStream` is not used, because it fails on any data after the first gzip member. Such data is
+//! common: BSD tar pads its output to a pipe with zeros, and `bgzip` or concatenating files with `cat` gives several
+//! members.
 
 use std::io::{self, Write};
 
@@ -9,7 +10,8 @@ use flate2::write::{DeflateDecoder, GzDecoder};
 
 /// The first bytes of a gzip member.
 pub(super) const GZIP: &[u8] = b"\x1f\x8b";
-/// A portion ends after this many decompressed bytes. The zeros of a preallocated log expand a thousandfold.
+/// A portion ends after this many decompressed bytes. The limit is on the output because the zeros of a preallocated
+/// transaction log expand a thousandfold.
 const PORTION: usize = 1 << 20;
 
 /// The compression format and the decoder's state.

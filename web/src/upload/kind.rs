@@ -1,4 +1,5 @@
-//! What kind of file was dropped. Its first bytes decide, because browsers and people rename archives.
+//! Detects whether a dropped file is an archive, and of which format. Its first bytes decide, because browsers and people
+//! rename archives.
 
 use std::io::Read;
 
@@ -12,7 +13,7 @@ pub(super) const HEAD: u64 = 16 << 10;
 
 /// The magic bytes of a zip: with a member, empty, or split.
 const ZIP: [&[u8]; 3] = [b"PK\x03\x04", b"PK\x05\x06", b"PK\x07\x08"];
-/// bzip2, xz, Zstandard, LZ4, 7-Zip and RAR.
+/// The magic bytes of bzip2, xz, Zstandard, LZ4, 7-Zip and RAR.
 const UNSUPPORTED: [&[u8]; 6] = [
     b"BZh",
     b"\xfd7zXZ\0",
@@ -78,7 +79,8 @@ impl Kind {
     }
 }
 
-/// Judges by name only. It is used for archive members, whose bytes are not read unless a server would read them.
+/// Whether a file's name looks like that of an archive. This is for members of an archive, whose bytes are read only if
+/// ZooKeeper would read that file.
 pub(super) fn is_named_like_archive(path: &str) -> bool {
     Kind::by_name(path) != Kind::Plain
 }

@@ -39,8 +39,8 @@ const PIECE: u64 = 256 << 10;
 /// Milliseconds between two progress updates.
 const TELL_MS: f64 = 100.0;
 
-/// Imports the picked files. `on_progress` is called at intervals for progress, and at the end. A folder that turns out to
-/// hold lessons or hand-ins goes to `take_lesson` instead.
+/// Imports the picked files as servers' disks. `on_progress` is called at intervals and at the end. If the files turn out
+/// to be lessons or students' homework submissions, they go to `take_lesson` instead.
 pub(crate) fn read(
     lab: &Rc<RefCell<Lab>>,
     picked: Picked,
@@ -58,7 +58,8 @@ pub(crate) fn read(
         }
         let total = files.iter().map(|(_, file)| file.size() as u64).sum();
         let id = lab.borrow_mut().begin_import(total);
-        // Scripts name disks by their paths inside an archive, so a single archive does not prefix them with its name.
+        // Scripts refer to a disk by its path inside the archive. So if there is only one archive, its name is not put in
+        // front of those paths.
         let alone = files
             .iter()
             .filter(|(path, _)| !path.ends_with(".zab"))

@@ -1,4 +1,4 @@
-//! What was dropped or picked, as a list of files in which no two paths are equal.
+//! Turns dropped or picked files and folders into a flat list of files with unique paths.
 
 use std::collections::{BTreeSet, VecDeque};
 
@@ -47,7 +47,7 @@ impl Picked {
         Self::Files(files.map(of).unwrap_or_default())
     }
 
-    /// Whether all files are Markdown. A Markdown file among a server's files is only a note, not a lesson.
+    /// Whether all files are Markdown. If only some are, they are probably notes among a server's files, not a lesson.
     pub(crate) fn is_markdown(&self) -> bool {
         let names: Vec<String> = match self {
             Self::Entries(entries) => entries.iter().map(FileSystemEntry::name).collect(),
@@ -73,7 +73,8 @@ impl Picked {
     }
 }
 
-/// Whether the files are a lesson or a unit: there is Markdown among them, and nothing that a server would read.
+/// Whether the files are one or more lessons: at least one is Markdown, and none is a file that a ZooKeeper server would
+/// read.
 pub(super) fn are_lessons(files: &[(String, File)]) -> bool {
     let paths = || files.iter().map(|(path, _)| path.as_str());
     let is_of_server =
@@ -93,8 +94,9 @@ fn path_of(file: &File) -> String {
 struct Names(BTreeSet<String>);
 
 impl Names {
-    /// Makes a name unique. A second `data` or `zk.tar.gz` comes from another server and becomes `data (2)`. A second
-    /// `log.1` cannot be renamed, and it is unknown which files it belongs with, so it is skipped.
+    /// Makes a name unique. A second `data` or `zk.tar.gz` is taken to come from another server, and is renamed as in
+    /// `data (2)`. A second `log.1` is skipped: ZooKeeper would not read it under another name, and it is unknown which
+    /// server it belongs to.
     fn unique(&mut self, name: &str, is_file: bool, skips: &mut Skips) -> Option<String> {
         let mut unique = name.to_owned();
         for number in 2.. {

@@ -8,8 +8,9 @@ use super::inflate::Inflating;
 use super::words::Skipped;
 use super::{Source, Stopped, Upload};
 
-/// The content of the archive's files so far. It is kept until the archive ends, because a later hard link has no bytes of
-/// its own. The simulator's size limit for an import also bounds this memory.
+/// The contents of the files read from the archive so far. They are kept until the archive ends, because a later member
+/// may be a hard link to one of them, and a link has no bytes of its own. The simulator's size limit for an import also
+/// bounds this memory.
 #[derive(Default)]
 struct Earlier {
     files: BTreeMap<String, Kept>,
@@ -19,7 +20,7 @@ struct Earlier {
 
 struct Kept {
     len: u64,
-    /// Bytes by their offset, without the zeros of preallocation.
+    /// The file's content as chunks with their offsets, leaving out the zeros with which a log is preallocated.
     parts: Vec<(u64, Vec<u8>)>,
 }
 

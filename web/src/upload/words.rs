@@ -22,7 +22,7 @@ pub(super) enum Skipped {
     AfterEnd,
 }
 
-/// For each reason, the first paths and the number of the others.
+/// For each reason to skip a file, the first few skipped paths and a count of the rest.
 #[derive(Default)]
 pub(super) struct Skips(BTreeMap<Skipped, (Vec<String>, usize)>);
 

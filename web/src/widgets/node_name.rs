@@ -7,7 +7,8 @@ const SEEN: usize = 4;
 /// A last path segment up to this length, including its slash, stays visible as a whole.
 const WHOLE: usize = 7;
 
-/// A text that may end with a numbered znode, such as `delete /lock/a-1-0000000007` or `create /orders/book2`.
+/// Renders a text. If it ends with a numbered znode, as in `delete /lock/a-1-0000000007` or `create /orders/book2`, the
+/// number's end stays visible when the text is shortened.
 pub(crate) fn node_name(text: &str) -> Html {
     let numbered = text.contains('/') && text.ends_with(|it: char| it.is_ascii_digit());
     let last_part = text.rfind('/').filter(|at| text.len() - at <= WHOLE);

@@ -39,7 +39,8 @@ pub(crate) struct Props {
     /// The box opens whenever this changes to a non-zero value, for example after a keyboard shortcut.
     #[prop_or_default]
     pub(crate) summons: u32,
-    /// The children stay in the document while the box is closed, for hosts that read their `data-` attributes.
+    /// Whether the children stay in the document while the box is closed, so that an embedding page can read their `data-`
+    /// attributes.
     #[prop_or_default]
     pub(crate) keeps_children: bool,
     pub(crate) children: Html,

@@ -74,10 +74,10 @@ pub(crate) fn use_sheet(calls: u32) -> NodeRef {
 }
 
 /// Returns the node and the `on_close` callback for a sheet that follows `is_open`. `on_dismiss` is called only when the
-/// reader closes it.
+/// reader closes the sheet, not when it closes because `is_open` became false.
 ///
-/// The browser reports a closing in a later frame, when the page may have opened the sheet again. If the page's own closings
-/// were passed on, such a late report would close the sheet a second time.
+/// The browser fires `close` in a later frame, by which time the page may have reopened the sheet. Passing on the event of
+/// a programmatic close would then close the sheet a second time.
 #[hook]
 pub(crate) fn use_controlled_sheet(
     is_open: bool,

@@ -17,7 +17,8 @@ pub(super) struct Document {
 }
 
 impl Document {
-    /// `resolve` gives the address of each link and image, or `None` to keep only its text.
+    /// Parses and renders `markdown`. `resolve` maps the address of each link and image to its published address, or to
+    /// `None` to keep only its text.
     pub(super) fn new(markdown: &str, mut resolve: impl FnMut(&str) -> Option<String>) -> Self {
         let options = Options::ENABLE_TABLES | Options::ENABLE_STRIKETHROUGH;
         let source: Vec<Event> = Parser::new_ext(markdown, options).collect();

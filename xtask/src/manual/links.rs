@@ -9,8 +9,8 @@ pub(super) enum Kind {
     /// The licence and lessons, which are shown as they are written.
     Text,
     Image,
-    /// A file in `static/examples/`. It is not copied into the manual, because the built page already has it and it works
-    /// only there.
+    /// A file in `static/examples/`. It is not copied into the manual, because the built page already includes the
+    /// examples, and they work only from there.
     Example,
     /// Source code and folders, which are not published.
     Code,
@@ -63,7 +63,8 @@ impl<'a> Links<'a> {
         }
     }
 
-    /// The address for a link in the file `from`, which is published as `published`. `None` leaves only the link's text.
+    /// Rewrites `link`, which occurs in the repository file `from`, for the published copy of that file at `published`.
+    /// Returns `None` if the link should become plain text.
     pub(super) fn resolve(&mut self, from: &str, published: &str, link: &str) -> Option<String> {
         if link.starts_with('#') || link.contains(':') {
             return Some(link.to_owned());

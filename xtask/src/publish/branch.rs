@@ -13,7 +13,7 @@ const BRANCH: &str = "refs/heads/gh-pages";
 pub(super) struct Branch {
     repository: PathBuf,
     site: PathBuf,
-    /// The commit that was fetched. It is empty before the first push.
+    /// The branch's commit at the time of the fetch, or an empty string if the branch does not exist yet.
     commit: String,
 }
 

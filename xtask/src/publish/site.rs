@@ -6,8 +6,8 @@
 //!   versions.html   the list of releases
 //!   builds.txt      the code files of the last builds, one build a line
 //! ```
-//! A tab fetches the second wasm late, and Share fetches all code again. So the code files of earlier builds stay, which
-//! is possible because their names contain a hash.
+//! The code files of earlier builds are kept, because a tab that is still open may need them: it loads the second wasm
+//! module lazily, and the Share dialog fetches all code again. Their names contain a hash, so they do not collide.
 
 use std::path::Path;
 

@@ -201,15 +201,15 @@ impl TestRun {
         }
     }
 
-    /// Runs the tests that start real ZooKeeper servers from the engine's data directories, and compare real ensembles with
-    /// simulated ones.
+    /// Runs the tests that need real ZooKeeper servers. They start servers from data directories that the simulator wrote,
+    /// and compare real ensembles with simulated ones.
     fn real_servers(&self, cli: &Program) {
         self.steps.step("tests against real ZooKeeper servers", || {
             some_ran(self.run_timed(cli, cli.command().args(["--ignored", "real_servers::"]))?)
         });
     }
 
-    /// Returns the folder that the page tests are to open.
+    /// Builds the page, and returns the folder that the browser tests should open.
     fn build_page(&self, tools: &Toolbox) -> Option<PathBuf> {
         let steps = &self.steps;
         if self.request.wants_quick_page() {
@@ -274,8 +274,8 @@ fn documentation() -> Result<(), Stop> {
     Ok(())
 }
 
-/// The Cargo arguments for the tests that run as wasm: the page's unit tests, and the check that the engine computes the
-/// same digests as natively. With one command, the engine is built only once for both.
+/// The Cargo arguments for the tests that run as wasm: the page's unit tests, and the check that the simulator computes
+/// the same digests in wasm as in a native build. One command runs both, so the simulator is built only once.
 const WASM_TESTS: [&str; 6] = [
     "--package=zablab-web",
     "--package=zablab-tests",

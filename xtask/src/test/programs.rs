@@ -1,6 +1,7 @@
-//! The native test programs: built by one call of Cargo, and then run without it.
+//! Builds the native test programs with one call of Cargo, and then runs them directly.
 //!
-//! Running them here leaves Cargo's lock to other steps, and lets us ask each program for the time of each test.
+//! Running them without Cargo leaves its build lock free for other steps, and lets us ask each program for the time of
+//! each test.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;

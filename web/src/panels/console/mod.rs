@@ -1,8 +1,8 @@
 //! The console panel: a prompt like that of zkCli.sh for one client.
 //!
 //! Entered lines go to the lab (the simulator's interface), which adds them to the run, and the panel shows the output.
-//! The input is uncontrolled, so the browser keeps its text. Tab completes unless the line is empty; after Escape it
-//! moves the focus as usual.
+//! The `<input>` is uncontrolled: its text lives in the DOM, not in Yew state. Tab completes the command. On an empty
+//! line, or right after Escape, Tab moves the focus as usual.
 
 mod words;
 
@@ -120,7 +120,7 @@ fn chooser(context: &PageContext, client: ClientId, clients: &[ClientView]) -> H
     </>}
 }
 
-/// Renders one line. Advice that suggests another command is a button.
+/// Renders one line of console output. A hint that suggests a different command is rendered as a button.
 fn shown(context: &PageContext, said: &ConsoleLine, instead: &Callback<String>) -> Html {
     let class = match said.kind {
         LineKind::Entered => "ce",

@@ -6,15 +6,15 @@ use zablab_view::disk::{Choice, Pick};
 /// The selected file, the selected part of it (a log record, for example), and how they are shown.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct DiskChoice {
-    /// The file and the part; by default the newest record of the newest log.
+    /// The file and the part of it; by default the newest record of the newest transaction log.
     pub(crate) shown: Choice,
     /// Whether the parts are shown as a list instead of a row of cells.
     pub(crate) list: bool,
     /// Whether bytes are shown instead of fields, if there is no room for both.
     pub(crate) bytes: bool,
-    /// The item in the inspector when this selection was last updated to match it.
+    /// The inspector's item that this selection last jumped to. It prevents a second jump to the same item.
     pub(crate) inspected: Option<Target>,
-    /// The first row of the list, once the user has paged through it.
+    /// The index of the first visible row in the list of parts, or `None` until the user pages through that list.
     pub(crate) first: Option<usize>,
 }
 

@@ -1,4 +1,4 @@
-//! The table of a disk's files, with their durable and pending bytes.
+//! The table of a disk's files. For each file it shows how many bytes are durable and how many still wait for an fsync.
 
 use yew::prelude::*;
 use zablab_view::disk::{DiskView, FileRow, Pick};
@@ -61,7 +61,7 @@ pub(super) fn files(
     }
 }
 
-/// The label of a file in the drop-down that replaces the table.
+/// The label of a file in the drop-down that replaces the table when there is little room.
 fn listed(context: &PageContext, file: &FileRow) -> String {
     let mut text = format!("{}: {}", file.name, file.durable);
     if file.pending > 0 {

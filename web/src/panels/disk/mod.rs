@@ -1,12 +1,12 @@
-//! The disk panel: a server's files, the parts of one file, the fields and bytes of one part, and what recovery would
-//! do now.
+//! The disk panel, which shows a server's files down to single bytes, and what the server would recover from them now.
 //!
 //! From top to bottom, it shows the files with their durable and pending bytes, a preview of recovery ("If it lost power
-//! now: …"), the parts (records) of the selected file, and the fields and bytes of the selected part.
+//! now: …"), the parts of the selected file (log records or snapshot items), and the fields and bytes of the selected
+//! part.
 //!
-//! The panel follows the newest record of the selected server until the user selects another. Inspecting an entry or a
-//! file in the server table selects it too. Everything shown comes from the engine. Long files are parsed over several
-//! animation frames.
+//! The panel follows the newest log record of the selected server until the user selects another record. Inspecting a log
+//! entry or a file in the server table also selects it here. Everything shown is computed by the simulator. Long files are
+//! parsed over several animation frames.
 
 mod choice;
 mod files;
@@ -49,7 +49,7 @@ pub(crate) struct Props {
     /// The selection from when the panel was last open.
     pub(crate) last: Rc<RefCell<DiskChoice>>,
     pub(crate) rows: Vec<ServerRow>,
-    /// The transaction whose outcome is still undecided.
+    /// The zxid of the undecided write that the server table highlights. It is highlighted in the record's fields too.
     pub(crate) lens: Option<Zx>,
 }
 
@@ -176,7 +176,7 @@ fn lines(context: &PageContext, view: Option<&OutlookView>) -> u32 {
     lines.sum::<u64>().max(1) as u32
 }
 
-/// What recovery would do now.
+/// Renders the preview of what the server would recover if it failed now.
 fn outlooks(context: &PageContext, view: Option<&OutlookView>) -> Html {
     let lang = context.lang;
     let Some(view) = view else {

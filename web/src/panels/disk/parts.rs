@@ -12,7 +12,7 @@ use crate::panels::chosen::Chosen;
 use crate::panels::piece::span;
 use crate::widgets::icon::Icon;
 
-/// The row of cells around the selected part.
+/// Renders the file's parts (log records or snapshot items) near the selected one as a row of cells.
 pub(super) fn cells(context: &PageContext, file: &FileView, choice: &Chosen<DiskChoice>) -> Html {
     let lang = context.lang;
     let now = file.part.as_ref().map_or(0, |part| part.row.number);
@@ -26,7 +26,7 @@ pub(super) fn cells(context: &PageContext, file: &FileView, choice: &Chosen<Disk
     }
 }
 
-/// The buttons that switch between the newest record, fields, bytes and the list.
+/// The buttons that jump to the newest record, choose between showing fields and bytes, and toggle the list of records.
 pub(super) fn switch(context: &PageContext, room: Room, choice: &Chosen<DiskChoice>) -> Html {
     let one = |word: Word, id: &'static str, now: bool, new: DiskChoice| {
         html! {

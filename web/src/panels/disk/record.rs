@@ -1,5 +1,5 @@
-//! One part of a file in detail: a table of its fields, and its bytes below. The field selected by mouse or arrow keys
-//! is highlighted in both and described in the last line.
+//! Shows one part of a file, such as a log record, in detail: a table of its fields, and a hex dump below. The field
+//! selected by mouse or arrow keys is highlighted in both and described in the last line.
 
 use std::rc::Rc;
 
@@ -89,7 +89,7 @@ pub(super) fn RecordCard(props: &Props) -> Html {
         return Html::default();
     };
     let (fpage, bpage) = *pages;
-    // The page with the highlighted field overrides the one that the user has paged to.
+    // While a field is highlighted, show the page that contains it, whichever page the user had turned to.
     let per_page = room.lines * room.bytes;
     let fpage = pointer.at().map_or(fpage, |at| at / room.fields);
     let bpage = pointer.at().map_or(bpage, |at| {
@@ -136,7 +136,7 @@ pub(super) fn RecordCard(props: &Props) -> Html {
     }
 }
 
-/// A page of bytes that shows part of the field, preferring the open page.
+/// The index of a page of the hex dump that shows some of the field's bytes. The current page, `open`, is preferred.
 fn page_with(field: &FieldView, base: u64, per_page: usize, open: usize) -> usize {
     let first = (field.at - base) as usize / per_page;
     let last = (field.at + field.len.max(1) - 1 - base) as usize / per_page;
@@ -208,7 +208,7 @@ fn field_row(lang: Lang, at: usize, field: &FieldView, open: bool, pointer: &Poi
     }
 }
 
-/// `00 ff 12`.
+/// Formats bytes in hex: `00 ff 12`.
 pub(super) fn pairs(bytes: &[u8]) -> String {
     let pairs: Vec<String> = bytes.iter().map(|byte| format!("{byte:02x}")).collect();
     pairs.join(" ")

@@ -2,7 +2,7 @@
 
 use crate::context::{Layout, PageContext};
 
-/// The height of the side panel that is not available for files, fields, bytes and the recovery preview.
+/// The height in pixels that the side panel needs in addition to its rows of files, fields, bytes and recovery preview.
 const AROUND: u32 = 200;
 /// The panel height, in pixels, that is not available for rows of data in the `Embed` layout.
 const AROUND_LOW: u32 = 30;
@@ -12,7 +12,7 @@ const LOW: u32 = 100;
 const FILE: u32 = 24;
 /// Height of a row of fields or bytes.
 const ROW: u32 = 17;
-/// From this window width, the side panel is wider.
+/// The window width in pixels from which the side panel is wider.
 const WIDE: u32 = 1800;
 /// The number of rows needed to list the fields of a znode `create` transaction.
 const CREATE: usize = 14;
@@ -36,7 +36,7 @@ pub(super) struct Room {
     pub(super) lines: usize,
     /// Bytes per row.
     pub(super) bytes: usize,
-    /// Whether only one of fields and bytes fits.
+    /// Whether there is room for the fields or for the bytes, but not for both.
     pub(super) either: bool,
     /// Whether the recovery preview is hidden for lack of room.
     pub(super) low: bool,

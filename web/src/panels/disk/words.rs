@@ -90,7 +90,7 @@ pub(super) fn outcome(lang: Lang, outlook: &Outlook) -> String {
     ends.unwrap_or_default()
 }
 
-/// The position of a part in its file.
+/// The position of a part, such as a log record, in its file.
 pub(super) fn place(lang: Lang, file: &FileView, row: &PartRow) -> String {
     if row.zxid.is_some() {
         let (number, all) = (row.number, file.records);

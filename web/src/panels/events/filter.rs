@@ -1,4 +1,4 @@
-//! The filter of the event list: a kind and a search text. `/` focuses the field, and `Esc` clears it.
+//! The filter of the event list, by kind of event and by search text. `/` focuses the field, and `Esc` clears it.
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;

@@ -1,5 +1,6 @@
-//! The event list. Clicking a step goes there. The list is one tab stop, in which the up and down arrows move by one
-//! step. With a filter it shows the matching steps both before and after the current moment.
+//! The list of simulation events, one row per step. Clicking a row goes to that step. The list is one tab stop, in which
+//! the up and down arrows move by one step. With a filter it shows the matching steps both before and after the current
+//! moment.
 
 mod filter;
 mod words;
@@ -23,16 +24,17 @@ pub(crate) struct Props {
     pub(crate) filter: EventFilter,
     /// The current step.
     pub(crate) step: u64,
-    /// The first step in which this branch of the run differs from the branch that it is compared with.
+    /// When two branches (alternative continuations of a run) are compared, the first step in which they differ.
     pub(crate) differs: Option<u64>,
 }
 
-/// How many lines are rendered at first when none of the previous ones can be reused.
+/// How many lines are rendered immediately after a jump so long that no line of the previous list can be reused.
 const FEW: usize = 12;
 /// After a jump, the older lines are rendered only after this many milliseconds, which keeps repeated jumps fast.
 const STAYS_MS: u32 = 200;
 
-/// How many past lines to render. After a jump that reuses no line, it is only a few at first.
+/// How many of the `past` lines to render. After a jump so long that no rendered line can be reused, this is `FEW` until
+/// `STAYS_MS` have passed.
 #[hook]
 fn use_lines(past: &[EventLine]) -> usize {
     let step = |line: Option<&EventLine>| line.map_or(0, |line| line.step);

@@ -84,7 +84,8 @@ fn button(
     html! { <button type="button" {class} {onclick} {disabled} data-kind={kind} data-id={id}>{ text }</button> }
 }
 
-/// The disk chosen for each server, and the names of the disks that the choice was made for.
+/// For each server, the index of the imported disk chosen for it; and the names of all imported disks at the time of that
+/// choice, so that a new import resets it.
 type Plan = UseStateHandle<(Vec<Option<usize>>, Vec<String>)>;
 
 /// The imported disks, and the controls that start an ensemble from them.
@@ -145,7 +146,7 @@ fn brought(context: &PageContext, view: &Arc<ImportView>, plan: &Plan) -> Html {
     </>}
 }
 
-/// One imported disk: the verdict, the recovery report and its files.
+/// The card of one imported disk: whether a server could start from it, the recovery report, and the disk's files.
 fn card(context: &PageContext, disk: &DiskView, alone: bool) -> Html {
     let lang = context.lang;
     let bytes = disk.files.iter().map(|file| file.len).sum();

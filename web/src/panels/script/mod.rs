@@ -1,5 +1,5 @@
-//! The script panel. Every action is a line of the script. An edited, pasted or opened script runs from the start; an
-//! invalid one is reported with its line and changes nothing.
+//! The panel that shows and edits the run's script, in which every user action is one line. An edited, pasted or opened
+//! script runs from the start; an invalid one is reported with its line number and changes nothing.
 
 mod words;
 
@@ -25,7 +25,7 @@ const READ_MAX: f64 = 65_537.0;
 pub(crate) struct Props {
     /// The script of the run that is shown.
     pub(crate) script: AttrValue,
-    /// The line of the current moment, numbered from 1.
+    /// The script line that the run has reached at the moment shown, numbered from 1.
     pub(crate) line: Option<u32>,
     pub(crate) lab: LabHandle,
     /// Copies a link to this moment.
@@ -136,8 +136,8 @@ pub(crate) fn ScriptBox(props: &Props) -> Html {
     }
 }
 
-/// A copy of the text behind the field, which scrolls with it and highlights the current line. It is not shown while the
-/// field has unapplied edits.
+/// Renders a copy of the script behind the text field, to highlight the current line. The copy scrolls with the field, and
+/// is not shown while the field has unapplied edits.
 fn behind(text: &str, line: Option<u32>, mark: &NodeRef, node: &NodeRef) -> Html {
     let wanted = line.and_then(|line| (line as usize).checked_sub(1));
     let mut lines = text.split_inclusive('\n');

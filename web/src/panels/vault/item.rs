@@ -1,5 +1,4 @@
-//! One backup in the panel for the vault (the simulated backup storage): its content, progress, verification result and
-//! actions.
+//! Renders one entry in the list of backups: the backup's content, copy progress, verification result and actions.
 
 use yew::prelude::*;
 use zablab_view::Target;
@@ -77,7 +76,7 @@ fn progress(context: &PageContext, backup: &VaultBackup) -> Html {
     }
 }
 
-/// The result of the trial recovery, as an icon and a text.
+/// Renders the result of verifying a backup by recovering from it, as an icon and a text.
 pub(super) fn badge(context: &PageContext, verdict: &VerdictView) -> Html {
     let good = verdict.range.is_some();
     html! {<>

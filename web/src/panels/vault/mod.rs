@@ -1,8 +1,8 @@
 //! The vault panel: the backups, whether they are usable, what a disaster would lose, and the restore wizard.
 //!
-//! The vault is the place where backups are kept. The panel shows its backup policy and size, a timeline of the periods
-//! that the backups cover, and the list of backups. The restore wizard first tries a restore on copies of the run, and then
-//! applies it in a new branch.
+//! The vault is the simulated storage for backups. The panel shows the backup policy, the vault's size, a timeline of the
+//! periods that the backups cover, and the list of backups. The restore wizard first tries a restore on copies of the
+//! simulation. It then applies the restore in a new branch (a fork of the run).
 //!
 //! All data comes from the lab (the simulator's interface), and is not computed while the panel is closed.
 

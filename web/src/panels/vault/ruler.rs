@@ -23,7 +23,8 @@ pub(super) fn ruler(lang: Lang, view: &VaultView) -> Html {
         |from: u64, to: u64| percent(to.saturating_sub(from).min(view.now_us) * SPAN / view.now_us);
     let last = reached(view);
     let gap = view.gap.filter(|_| last < view.now_us);
-    // The gap is the time since the last usable backup. If it is too short for its label, that goes below the axis.
+    // The gap is the time since the last usable backup. If the gap is too narrow for its label, the label goes below the
+    // axis.
     let (at, y) = match (view.now_us - last.min(view.now_us)) * 3 < view.now_us {
         true => (x(view.now_us / 2), "68"),
         false => (x(u64::midpoint(last, view.now_us)), "45"),

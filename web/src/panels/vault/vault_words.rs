@@ -11,7 +11,7 @@ use zablab_view::vault::{
 
 use crate::words::grouped;
 
-/// The maximum number of terms that are written out in a sum.
+/// The maximum number of file sizes that are written out in the sum for a backup's size.
 const TERMS: usize = 6;
 
 crate::words::words! {
@@ -178,7 +178,7 @@ pub(super) fn total(lang: Lang, view: &VaultView) -> String {
     }
 }
 
-/// The label of a fact about the vault.
+/// The label of a line in the panel's summary, such as "Policy" or "Gap now".
 pub(super) fn fact(lang: Lang, name: &str) -> &'static str {
     match name {
         "policy" => lang.pick("Policy", "策略"),
@@ -302,8 +302,8 @@ pub(super) fn files(files: &[(String, u64)]) -> String {
     names.join(" + ")
 }
 
-/// The size as a sum over the files, plus the parent's size for an increment: `B = ΣDᵢ = 2,140 + 33,904 = 36,044 B`,
-/// `B = B(b1) + ΣΔDᵢ = 36,044 + 2,140 = 38,184 B`.
+/// A backup's size `B`, written as the sum of its file sizes `Dᵢ`: `B = ΣDᵢ = 2,140 + 33,904 = 36,044 B`. An incremental
+/// backup adds the size of its parent, here `b1`: `B = B(b1) + ΣΔDᵢ = 36,044 + 2,140 = 38,184 B`.
 pub(super) fn sizes(lang: Lang, backup: &VaultBackup) -> String {
     let mut terms: Vec<String> = backup.files.iter().map(|(_, len)| grouped(*len)).collect();
     if terms.len() > TERMS {

@@ -165,7 +165,7 @@ pub(super) fn Wizard(props: &Props) -> Html {
     }
 }
 
-/// Lists what the plan puts at risk at this moment: servers, zxids and clients.
+/// Lists the risks of running the restore plan at this moment, for servers, zxids and clients.
 fn dangers(context: &PageContext, risks: &[Risk]) -> Html {
     let item = |risk: &Risk| {
         html! {
@@ -271,7 +271,7 @@ fn backups(context: &PageContext, props: &Props, choice: &Chosen<Choice>) -> Htm
 }
 
 impl Way {
-    /// Its id for tests and host pages, and its label.
+    /// The restore method's id, used by tests and by pages that embed the app, and its label.
     const fn names(self) -> (&'static str, Word) {
         match self {
             Self::Joint => ("joint", Word::WayJoint),
@@ -336,7 +336,7 @@ fn trial(context: &PageContext, at: usize, outcome: &Outcome, declared: Option<u
     }
 }
 
-/// A collapsed comparison of the tree before and after.
+/// A collapsed section that compares the znode tree before and after the restore.
 fn change(context: &PageContext, tree: &TreeChange) -> Html {
     if tree.rows.is_empty() {
         return line("tfacts", Word::SameTree.get(context.lang));

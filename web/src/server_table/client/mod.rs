@@ -1,4 +1,4 @@
-//! A client, in the row of the server it is connected to.
+//! Draws the clients in the server table, each in the row of the server that it is connected to.
 //!
 //! The box of a client shows its name and up to three lines: the state of its recipe (such as a lock) or its newest
 //! request, the outcome of that request, and any trouble, such as a lost connection. A bell shows its watches, and a bar
@@ -19,8 +19,8 @@ use crate::widgets::node_name::node_name;
 use crate::words::{self as page_words, Word};
 use words as say;
 
-/// The client column of one row: one client in full, two in short form, or one line each. `tight` selects the more
-/// compact form.
+/// Renders the clients in one server's row. A single client is shown in full, two in a short form, and more as one line
+/// each. `tight` selects the next more compact form.
 pub(in crate::server_table) fn clients(
     clients: &[&ClientView],
     now_us: u64,
@@ -62,8 +62,8 @@ fn lines(clients: &[&ClientView], room: usize, now_us: u64, context: &PageContex
     </>}
 }
 
-/// Splits the clients into those shown, in order of creation, and the rest. Priority goes to clients that hold a fencing
-/// token, are frozen or just got a watch event, then to those with the latest request.
+/// Splits the clients into those shown, in order of creation, and the rest. Clients are preferred if they hold a fencing
+/// token, are frozen or just got a watch event, and after that by how recent their last request is.
 fn most_telling<'a>(
     clients: &[&'a ClientView],
     room: usize,
@@ -131,7 +131,8 @@ fn mark(client: &ClientView, size: u32) -> Html {
     }
 }
 
-/// A bar for the time left until the session expires. Without a leader the timeout does not run, so it shows only a pattern.
+/// A bar for the time left until the session expires. Without a leader the timeout does not run, and the bar shows only a
+/// pattern.
 fn bar(client: &ClientView, now_us: u64, lang: Lang) -> Html {
     let Some(session) = &client.session else {
         return Html::default();

@@ -1,5 +1,5 @@
-//! The texts of the clients' boxes in the server table, and of the line for the external store that lock holders write
-//! to.
+//! The texts of the client boxes in the server table, and of the status line of the external store (a service outside
+//! ZooKeeper that lock holders write to).
 
 use zablab_view::Lang;
 use zablab_view::frame::{
@@ -9,7 +9,8 @@ use zablab_view::frame::{
 use crate::context::PageContext;
 use crate::words::{self, Word, seconds};
 
-/// Whether to show a confirmed write as lost. That would give away the answer while a question is open.
+/// Whether to show a confirmed write as lost. A loss is hidden while the reader is being asked a question, because it
+/// could give away the answer.
 pub(in crate::server_table) const fn is_lost(context: &PageContext, request: &RequestView) -> bool {
     request.lost && !context.asks
 }
@@ -65,7 +66,7 @@ pub(in crate::server_table) fn trouble(lang: Lang, client: &ClientView) -> Optio
     Some(said.to_owned())
 }
 
-/// `token e1·8, 3.2 s`: the token that a client holds, and for how long.
+/// The fencing token that a client holds, and for how long: `token e1·8, 3.2 s`.
 pub(in crate::server_table) fn held(
     lang: Lang,
     client: &ClientView,

@@ -4,8 +4,8 @@
 //!   i32.const 48; memory.copy   ──►   call copy48
 //! ```
 //! Rust moves a value with `memory.copy`, for which a browser leaves the wasm and calls its own `memmove`. That takes
-//! several times as long as the copy itself, and the engine moves messages and steps all the time. The replacement is
-//! also shorter.
+//! several times as long as the copy itself, and the simulator moves small values such as messages all the time. The
+//! replacement is also shorter.
 
 use std::collections::BTreeMap;
 

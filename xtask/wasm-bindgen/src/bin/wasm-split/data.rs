@@ -3,8 +3,8 @@
 //! A function reaches every data symbol whose address occurs in its code, and a symbol reaches every symbol whose address
 //! occurs in its bytes.
 //!
-//! The linker's relocations say which numbers are addresses, and of which symbol. A number that only happens to equal
-//! an address keeps too much data, never too little. Mutable data is not split.
+//! The linker's relocations say which numbers are addresses, and of which symbol. A number that only happens to equal an
+//! address is counted as a reference too. That can keep too much data, but never too little. Mutable data is not split.
 
 use std::collections::HashMap;
 use std::ops::Range;

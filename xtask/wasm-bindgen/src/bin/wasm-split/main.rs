@@ -31,10 +31,10 @@ type Result<T, E = Box<dyn Error>> = std::result::Result<T, E>;
 const PAGE_OF_MEMORY: u64 = 65_536;
 /// The import module under which wasm-bindgen provides the page's JavaScript functions.
 const PAGE: &str = "./zablab-web_bg.js";
-/// The import module under which REST finds FIRST.
+/// The module name under which the lazily loaded wasm (REST) imports from the wasm that is loaded first (FIRST).
 const FIRST: &str = "first";
-/// The size limit for putting a function that did not run into FIRST anyway, if a function that ran can call it. The size
-/// counts instructions and bytes of data, including those of its callees.
+/// A function that did not run in the first lesson still goes into the first wasm file if a function that did run can call
+/// it, and its size is at most this. The size counts instructions and bytes of data, including those of its callees.
 const DETOUR: u64 = 400;
 /// Like `DETOUR`, for functions that are exported or in the table, whose callers are unknown.
 const DETOUR_BY_TABLE: u64 = 100;
@@ -129,7 +129,8 @@ fn cut(whole: &str, marks: &str, [first, rest]: [&str; 2], linked: &str) -> Resu
     Ok(())
 }
 
-/// Which functions go where. Each copy of the module has its own ids, so functions are identified by their index here.
+/// Which functions go into the first wasm file (FIRST) and which into the lazily loaded one (REST). Functions are
+/// identified by index, because each parsed copy of the module has its own ids.
 struct Plan {
     /// The functions of REST that FIRST may call, in the order of their slots.
     stubs: Vec<usize>,
@@ -173,8 +174,9 @@ impl Plan {
     }
 }
 
-/// The functions that ran, plus the small functions that they could have called, with their callees. Another playthrough
-/// may take a slightly different path, such as a hash collision, and that should not have to wait for REST to load.
+/// The functions for the first wasm file: those that ran, plus small functions that they could have called, with their
+/// callees. Another playthrough may take a slightly different path, for example after a hash collision, and should not
+/// have to wait for the second file because of that.
 fn with_short_detours(
     module: &Module,
     ran: &HashSet<FunctionId>,
@@ -287,7 +289,8 @@ fn first_part(mut module: Module, plan: &Plan) -> Result<Module> {
     Ok(module)
 }
 
-/// Builds `need(slot)`, which has the page load REST if necessary and then returns the slot.
+/// Builds the wasm function `need(slot)`, which makes the page load the second wasm file if necessary and then returns
+/// `slot`.
 fn need(module: &mut Module) -> FunctionId {
     let ty = module.types.add(&[ValType::I32], &[]);
     let (bring, _) = module.add_import_func(PAGE, "need", ty);
@@ -351,7 +354,8 @@ fn rest_of(mut module: Module, plan: &Plan) -> Result<Module> {
     Ok(module)
 }
 
-/// Names the items `t0`, `t1` and so on. Both parts get the same names, because they follow the order in the file.
+/// Names the items with the prefix `kind` and their index: `t0`, `t1` and so on. The index follows the order in the
+/// original wasm, so both halves of the split get the same names.
 fn names<T>(kind: &str, items: impl Iterator<Item = T>) -> Vec<(String, T)> {
     items
         .enumerate()
