@@ -20,7 +20,7 @@ pub const SIZES: [(&str, u32, u32); 5] = [
     ("phone", 390, 844),
 ];
 
-/// Renders the file's content from the page of `site`.
+/// Returns the content of `static/first.html`, by asking the page at `site` for its first picture in each size and language.
 ///
 /// # Panics
 /// When the page shows no picture.

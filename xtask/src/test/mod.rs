@@ -146,8 +146,8 @@ impl TestRun {
             .step("lints", || clippy(&NATIVE_CODE, &["--all-targets"]));
         self.steps.step("lints for wasm", || {
             tools::wasm_target()?;
-            clippy(&PAGE_CODE, &["--bins", "--lib", "--tests"])?;
-            clippy(&WASM_TESTS, &[])
+            // The test profile checks each library with its unit tests. The binary has the page's library checked without them.
+            clippy(&WASM_TESTS, &["--bin=zablab-web", "--profile=test"])
         });
     }
 

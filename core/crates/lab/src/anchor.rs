@@ -28,7 +28,8 @@ pub enum Anchor {
     Crash(ServerId, u32),
     /// The position after this many steps.
     Step(u64),
-    /// A position in the story view: a number of steps, and how many moves (animations) of the next step have been shown.
+    /// A position in the story view: a number of steps, and how far the next step has been shown. Some steps, such as a restart,
+    /// are animated in several parts, and the second number counts those parts.
     Part(u64, u32),
     /// The position after all events of this instant.
     Time(Instant),

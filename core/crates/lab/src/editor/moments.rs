@@ -101,8 +101,8 @@ impl Draft {
         }
     }
 
-    /// Returns the points at which the lesson pauses for the chapter on these lines and for its questions. Other `beat` lines
-    /// (named moments) in the chapter's script are left out.
+    /// Returns the pauses of one chapter: at its end and at each of its questions. `section` is the chapter's range of lines in
+    /// the Markdown file. A `beat` line that the author wrote into the script is not counted as a pause.
     pub(super) fn stops_of(&self, section: Range<u32>) -> impl Iterator<Item = Stop<'_>> {
         let lesson = self.playable().map(Arc::as_ref);
         let is_of_heading =

@@ -199,7 +199,7 @@ fn deleted(recovery: &Recovery, served: Option<&Database>) -> Vec<String> {
     now.into_iter().chain(then).collect()
 }
 
-/// Lists the znodes that are in `before` but not in `after`, the first few by name.
+/// Describes the znodes that are in `before` but not in `after`. It names a few and counts the rest.
 fn lost(before: &Database, after: &Database) -> Option<String> {
     let count = before.tree.len() - after.tree.len();
     let gone = before.tree.iter().map(|(path, _)| path.to_string());

@@ -52,7 +52,7 @@ use zablab_store::model::{Reply, Zxid};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Story {
     pub name: String,
-    /// Its requests, in order.
+    /// The client's requests, in order.
     pub asked: Vec<Invocation>,
     /// The watch events that it received, in order.
     pub heard: Vec<Notice>,

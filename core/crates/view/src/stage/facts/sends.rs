@@ -113,7 +113,7 @@ pub(crate) struct MoveInput<'a> {
 }
 
 impl Traffic {
-    /// Records a step of the move with this index.
+    /// Records which messages this step sent and delivered. `index` is the position of the move that contains the step.
     pub(crate) fn note(&mut self, step: &Step, index: usize, is_told: bool) {
         match &step.cause {
             Cause::Delivered(message) => {
