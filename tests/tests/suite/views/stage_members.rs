@@ -6,6 +6,7 @@ use std::path::Path;
 use zablab_core::base::Lang;
 use zablab_core::history::Timeline;
 use zablab_core::lab::Command;
+use zablab_core::scenario::generate;
 use zablab_core::view::stage::{Overlay, Stage, Story};
 use zablab_core::view::writes::Notes;
 use zablab_core::world::SiteChange;
@@ -99,6 +100,26 @@ fn a_pending_change_has_a_gauge_for_each_list_until_it_is_active() {
                 .all(|it| it.ends_with("/3–5 active"))
         );
     }
+}
+
+#[test]
+fn an_epoch_that_completes_a_change_shows_a_majority_of_each_list() {
+    let mut seen = 0;
+    for seed in 1..=60 {
+        let (runner, _) = generate::play_with_reconfigurations(seed);
+        let stage = stage_of(runner.timeline());
+        let shots = (0..=stage.moves().len()).map(|it| stage.shot(it, Overlay::default()));
+        for shot in shots.filter(|it| it.line.en.contains("each list acknowledges NEWLEADER")) {
+            let gauges = Seen::of(&shot, WIDE).states("gauge");
+            let has = |end| gauges.iter().any(|it| it.ends_with(end));
+            assert!(
+                has("/old enough") && has("/new enough"),
+                "seed {seed}: {gauges:?}"
+            );
+            seen += 1;
+        }
+    }
+    assert!(seen >= 5, "only {seen} epochs completed a change");
 }
 
 #[test]

@@ -395,23 +395,23 @@ pub(crate) fn titled_list(list: &Ensemble, lang: Lang) -> Vec<String> {
     let mut texts = member_list(list, lang);
     let titled = say!(lang, "member list {it}", "成员列表 {it}"; it = texts[0]);
     texts.insert(0, titled);
-    // The last resort gives only the number of voters.
-    texts.push(format!("n={}", list.voters.len()));
+    texts.extend(size_of_list(list));
     texts
 }
 
+/// The texts for a place that is too narrow to name the members.
+fn size_of_list(list: &Ensemble) -> [String; 2] {
+    [format!("n={}", list.voters.len()), "…".to_owned()]
+}
+
 pub(crate) fn change_of_list(old: &Ensemble, new: &Ensemble, lang: Lang) -> Vec<String> {
-    let size = format!("n={}", new.voters.len());
+    let size = size_of_list(new);
     let (old, new) = (member_list(old, lang), member_list(new, lang));
     let forms = || old.iter().zip(&new);
     let explained = forms().take(3).map(|(old, new)| say!(lang, "old {old} → new {new}, pending", "旧 {old} → 新 {new}（待定）"; old, new));
     let plain = forms().skip(1).map(|(old, new)| format!("{old}→{new}"));
     let only_new = new.iter().skip(2).map(|it| format!("→{it}"));
-    explained
-        .chain(plain)
-        .chain(only_new)
-        .chain([size])
-        .collect()
+    explained.chain(plain).chain(only_new).chain(size).collect()
 }
 
 /// The labels for the active and the pending member list during a reconfiguration.

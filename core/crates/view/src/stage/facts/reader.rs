@@ -291,7 +291,7 @@ fn quorums(peer: &Peer) -> Option<Quorums> {
     Some(Quorums {
         reported: voters(&mut leading.announced.keys()),
         promised: (leading.epoch).map(|epoch| (epoch, voters(&mut leading.epoch_acks.iter()))),
-        synced: (leading.epoch_agreed).then(|| voters(&mut leading.newleader_acks.iter())),
+        synced: (leading.epoch_agreed).then(|| leading.newleader_acks.iter().copied().collect()),
         acks: outstanding
             .map(|(zxid, it)| (*zxid, voters(&mut it.acks.iter())))
             .collect(),

@@ -339,6 +339,7 @@ fn counts(
             Counted::Logs if has_activated => &before.lists,
             _ => &server.lists,
         };
+        have.retain(|id| of != Counted::Logs || lists.counts(*id));
         Count {
             of,
             have,

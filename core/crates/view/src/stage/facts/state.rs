@@ -226,7 +226,8 @@ pub(crate) struct Quorums {
     pub(crate) reported: Vec<ServerId>,
     /// The epoch that the leader has proposed, and the voters that have accepted it.
     pub(crate) promised: Option<(Epoch, Vec<ServerId>)>,
-    /// The voters that have the leader's log. It is set once a quorum has accepted the epoch.
+    /// The servers that have the leader's log. It is set once a quorum has accepted the epoch. Servers without a vote are
+    /// included, because the new epoch may activate a member list that removes the very servers that formed its quorum.
     pub(crate) synced: Option<Vec<ServerId>>,
     /// The oldest uncommitted proposals, each with the voters that have acknowledged it.
     pub(crate) acks: Vec<(Zxid, Vec<ServerId>)>,
