@@ -114,10 +114,13 @@ impl Peer {
         last_zxid: Zxid,
     ) {
         let own = (self.current, self.history_end());
-        let check = self.config.switches.on(Switch::AckEpochCheck);
         let count_all = !self.config.switches.on(Switch::ObserversDoNotCount);
         let will_vote =
             self.config.profile.discovers_with_pending_list() && self.membership.will_vote(from);
+        // A joiner cannot be elected, so turning it away for a longer log could block its quorum for ever. Its extra records
+        // are not committed: until it has activated the new list, they needed an old quorum too, and this leader would have them.
+        let is_joiner = will_vote && !self.ensemble().is_voter(from);
+        let check = self.config.switches.on(Switch::AckEpochCheck) && !is_joiner;
         let Part::Leading(leading) = &mut self.part else {
             return;
         };
