@@ -134,6 +134,20 @@ impl<S: Source> Read for Reading<'_, S> {
     }
 }
 
+/// Whether a snapshot is named after a transaction between these two zxids.
+///
+/// The first transaction of an epoch seems to follow any earlier zxid. Such a snapshot shows that there is a gap all the same,
+/// because the server has received the transactions in between by SNAP, which logs nothing.
+pub(super) fn has_snapshot_between(
+    source: &impl Source,
+    after: Zxid,
+    before: Zxid,
+) -> Result<bool, SourceFault> {
+    let names = source.names()?;
+    let mut zxids = names.iter().map(|name| snapshot::zxid_of(name));
+    Ok(zxids.any(|zxid| after < zxid && zxid < before && zxid.counter() != 0))
+}
+
 /// The logs in order of their first zxid.
 pub(super) fn logs(source: &impl Source) -> Result<Vec<(Zxid, FileName)>, SourceFault> {
     let names = source.names()?.into_iter();

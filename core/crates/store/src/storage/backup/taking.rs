@@ -185,10 +185,10 @@ impl Taking {
                 Stage::Choose => self.choose(source),
                 Stage::Snapshot(_) => self.copy_snapshot(source, store, bytes.max(1)).map(Some),
                 Stage::List => self.list(source),
-                Stage::Next => {
+                Stage::Next => self.check_next(source).map(|()| {
                     self.open_next();
-                    Ok(None)
-                }
+                    None
+                }),
                 Stage::Log(_) => self.copy_log(source, store, bytes.max(1)).map(Some),
                 Stage::Epochs => self.copy_epochs(source, store),
                 Stage::Done => match &self.manifest.state {
@@ -377,6 +377,22 @@ impl Taking {
             self.ahead = newest.len;
         }
         Ok(snapshot::zxid_of(&newest.name))
+    }
+
+    /// Fails if the next log begins a new epoch, but the server got the end of the previous one by SNAP. The zxids alone do not
+    /// show such a gap, so verification could miss it too.
+    fn check_next(&self, source: &impl Source) -> Result<(), Stopped> {
+        // A backup that copies its logs first gets its snapshot later, and that snapshot covers the gap.
+        let has_base = self.manifest.snapshot.is_some() || self.manifest.kind == Kind::Incremental;
+        let Some(log) = self.waiting.front().filter(|_| has_base) else {
+            return Ok(());
+        };
+        let (after, found) = (self.manifest.zxid(), zxid_in_name(&log.name, "log"));
+        if found.follows(after) && look::has_snapshot_between(source, after, found)? {
+            let file = log.name.clone();
+            return Err(Broken::Gap { file, after, found }.into());
+        }
+        Ok(())
     }
 
     fn open_next(&mut self) {
