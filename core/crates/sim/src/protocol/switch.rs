@@ -235,6 +235,13 @@ impl Profile {
         self == Self::Zablab
     }
 
+    /// Whether a looking server answers a worse vote of its own round when it gets that vote a second time. Real releases do not.
+    /// A server that missed the better vote then learns it only when another server resends, and its own repeats keep restarting
+    /// the others' timers. If the quorum needs that server, the election can take minutes.
+    pub fn answers_repeated_vote(self) -> bool {
+        self == Self::Zablab
+    }
+
     /// The bug fixes that this release has.
     pub fn switches(self) -> Switches {
         let (unreleased, lacking): (&[Switch], &[Switch]) = match self {

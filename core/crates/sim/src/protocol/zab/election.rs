@@ -30,6 +30,8 @@ use zablab_store::model::{Ensemble, Epoch, Zxid};
 const FINALIZE_WAIT: Duration = Duration::from_ms(200);
 /// The longest wait before votes are repeated. ZooKeeper: `maxNotificationInterval`.
 const NOTIFY_MAX: Duration = Duration::from_s(60);
+/// If a server waits longer than this before it repeats its vote, it also answers a server that has missed that vote.
+const RARE_RESEND: Duration = Duration::from_s(10);
 
 /// What a server votes for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -345,11 +347,29 @@ impl Peer {
                 from,
                 vote: heard.vote,
             });
+            if self.has_missed_better_vote(from, heard) {
+                self.notify(cx, from);
+            }
         }
         if let Some(election) = &mut self.election {
             election.received.insert(from, heard);
         }
         self.count_votes(cx);
+    }
+
+    /// True if `from` repeats a vote that is worse than this server's, and this server would not resend its own soon.
+    ///
+    /// This applies only where `reconfig` is enabled. There a quorum often needs every voter of a short list, and scripts without
+    /// it must keep playing as they did.
+    fn has_missed_better_vote(&self, from: ServerId, heard: Heard) -> bool {
+        let Some(election) = &self.election else {
+            return false;
+        };
+        self.config.reconfig
+            && self.config.profile.answers_repeated_vote()
+            && election.wait > RARE_RESEND
+            && election.received.get(&from) == Some(&heard)
+            && self.beats(self.vote, heard.vote)
     }
 
     fn join_round(&mut self, cx: &mut Cx<'_>, from: ServerId, heard: Heard) {
