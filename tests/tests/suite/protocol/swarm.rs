@@ -56,6 +56,14 @@ fn an_epoch_that_a_starting_server_only_read_may_be_lost() {
     assert!(judged.is_ok(), "{judged:?}");
 }
 
+/// With this seed a snapshot write of S4 fails just before its disk is repaired, and S4 exits after all faults have ended. The
+/// scenario must start it again before it expects all servers to be equal.
+#[test]
+fn a_server_that_exits_after_its_disk_was_repaired_is_started_again() {
+    let judged = judge(1_227_448_954, Class::A, false);
+    assert!(judged.is_ok(), "{judged:?}");
+}
+
 #[test]
 fn whatever_happens_is_repeatable_and_explained() {
     let swarm = Swarm::play(Class::B, SEEDS_B);

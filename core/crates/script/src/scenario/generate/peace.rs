@@ -7,9 +7,10 @@ use super::super::error::ScriptError;
 use super::super::runner::CALM;
 use super::{Class, Player};
 use zablab_sim::check::liveness::calm;
+use zablab_sim::protocol::machine::HaltReason;
 use zablab_sim::world::client::RequestOutcome;
 use zablab_sim::world::command::{Command, CrashKind, DiskFault};
-use zablab_sim::world::{Client, DownReason};
+use zablab_sim::world::{Client, DownReason, Host};
 use zablab_store::base::Duration;
 use zablab_store::model::request::CreateMode;
 use zablab_store::model::{Acl, ErrorCode, Request};
@@ -30,8 +31,16 @@ impl Player {
         if self.class == Class::B {
             return self.play(Action::Run(Duration::from_s(20)));
         }
+        let running = self.servers(Host::is_up);
         self.play(Action::Beat(CALM.to_owned()))?;
         self.until_quiet()?;
+        // A write that failed just before the disk was repaired can still stop its server afterwards.
+        let gave_up = Some(DownReason::Halted(HaltReason::DiskRefuses));
+        let stopped = self.servers(|h| running.contains(&h.id) && h.down == gave_up);
+        if !stopped.is_empty() {
+            self.start_stopped()?;
+            self.until_quiet()?;
+        }
         self.last_words()?;
         self.until_quiet()?;
         let servers = self.servers(|h| h.is_up() || self.reconfigurer.is_none());
@@ -77,6 +86,10 @@ impl Player {
                 self.perform(Command::Crash { server, kind })?;
             }
         }
+        self.start_stopped()
+    }
+
+    fn start_stopped(&mut self) -> Result<(), ScriptError> {
         match self.reconfigurer {
             Some(_) => self.start_all_members(),
             None => self.start_everybody(),
@@ -95,7 +108,7 @@ impl Player {
             }
             self.play(Action::Run(Duration::from_s(1)))?;
         }
-        let refuses = |h: &zablab_sim::world::Host| matches!(h.down, Some(DownReason::Halted(_)));
+        let refuses = |h: &Host| matches!(h.down, Some(DownReason::Halted(_)));
         let refusing = self.servers(refuses);
         match (self.class, refusing.first()) {
             (Class::A, Some(server)) => self.expect(Fact::Started(*server, true)),
