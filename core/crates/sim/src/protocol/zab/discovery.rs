@@ -33,7 +33,10 @@ impl Peer {
         participant: bool,
     ) {
         let forgets = self.config.switches.on(Switch::ForgetAcks);
-        let yields = participant && self.config.switches.on(Switch::YieldToPromise);
+        // A higher epoch was proposed by a voter, so yielding to voters frees the observers too. After a reconfiguration,
+        // however, the server that proposed it may itself be an observer, or gone.
+        let may_be_locked_out = participant || self.config.reconfig;
+        let yields = may_be_locked_out && self.config.switches.on(Switch::YieldToPromise);
         let counts_until = cx.now + self.init_limit() + self.sync_limit();
         let Part::Leading(leading) = &mut self.part else {
             return;
