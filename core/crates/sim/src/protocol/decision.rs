@@ -102,7 +102,7 @@ pub enum Decision {
         /// The last zxid that is kept.
         to: Zxid,
     },
-    /// As learner: truncating the log would leave no snapshot to load, so it reconnects and asks for a SNAP.
+    /// As learner: truncating the log would leave too little to load, so it reconnects and asks for a SNAP.
     NeedsSnap,
     /// As learner: the whole tree was received.
     LoadedSnap {
@@ -260,7 +260,7 @@ pub enum LeaveReason {
     CounterUsedUp,
     /// The disk refused a write.
     DiskError,
-    /// A truncation would leave no snapshot, so it reconnects and asks for a SNAP.
+    /// A truncation would leave too little to load, so it reconnects and asks for a SNAP.
     NeedsTree,
     /// A COMMIT arrived for a proposal that the learner no longer holds.
     UnknownCommit,

@@ -27,7 +27,7 @@ use crate::protocol::switch::{Profile, Switch, Switches};
 use zablab_store::base::{Queue, ServerId, SessionId};
 use zablab_store::model::{Epoch, Record, Zxid};
 use zablab_store::storage::epochs::EpochFile;
-use zablab_store::storage::{CutRefusal, CutRule, DiskStep, FileName, FileOp, SyncTarget};
+use zablab_store::storage::{CutRefusal, CutRule, Disk, DiskStep, FileOp, LastLog, SyncTarget};
 use zablab_store::storage::{purge, scan, snapshot};
 
 /// A learner's progress from connecting to serving.
@@ -226,13 +226,7 @@ impl Peer {
         } else {
             Vec::new()
         };
-        let tmp_counts = self.config.recover_options().tmp_counts;
-        let goes = |name: &FileName| newer.iter().any(|op| op.name() == name);
-        if drop_snapshots
-            && purge::whole_snapshots(cx.disk, tmp_counts)
-                .iter()
-                .all(|(_, name)| goes(name))
-        {
+        if drop_snapshots && !self.can_rebuild(cx.disk, zxid, &newer) {
             self.ask_for_snap(cx);
             return;
         }
@@ -258,7 +252,25 @@ impl Peer {
         self.start_job(cx, steps, Then::Truncated(zxid));
     }
 
-    /// Requests a SNAP instead of truncating, because the truncation would leave no snapshot to load. Nothing is deleted until
+    /// Whether the disk still yields the tree at `zxid` once the snapshots in `newer` are deleted.
+    ///
+    /// An older snapshot is not enough. If the server crashed after it had stored a SNAP but before it had deleted its older files,
+    /// then the transactions between those files and the SNAP are in no log.
+    fn can_rebuild(&self, disk: &Disk, zxid: Zxid, newer: &[FileOp]) -> bool {
+        let tmp_counts = self.config.recover_options().tmp_counts;
+        let mut snapshots = purge::whole_snapshots(disk, tmp_counts).into_iter();
+        let Some((kept, _)) = snapshots.find(|(_, name)| newer.iter().all(|op| op.name() != name))
+        else {
+            return false;
+        };
+        let is_logged = || {
+            let first = scan::records(disk, zxid, LastLog::MayBeTorn).next();
+            first.is_some_and(|it| it.is_ok_and(|it| it.record.zxid() == zxid))
+        };
+        newer.is_empty() || kept == zxid || is_logged()
+    }
+
+    /// Requests a SNAP instead of truncating, because the truncation would leave too little to load. Nothing is deleted until
     /// the leader's tree is safely stored, since this disk may be part of the quorum that holds a committed write. The server
     /// reconnects and reports an empty history, which forces a SNAP.
     fn ask_for_snap(&mut self, cx: &mut Cx<'_>) {
