@@ -45,7 +45,7 @@ pub enum BrokenAssumption {
 /// Two leaders that used different member lists to count their quorums, each with its list.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ListsDiffer {
-    /// The step in which the later leader was established.
+    /// The step in which the later leader had its quorum.
     pub at: StepId,
     pub earlier: (ServerId, Ensemble),
     pub later: (ServerId, Ensemble),

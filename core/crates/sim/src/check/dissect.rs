@@ -268,6 +268,7 @@ impl Monitor {
                 deferred.disks.insert(server);
                 deferred.loaded.insert(server);
             }
+            Decision::EpochAgreed { .. } => self.compare_lists(server),
             Decision::LoadedSnap { zxid } => {
                 self.restores.forget(server);
                 let leader = step.after.or(step.before).and_then(|s| s.leader);

@@ -20,30 +20,44 @@ impl Monitor {
         }
     }
 
-    /// Handles a newly established leader. If its member list was edited by hand, the checks use that list from now on.
-    pub(super) fn leads_with_own_list(&mut self, leader: ServerId) {
-        let ghost = &mut self.ghost;
-        let own = Arc::clone(ghost.list_of(leader));
+    /// Records a broken assumption if the quorum that this leader has found need not overlap that of the previous leader.
+    ///
+    /// This must not wait until the leader is established, because synchronisation already overwrites its followers' histories.
+    pub(super) fn compare_lists(&mut self, leader: ServerId) {
+        let ghost = &self.ghost;
+        let own = ghost.list_of(leader);
         let assumptions = &mut self.findings.assumptions;
-        if !assumptions.lists_were_edited() || own.ensemble == ghost.members.ensemble {
-            return;
-        }
         // A leader that is completing a reconfiguration still has the old list. That is safe, because it has a quorum of both
         // lists.
-        let is_by_hand = own.version == Zxid::ZERO || own.version > ghost.members.version;
-        let before = ghost.established.last().map(|(_, it)| it.leader);
-        if let Some(earlier) = before
-            && (is_by_hand || !ghost.model(leader).has_pending_list)
+        if let Some((_, earlier)) = ghost.established.last()
+            && assumptions.lists_were_edited()
+            && own.ensemble != ghost.members.ensemble
+            && (is_by_hand(own, &ghost.members) || !ghost.model(leader).has_pending_list)
             && own.ensemble.can_decide_apart_from(&ghost.members.ensemble)
         {
             assumptions.note_lists(ListsDiffer {
                 at: self.findings.step,
-                earlier: (earlier, ghost.members.ensemble.clone()),
+                earlier: (earlier.leader, ghost.members.ensemble.clone()),
                 later: (leader, own.ensemble.clone()),
             });
         }
-        if is_by_hand {
+    }
+
+    /// Handles a newly established leader. If its member list was edited by hand, the checks use that list from now on.
+    pub(super) fn leads_with_own_list(&mut self, leader: ServerId) {
+        self.compare_lists(leader);
+        let ghost = &mut self.ghost;
+        let own = Arc::clone(ghost.list_of(leader));
+        if self.findings.assumptions.lists_were_edited()
+            && own.ensemble != ghost.members.ensemble
+            && is_by_hand(&own, &ghost.members)
+        {
             ghost.members = own;
         }
     }
+}
+
+/// Whether a list cannot have come from a reconfiguration, given the newest list that one has activated.
+fn is_by_hand(list: &Members, newest: &Members) -> bool {
+    list.version == Zxid::ZERO || list.version > newest.version
 }
