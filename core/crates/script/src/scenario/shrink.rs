@@ -83,11 +83,18 @@ impl Search<'_> {
 }
 
 /// Drops the lines that no longer parse, such as those of a client whose declaration was removed.
+///
+/// Returns `None` if the lines add a machine that their `ensemble` line lacks. The parser would declare it, and so bring back the
+/// line that was left out.
 fn sensible(mut lines: Vec<Line>) -> Option<Vec<Line>> {
     loop {
         let program = Program::of(lines.iter().map(|l| l.action.clone()));
-        let Err(error) = parser::parse(&print::program(&program)) else {
-            return Some(lines);
+        let error = match parser::parse(&print::program(&program)) {
+            Ok(parsed) => {
+                let has_all = parsed.config().last_machine() == program.config().last_machine();
+                return has_all.then_some(lines);
+            }
+            Err(error) => error,
         };
         let place = place_of(&program, error.at.line)?;
         lines.remove(place);
@@ -109,4 +116,35 @@ fn place_of(program: &Program, line: u32) -> Option<usize> {
 
 fn height(action: &Action) -> u32 {
     print::action(action).lines().count() as u32
+}
+
+#[cfg(test)]
+mod tests {
+    use zablab_store::base::ServerId;
+
+    use super::*;
+
+    /// Shrinks a script to the lines that leave this server down.
+    fn keeping_down(server: u8, script: &str) -> String {
+        let is_down = |runner: &Runner| {
+            let mut hosts = runner.world().hosts().iter();
+            hosts.any(|it| it.id == ServerId(server) && !it.is_spare && !it.is_up())
+        };
+        print::program(&shrink(&parser::parse(script).unwrap(), &is_down))
+    }
+
+    #[test]
+    fn only_the_lines_that_matter_remain() {
+        let script =
+            "zablab 1\nclient a\nrun 1s\ncrash 1 power\ncrash 2 power\nrestart 1\na create /x\n";
+        assert_eq!(keeping_down(2, script), "zablab 1\ncrash 2 power\n");
+    }
+
+    #[test]
+    fn an_added_machine_stays_declared() {
+        let script =
+            "zablab 1\nensemble servers=3 spare=1 seed=7\nrun 1s\nadd 4\nexpect equal 1,4\n";
+        let expected = "zablab 1\nensemble servers=3 spare=1 seed=7\nadd 4\n";
+        assert_eq!(keeping_down(4, script), expected);
+    }
 }
