@@ -66,7 +66,10 @@ impl Card {
             minutes: number("minutes").unwrap_or(1),
             badge,
             has_write: head.has_write(),
-            is_listed: !matches!(&*head.setting("listed").to_lowercase(), "no" | "false"),
+            is_listed: !matches!(
+                &*head.setting("listed").to_ascii_lowercase(),
+                "no" | "false"
+            ),
             order: number("order").unwrap_or(0),
             words: format!("{} {}", head.setting("words"), translation.setting("words")),
         }

@@ -411,7 +411,7 @@ fn with_takeaway(nodes: &[Node], is_last: bool) -> Vec<Node> {
     let is_takeaway = |inner: &[Node]| match inner {
         [Node::Element(Element::Strong, _)] if is_last => true,
         [Node::Element(Element::Strong, bold), ..] => {
-            let word = plain(bold).to_lowercase();
+            let word = plain(bold).to_ascii_lowercase();
             matches!(word.trim_end_matches([':', '：']), "remember" | "记住")
         }
         _ => false,

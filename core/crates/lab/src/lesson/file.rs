@@ -7,7 +7,7 @@ use zablab_store::base::Text;
 
 /// Does this name end in `.md` or `.markdown`?
 pub fn is_markdown(name: &str) -> bool {
-    let ending = name.rsplit_once('.').map(|(_, it)| it.to_lowercase());
+    let ending = name.rsplit_once('.').map(|(_, it)| it.to_ascii_lowercase());
     matches!(ending.as_deref(), Some("md" | "markdown"))
 }
 

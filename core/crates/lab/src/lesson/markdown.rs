@@ -124,7 +124,7 @@ fn our_fence(tag: &Tag) -> Option<String> {
     let Tag::CodeBlock(CodeBlockKind::Fenced(info)) = tag else {
         return None;
     };
-    let info = info.to_lowercase();
+    let info = info.to_ascii_lowercase();
     let words: Vec<&str> = info.split_whitespace().collect();
     matches!(words.first(), Some(&("zab" | "lesson" | "task" | "write"))).then(|| words.join(" "))
 }
@@ -160,7 +160,12 @@ fn answer(line: u32, is_right: bool, item: Node) -> AnswerItem {
                 inner.into_iter().for_each(|it| take(it, answer, words));
                 words.push(Node::Break);
             }
-            Node::Code(code) if code.trim_start().to_lowercase().starts_with("expect ") => {
+            Node::Code(code)
+                if code
+                    .trim_start()
+                    .to_ascii_lowercase()
+                    .starts_with("expect ") =>
+            {
                 answer.claims.push(code);
             }
             other => words.push(other),

@@ -118,7 +118,7 @@ impl Settings {
                 continue;
             };
             let (key, subject) = head.split_once(char::is_whitespace).unwrap_or((head, ""));
-            let key = key.to_lowercase();
+            let key = key.to_ascii_lowercase();
             if !place.keys().contains(&key.as_str()) {
                 problems.warn(line, unknown(&key, place));
                 continue;
@@ -160,7 +160,7 @@ impl Settings {
         let Some(setting) = self.get(key) else {
             return false;
         };
-        let value = setting.value.to_lowercase();
+        let value = setting.value.to_ascii_lowercase();
         if !matches!(&*value, "yes" | "true" | "no" | "false") {
             problems.warn(setting.line, text!("Write yes or no.", "请写 yes 或 no。"));
         }

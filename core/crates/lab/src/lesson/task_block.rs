@@ -181,7 +181,8 @@ impl Assembly {
 /// The page shows the word "Task" in its own language, so `Task: lose a write` becomes `Lose a write`.
 fn without_task_word(heading: &str) -> String {
     let split = heading.split_once([':', '：']);
-    let split = split.filter(|(word, _)| matches!(&*word.trim().to_lowercase(), "task" | "任务"));
+    let split =
+        split.filter(|(word, _)| matches!(&*word.trim().to_ascii_lowercase(), "task" | "任务"));
     let mut title = split.map_or(heading, |(_, title)| title.trim()).to_owned();
     if let Some(first) = title.get_mut(..1) {
         first.make_ascii_uppercase();

@@ -20,7 +20,7 @@ impl Allowed {
     /// Parses a list such as `crash, cut, disk lying`. Unknown words are skipped, and a message for each is returned too.
     pub(crate) fn read(list: &str) -> (Self, Vec<Text>) {
         let (mut verbs, mut problems) = (Vec::new(), Vec::new());
-        for item in list.to_lowercase().split([',', '，', '、']) {
+        for item in list.to_ascii_lowercase().split([',', '，', '、']) {
             match item.split_whitespace().collect::<Vec<_>>()[..] {
                 ["disk", fault] if faults().any(|it| it.disk_word() == Some(fault)) => {
                     verbs.push(format!("disk {fault}"));
