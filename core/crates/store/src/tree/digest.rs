@@ -13,13 +13,25 @@ pub(super) fn of_node(path: &str, data: Option<&[u8]>, stat: &NodeStat) -> u32 {
     if is_exempt(path) {
         return 0;
     }
-    let mut crc = crc32fast::Hasher::new();
+    let mut crc = new_crc();
     if path != path::ROOT {
         crc.update(path.as_bytes());
     }
     crc.update(data.unwrap_or_default());
     crc.update(&stat_bytes(stat));
     crc.finalize()
+}
+
+#[cfg(not(target_arch = "wasm32"))]
+fn new_crc() -> crc32fast::Hasher {
+    crc32fast::Hasher::new()
+}
+
+/// The same checksum with a smaller table, because every visitor of the page downloads it.
+#[cfg(target_arch = "wasm32")]
+fn new_crc() -> crc::Digest<'static, u32> {
+    static CRC_32: crc::Crc<u32> = crc::Crc::<u32>::new(&crc::CRC_32_ISO_HDLC);
+    CRC_32.digest()
 }
 
 fn is_exempt(path: &str) -> bool {
