@@ -130,7 +130,10 @@ mod tests {
             let mut hosts = runner.world().hosts().iter();
             hosts.any(|it| it.id == ServerId(server) && !it.is_spare && !it.is_up())
         };
-        print::program(&shrink(&parser::parse(script).unwrap(), &is_down))
+        print::program(&shrink(
+            &parser::parse(script).expect("the script parses"),
+            &is_down,
+        ))
     }
 
     #[test]
