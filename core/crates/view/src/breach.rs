@@ -521,7 +521,7 @@ fn tree_differs(server: ServerId, zxid: Zxid, path: &str, how: Difference) -> Te
     )
 }
 
-/// Names the voters that hold a write, when they are too few to intersect every quorum.
+/// Names the voters that have a write, in the case where the voters that lack it form a majority.
 fn who_holds(holders: &[ServerId]) -> Text {
     match holders {
         [] => text!("no server has it", "没有一台服务器存有该事务"),

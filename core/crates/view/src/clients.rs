@@ -25,7 +25,7 @@ use zablab_store::model::{ErrorCode, ReplyBody, Zx};
 
 pub use zablab_sim::world::ClientState;
 
-/// How many of a client's newest requests are searched when its view is built. This bounds the cost in long runs.
+/// When a client's view is built, only this many of its newest requests are examined. This bounds the cost in long runs.
 pub(super) const HISTORY: usize = 64;
 
 /// The number of watched paths that are listed by name. The rest are only counted.
@@ -37,7 +37,8 @@ const READ_MAX: usize = 12;
 pub struct ClientView {
     pub id: ClientId,
     pub name: String,
-    /// The server that the client is connected to, or else the one that it asked last, or else the one that it will try.
+    /// The server that the client is connected to. For a disconnected client, the server that got its last request, or
+    /// failing that, the one that it will try next.
     pub server: Option<ServerId>,
     pub state: ClientState,
     /// Whether the link to the client's server is cut, which the client may not have noticed yet.
@@ -335,7 +336,7 @@ fn is_cut_off(world: &World, client: &world::Client, server: ServerId) -> bool {
     let connected = client
         .server
         .filter(|_| client.state == ClientState::Connected);
-    // A server that no longer knows the session has closed its connection.
+    // If the server no longer knows the session, it has closed the client's connection.
     let knows = |peer: &Peer| {
         peer.db().sessions.contains_key(&client.session)
             || client.is_read_only && peer.is_read_only()

@@ -86,7 +86,8 @@ pub struct FollowedView {
 pub struct ReadView {
     pub client: ClientId,
     pub path: String,
-    /// The data that the client read, or `None` if the znode does not exist. For a list of children, their number.
+    /// The data that the client read, or `None` if the znode does not exist. If `is_list` is true, the number of children
+    /// instead.
     pub data: Option<String>,
     /// Whether the client listed the children of the znode's parent instead of reading the znode.
     pub is_list: bool,
@@ -167,7 +168,8 @@ fn written(request: &Request) -> Option<&Data> {
     }
 }
 
-/// For each client, the result of its newest read of a znode in `of`. A client is left out if that read has no reply.
+/// For each client, the result of its newest read of any znode that the writes in `of` name. A client is left out if that
+/// read has no reply.
 pub fn reads(world: &World, of: &[Follow]) -> Vec<ReadView> {
     let read = |client: &Client| {
         let of_it = |asked: &&Arc<Invocation>| {

@@ -54,7 +54,7 @@ impl AuthId {
     }
 }
 
-/// Stands for an id that is null on the wire. It is not valid in any scheme.
+/// The placeholder for an id that a client sent as null. It is not valid in any scheme.
 pub const NULL_ID: &str = "\0";
 
 /// The digest identity for `user:password`: the user name and a hash of the whole string. ZooKeeper:
@@ -112,7 +112,7 @@ fn java_hash(text: &str) -> i32 {
     })
 }
 
-/// An entry as it is shown to a client without the ADMIN permission.
+/// An ACL entry as shown to a client without the ADMIN permission: a password hash is replaced by `x`.
 pub(super) fn masked(entry: &Acl) -> Acl {
     let mut entry = entry.clone();
     if entry.scheme == "digest"

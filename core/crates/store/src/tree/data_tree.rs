@@ -167,8 +167,8 @@ impl DataTree {
         }
     }
 
-    /// Keeps what a real server retains from a snapshot that it began to load and abandoned: the ephemeral paths of each
-    /// session, and the highest ACL number.
+    /// Copies the ephemeral paths of each session and the highest ACL id from `given_up`, a tree whose snapshot failed to
+    /// load. A real server also keeps these when it abandons a half-loaded snapshot.
     pub fn keep_leftovers_of(&mut self, given_up: &Self) {
         self.acls.reserve(given_up.acls.highest());
         for (session, paths) in &given_up.ephemerals {
@@ -286,7 +286,7 @@ impl DataTree {
         key
     }
 
-    /// Removes a node, but not its name in its parent, nor its children.
+    /// Removes only the node itself. Its parent still lists it as a child, and its own children stay in the tree.
     pub(super) fn remove_node(&mut self, path: &str) -> Option<(Arc<str>, Arc<Znode>)> {
         let (key, node) = self.nodes.get_key_value(path)?;
         let (key, node) = (key.clone(), node.clone());
@@ -362,9 +362,9 @@ impl DataTree {
         }
     }
 
-    /// Sets the ACL of a node from a fuzzy snapshot to the one in its replayed create. The old id is not released,
-    /// because the snapshot's table may have lacked it, in which case this use was never counted. ZooKeeper:
-    /// `DataTree.createNode`.
+    /// Sets a node's ACL to `list` when its create is replayed and the node already exists in a fuzzy snapshot. The old
+    /// ACL's reference count is not decremented: if the snapshot's ACL table lacked that ACL, it was never incremented.
+    /// ZooKeeper: `DataTree.createNode`.
     pub(super) fn renew_acl(&mut self, path: &str, list: &[Acl]) {
         if let Some(node) = self.nodes.get_mut(path) {
             Arc::make_mut(node).acl = self.acls.take(list);

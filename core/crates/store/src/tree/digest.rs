@@ -27,7 +27,7 @@ fn new_crc() -> crc32fast::Hasher {
     crc32fast::Hasher::new()
 }
 
-/// The same checksum with a smaller table, because every visitor of the page downloads it.
+/// The same CRC-32 for WebAssembly, with a smaller lookup table to keep the download small.
 #[cfg(target_arch = "wasm32")]
 fn new_crc() -> crc::Digest<'static, u32> {
     static CRC_32: crc::Crc<u32> = crc::Crc::<u32>::new(&crc::CRC_32_ISO_HDLC);

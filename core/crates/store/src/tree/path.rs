@@ -73,7 +73,7 @@ fn validate_component(name: &str) -> Result<(), BadPath> {
     }
 }
 
-/// Rejects control characters, surrogates, private use characters and specials.
+/// False for control characters, surrogates, private use characters and the Unicode block "Specials" (U+FFF0 to U+FFFF).
 const fn is_legal_unit(unit: u16) -> bool {
     !matches!(unit, 0..=0x1F | 0x7F..=0x9F | 0xD800..=0xF8FF | 0xFFF0..=0xFFFF)
 }

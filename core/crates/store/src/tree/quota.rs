@@ -187,7 +187,8 @@ impl Numbers {
         let mut numbers = BTreeMap::new();
         for pair in text.split([',', ';']).filter(|pair| !pair.is_empty()) {
             let (key, value) = pair.split_once('=')?;
-            // ZooKeeper writes an extra = after the old fields, so that old parsers ignore the rest.
+            // ZooKeeper writes an extra `=` after the `count` and `bytes` fields, so that older releases ignore the newer
+            // fields that follow.
             let value = value.split('=').next()?;
             numbers.insert(key.to_owned(), value.parse().ok()?);
         }

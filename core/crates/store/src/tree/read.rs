@@ -180,7 +180,7 @@ impl Database {
 
 /// Nodes below `path`, itself not counted. ZooKeeper: `DataTree.getAllChildrenNumber`.
 fn count_below(tree: &DataTree, path: &str) -> i32 {
-    // ZooKeeper stores the root under two names, so a query for the empty path also counts `/`.
+    // ZooKeeper stores the root under both the empty path and `/`, so it counts `/` as a descendant of the empty path.
     let itself = usize::from(path.is_empty());
     let below = tree
         .iter()

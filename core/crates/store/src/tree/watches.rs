@@ -32,7 +32,7 @@ use crate::base::{ConnId, Gather};
 use crate::model::watch::{WatchKind, WatchList, WatchMode};
 use crate::model::{EventKind, Zxid};
 
-/// Stands for a watch path that is null on the wire. Such a watch never fires.
+/// The placeholder for a watch path that a client sent as null. Such a watch never fires.
 pub const NOWHERE: &str = "\0";
 
 /// How a connection watches one path in one table.
@@ -244,9 +244,11 @@ impl Watches {
         self.children.add(path, conn, Modes::ONCE, rules);
     }
 
-    /// Adds a persistent or recursive watch. Returns false where a real server before 3.9 fails: `path` is null (`NOWHERE`),
-    /// and the connection already has a persistent or recursive watch on the null or empty path. Both hash alike, so the server
-    /// compares them and trips over the null.
+    /// Adds a persistent or recursive watch.
+    ///
+    /// Returns false in the one case where a real server before 3.9 fails: `path` is null (`NOWHERE`), and the connection
+    /// already has a persistent or recursive watch on the null or empty path. These paths have the same hash code, so the
+    /// server compares them and dereferences the null.
     pub fn add(&mut self, path: &str, conn: ConnId, mode: WatchMode, rules: TreeRules) -> bool {
         let stays = |path| {
             let modes = self.data.modes(path, conn);

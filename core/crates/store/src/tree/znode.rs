@@ -25,8 +25,8 @@ pub struct NodeStat {
     pub mtime: i64,
     /// The number of changes to the data.
     pub version: i32,
-    /// The number of children ever created. Clients see twice this, minus the current number of
-    /// children.
+    /// The number of children ever created. The `cversion` that clients see counts deletions too: it is twice this number,
+    /// minus the current number of children.
     pub cversion: i32,
     /// The number of changes to the ACL.
     pub aversion: i32,

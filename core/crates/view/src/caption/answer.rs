@@ -7,7 +7,7 @@ use zablab_store::model::{Acl, Members, ReplyBody, Request};
 /// The maximum number of list items that a caption shows.
 const NAMED: usize = 8;
 
-/// The body in a few words, such as `"1", version 3`. Returns `None` if it adds nothing to the request.
+/// Describes a reply's body in a few words, such as `"1", version 3`. Returns `None` if the body has nothing worth showing.
 pub(super) fn text(asked: &Request, body: &ReplyBody) -> Option<Text> {
     Some(match body {
         ReplyBody::Stat(stat) if matches!(asked, Request::Exists { .. }) => text!(
@@ -17,7 +17,7 @@ pub(super) fn text(asked: &Request, body: &ReplyBody) -> Option<Text> {
         ReplyBody::Data {
             data: Some(data), ..
         } if asked.is_reconfig() => member_list(&Members::parse(data)?.ensemble),
-        // These bodies add nothing. For a create, the caption already names the created path.
+        // These bodies have nothing worth showing. For a create, the caption already names the created path.
         ReplyBody::Empty
         | ReplyBody::Stat(_)
         | ReplyBody::Session { .. }

@@ -1,4 +1,4 @@
-//! What changed at the acting server, in a few words: `following → looking`.
+//! Summarizes how a step changed the state of the server that executed it, such as `following → looking`.
 
 use super::recipe;
 use super::z;

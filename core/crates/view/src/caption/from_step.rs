@@ -54,7 +54,8 @@ pub(crate) fn transaction(body: &TxnBody) -> String {
     list.unwrap_or_else(|| subject(body.word(), body.path()))
 }
 
-/// The text of an answered request, with the actual path of a sequential create.
+/// Formats a request like `create /orders/2`. Once a create is answered, the path comes from the reply, so that it includes
+/// any sequence number.
 pub(crate) fn answered(asked: &Invocation) -> String {
     match &asked.outcome {
         RequestOutcome::Told { reply, .. } => match &reply.body {
@@ -161,7 +162,7 @@ impl<'a> Teller<'a> {
         }
     }
 
-    /// The server that a lost request was for.
+    /// The destination server of a message that was lost in this step.
     fn called_in_vain(&self) -> Option<ServerId> {
         self.step.outcomes.iter().find_map(|outcome| match outcome {
             Outcome::Lost(message) if let End::Server(id) = message.to => Some(id),
@@ -526,7 +527,8 @@ impl<'a> Teller<'a> {
         }
     }
 
-    /// Adds a transaction to the last caption of the same kind, or starts a new caption if there is none.
+    /// Extends the zxid range of the last caption of the kind that `new` builds to include `zxid`. If there is no such
+    /// caption yet, adds a new one.
     fn grow(&mut self, zxid: Zxid, new: impl FnOnce(Run) -> Caption) {
         let new = new(Run::one(zxid));
         let same = |said: &&mut Caption| discriminant(&**said) == discriminant(&new);
@@ -536,7 +538,8 @@ impl<'a> Teller<'a> {
         }
     }
 
-    /// Returns the captions. Routine ones, such as pings, are dropped if another has at least `Weight::Event`.
+    /// Returns the captions. Routine ones, such as pings, are dropped if the step has a caption of importance
+    /// `Weight::Event` or higher.
     fn finish(mut self) -> Vec<Caption> {
         let most = self.said.iter().map(Caption::weight).max();
         if most >= Some(Weight::Event) {

@@ -48,7 +48,7 @@ pub enum Caption {
         kind: CrashKind,
         /// The protocol step at which the crash was scheduled to happen, such as "after the fsync", if any.
         point: Option<CrashPoint>,
-        /// Bytes its disk lost.
+        /// The number of bytes that the server's disk lost.
         lost: u64,
         /// Bytes that no fsync had covered and that survived by chance.
         kept: u64,
@@ -62,11 +62,11 @@ pub enum Caption {
     /// Messages on the wire were lost.
     Lost(Vec<MessageRef>),
     Booted(ServerId),
-    /// The election channel between two servers is up.
+    /// The connection over which two servers exchange election votes is up.
     LinkUp(ServerId, ServerId),
-    /// A quorum connection opened.
+    /// A connection between a leader and a follower or observer was opened.
     Opened(ServerId, ServerId),
-    /// A quorum connection is gone.
+    /// A connection between a leader and a follower or observer was closed.
     Closed(ServerId, ServerId),
     /// Part of a SNAP has been transferred.
     Passes {
@@ -88,7 +88,8 @@ pub enum Caption {
     /// The first server is an observer, which has no vote. From the votes that it has received, it expects the second server to
     /// lead.
     Expects(ServerId, ServerId),
-    /// A server that has finished its election tells a looking one who the leader is, which may be itself.
+    /// The first server has finished its election, and tells a LOOKING server that the second server is the leader. The two
+    /// ids may be the same.
     NamedLeader(ServerId, ServerId),
     /// A leader assigns a zxid to a write and proposes it.
     Proposed {
@@ -96,14 +97,14 @@ pub enum Caption {
         zxid: Zxid,
         /// The request in short, like `create /orders/2`.
         what: String,
-        /// Whether the protocol has no leader, so that the server numbers the write itself.
+        /// Whether the run uses a leaderless protocol, in which each server assigns zxids itself.
         alone: bool,
     },
     /// A server appends to its log.
     Appended(ServerId, Run),
     /// An fsync of log records finished.
     Forced(ServerId, Run),
-    /// An fsync of another file finished.
+    /// An fsync finished that covered no log records.
     ForcedFile(ServerId),
     /// A server acknowledges records.
     Acked {
@@ -183,7 +184,7 @@ pub enum Caption {
         /// The server that the client will try next.
         next: ServerId,
     },
-    /// A client sets its watches on a new connection.
+    /// A client registers its watches again after reconnecting.
     WatchesAgain {
         client: String,
         server: ServerId,

@@ -45,7 +45,7 @@ pub struct FileAsk {
     pub rows: usize,
     /// The file offset at which the hex dump starts. By default it starts at the selected part.
     pub from: Option<u64>,
-    /// The maximum number of raw bytes.
+    /// The maximum number of bytes in the hex dump.
     pub bytes: u64,
 }
 

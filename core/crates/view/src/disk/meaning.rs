@@ -274,7 +274,7 @@ pub(super) fn tone(reading: &Reading<'_>, field: &Field) -> Tone {
     }
 }
 
-/// The number in the first field of that name.
+/// The numeric value of the first field called `name`.
 pub(super) fn number_in(fields: &[Field], name: Name) -> Option<i64> {
     match fields.iter().find(|field| field.name == name)?.value {
         Value::Number(number) => Some(number),

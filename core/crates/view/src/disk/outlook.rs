@@ -21,7 +21,7 @@ pub enum Cause {
     Power,
     /// A process crash, which loses nothing on disk.
     Process,
-    /// The server is started.
+    /// The server is down now, and would recover when it is started.
     Start,
 }
 
@@ -80,7 +80,8 @@ impl Outlook {
         }
     }
 
-    /// The prediction for a server that is not in its own member list, and so exits whatever its disk holds.
+    /// Changes the prediction to "does not start", for a server that is not in its own member list. Such a server exits
+    /// regardless of what is on its disk.
     #[must_use]
     pub fn outside_its_list(self) -> Self {
         Self {

@@ -16,7 +16,8 @@ use zablab_sim::world::End;
 const LEGEND: Type = Type(19.0);
 /// The width of the left column that holds the move numbers.
 const GUTTER: f32 = 44.0;
-/// The distance between the lifelines that are added on the left, for clients that are not drawn beside the servers.
+/// The horizontal distance between the extra lifelines on the left of the chart. They are for clients that do not appear in
+/// the picture of the servers.
 const CLIENT: f32 = 150.0;
 /// The length of an arrowhead.
 const HEAD: f32 = 12.0;
@@ -231,8 +232,8 @@ impl<'a> Chart<'a> {
         }
     }
 
-    /// Draws labels on lifelines, given as x, text and hue. A label that would overlap another
-    /// moves down a row.
+    /// Draws labels on lifelines. Each entry of `notes` is an x position, a text and the CSS class of a colour. A label that
+    /// would overlap another moves down a row.
     fn add_notes(&mut self, notes: &[(f32, &str, &str)]) {
         let m = self.stage.plan.metrics;
         let mut places: Vec<Area> = Vec::new();
@@ -311,8 +312,9 @@ impl<'a> Chart<'a> {
         }
     }
 
-    /// The x positions of the message labels in one row. A label goes between each two neighbouring senders or receivers if it
-    /// fits there, preferably where it covers no other lifeline. If it fits nowhere, one label goes beside the arrows.
+    /// The x positions of the message labels in one row. One label goes between each pair of neighbouring lifelines that
+    /// send or receive in this row, if it fits, and preferably where it covers no other lifeline. If no label fits, a single
+    /// one goes beside the arrows.
     fn tag_places(&self, sends: &[&Send], width: f32) -> Vec<f32> {
         let all: Vec<f32> = self.lifelines.iter().map(|(_, x, _)| *x).collect();
         let is_end = |at: &usize| {

@@ -20,7 +20,7 @@ const FUNCTIONS: [(&str, usize, usize); 4] = [
 /// The animated values of an SVG group: its opacity, how much of its arrow is drawn, and the six arguments of its transform.
 type Pose = [f32; 8];
 const AT_REST: Pose = [1.0, 0.0, 0.0, 0.0, 0.0, 1.0, 0.0, 0.0];
-/// For each number of a pose, the largest error that is not visible.
+/// For each value in a `Pose`, the largest interpolation error that a viewer would not notice.
 const TOLERANCE: Pose = [0.05, 1.0, 1.0, 1.0, 1.0, 0.02, 1.0, 1.0];
 
 /// The SVG groups of all pictures added so far, each with its animation, in a painting order that is valid for every picture.

@@ -11,7 +11,7 @@ use crate::stage::definitions;
 use crate::stage::layout::geometry::Coarse;
 use crate::stage::svg::Escaped;
 
-/// Makes the background white, even if it is tinted on screen.
+/// Overrides the CSS variable for the background, so that a figure is white even if the page is tinted.
 const ON_PAPER: (&str, &str) = ("--paper", "var(--panel)");
 /// The fonts for `·` and `…`. A system without Arial may fall back to a Chinese font, in which the
 /// dot of a zxid is as wide as a whole character.
@@ -41,8 +41,8 @@ impl Figure {
 
     fn with_attributes(&self, markup: &str) -> String {
         let mut out = String::with_capacity(markup.len() * 2);
-        // `path` is the stack of open elements. For each of them, `scopes` has the length of `variables` when it was opened, so
-        // that its CSS variables can be dropped when it closes.
+        // `path` is the stack of open elements. For each of them, `scopes` records how long `variables` was when the element
+        // opened, so that the element's CSS variables can be dropped when it closes.
         let (mut path, mut scopes) = (Vec::<Element>::new(), Vec::new());
         let mut variables: Vec<(&str, &str)> = Vec::new();
         for (tag, text) in markup.split('<').filter_map(|it| it.split_once('>')) {

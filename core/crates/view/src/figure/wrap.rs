@@ -2,7 +2,7 @@
 
 use crate::stage::layout::width::Font;
 
-/// A line must not begin with a `CLOSING` mark or end with an `OPENING` one.
+/// Punctuation that must not begin a line. `OPENING` is punctuation that must not end one.
 const CLOSING: &str = "，。、；：？！）”’…";
 const OPENING: &str = "（“‘";
 

@@ -71,12 +71,12 @@ impl CargoView {
     }
 }
 
-/// The id of the transfer that started in this step.
+/// The id of the transfer that started in the step numbered `step`.
 pub const fn id(step: u64) -> u64 {
     CARGO | step
 }
 
-/// All transfers in progress, and those that happened at once in `step`.
+/// All transfers in progress, and the instantaneous ones that happened in `step`.
 pub(crate) fn cargo(world: &World, step: Option<&Step>) -> Vec<CargoView> {
     let now = step.into_iter().flat_map(|step| {
         let whole = |outcome| at_once(outcome, step);
@@ -90,7 +90,7 @@ pub(crate) fn cargo(world: &World, step: Option<&Step>) -> Vec<CargoView> {
         .collect()
 }
 
-/// The pieces of backups that are being copied.
+/// For each running backup, the transfer of the chunk that is being copied.
 fn pieces(world: &World) -> impl Iterator<Item = CargoView> {
     world.vault().iter().filter_map(|(name, backup)| {
         let Work::Running(job) = &backup.work else {

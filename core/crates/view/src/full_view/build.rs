@@ -36,7 +36,7 @@ pub struct FrameInput<'a> {
     pub named: Vec<Option<Followed>>,
     /// What the lesson's clients last read.
     pub reads: Vec<ReadView>,
-    /// The newest transaction to show as a column, or `None` unless the reader has scrolled back.
+    /// If the user has scrolled back in the table of logs, the newest transaction to show as a column.
     pub until: Option<Zxid>,
     /// The six safety invariants that the page lists, each with whether it holds.
     pub lamps: Vec<InvariantView>,
@@ -62,13 +62,15 @@ impl Frame {
             let at = zxids.binary_search(&writes.record(it.id)?.zxid()).ok()?;
             Some((at, writes.state(it.id, logs)))
         });
-        // The highlighted column must belong to the same write as `verdict`, the summary shown below the table.
+        // If the lesson tracks a write, highlight that write's column or none, because `verdict` (the summary below the
+        // table) describes that write.
         if let Some((at, _)) = named.as_ref().filter(|_| columns.lens.is_some()) {
             columns.lens = columns.open.contains(at).then_some(*at);
         }
         let newest = columns.lens.or(zxids.len().checked_sub(1));
         let judged = named.or_else(|| newest.map(|at| (at, states[at].clone())));
-        // Without a leader each server assigns its own zxids, so one zxid can stand for different writes. Show no summary then.
+        // In a leaderless protocol each server assigns its own zxids, so one zxid can stand for different writes. Show no
+        // summary then.
         let judged = judged.filter(|_| world.config().protocol.has_leader());
         let verdict = judged.map(|(at, write)| verdict::verdict(world, zxids[at], &write));
         let followed = input.followed.or_else(|| {
@@ -167,7 +169,7 @@ fn newest(
         .filter_map(zxid)
         .collect();
     let named = input.named.iter().flatten().filter_map(|it| zxid(it.id));
-    // A write that a server truncated from its log may still be in its tree.
+    // A write that a server truncated from its log may still be in its data tree. If so, it keeps its column.
     let cut = writes.recall().all_cut().filter(|zxid| *zxid > first);
     let strays = cut.filter(|zxid| writes.is_in_any_data(*zxid, logs));
     let kept = told.iter().copied().chain(named).map(|(_, zxid)| zxid);
@@ -206,8 +208,8 @@ fn rows(
         row.cells = columns
             .map(|(zxid, write)| source.cell(*zxid, write, logs))
             .collect();
-        // The column for the collapsed older writes takes the state of the last of them, if this server has that write. For a
-        // server that has only some of them, `ServerRow::reaches` says where its log ends.
+        // Older writes are collapsed into one column. If this server has the last of those writes, the column shows that
+        // write's state. If it has only earlier ones, `ServerRow::reaches` says where its log ends.
         if let Some((zxid, write)) = &folded {
             let end = source.cell(*zxid, write, logs);
             if end.state.is_held() {
@@ -219,9 +221,9 @@ fn rows(
     sources.iter().map(row).collect()
 }
 
-/// The write whose state represents the older writes, up to `last`, that are collapsed into one column. This is normally `last`.
-/// If that write was dropped without being committed, no server is expected to have it, so the last committed write before it is
-/// used.
+/// Picks the write whose state is shown in the column of collapsed older writes. This is normally the newest of them,
+/// `last`. If `last` was dropped without being committed, no server is expected to have it, so the last committed write
+/// before it is used.
 fn last_that_counts(writes: &Writes<'_>, last: Zxid, logs: &mut LogIndex) -> (Zxid, WriteState) {
     let mut at = |zxid| (zxid, writes.state(writes.named_by(zxid), logs));
     let end = at(last);
@@ -263,8 +265,8 @@ fn columns(
         let all = leaders.clone();
         leaders.retain(|(epoch, _)| all.iter().filter(|it| it.0 == *epoch).count() == 1);
     }
-    // Use the accepted epoch only for a leader. A follower may have accepted an epoch from a leader that has since failed, and
-    // that epoch will never begin.
+    // Find the newest epoch. A leader's `acceptedEpoch` counts, but a follower's does not: it may come from a leader that
+    // has since failed, and then that epoch will never begin.
     let coming = statuses().map(|s| {
         if s.role == Role::Leading {
             s.accepted.0
@@ -301,8 +303,8 @@ fn later(sources: &[Source<'_>], until: Zxid) -> Option<Fold> {
     ))
 }
 
-/// Collapses the transactions from `first` to `last` into one column. Their number follows from the zxids if both are in the same
-/// epoch, and is `known` otherwise.
+/// Collapses the transactions from `first` to `last` into one column. Within one epoch, their count is computed from the two
+/// zxids. Across epochs that is not possible, so the count `known` is used.
 fn folded_into_one(first: Zxid, last: Zxid, known: usize) -> Fold {
     Fold {
         first: first.into(),
@@ -329,7 +331,8 @@ fn older(sources: &[Source<'_>], first_shown: Zxid) -> BTreeSet<Zxid> {
     let known = sources.iter().flat_map(Source::zxids);
     let oldest = sources.iter().filter_map(|s| s.tail.first);
     let snapshots = sources.iter().filter_map(|s| s.tail.snapshot());
-    // A snapshot holds everything from the first write on, whatever was purged from the logs.
+    // A snapshot from this epoch or a later one contains the epoch's first write, so include that zxid even if it was purged
+    // from the logs.
     let first = Zxid::new(first_shown.epoch(), 1);
     let begins = snapshots.clone().any(|zxid| zxid >= first).then_some(first);
     let all = known.chain(oldest).chain(snapshots).chain(begins);
@@ -344,7 +347,8 @@ fn fold(sources: &[Source<'_>], zxids: &[Zxid]) -> Option<Fold> {
     Some(folded_into_one(*all.first()?, last, all.len()))
 }
 
-/// The common scale of all disk bars: the whole file, or its last few kilobytes.
+/// The byte range of the log file that the UI's bars for the servers' disks all show: the whole file, or its last few
+/// kilobytes.
 fn scale(rows: &[ServerRow]) -> ByteScale {
     let disks = || rows.iter().map(|row| &row.disk);
     let mut files: Vec<&String> = disks().filter_map(|d| d.file.as_ref()).collect();

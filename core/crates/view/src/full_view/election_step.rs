@@ -83,7 +83,7 @@ fn before(step: &ElectionStep, recall: Recall<'_>) -> Option<Vote> {
     own.next().map(|step| step.vote)
 }
 
-/// Why one vote is better than another: epoch, then zxid, then id.
+/// Says why `vote` is better than `than`. Votes are compared by epoch, then by zxid, then by server id.
 fn better(vote: Vote, than: Option<Vote>) -> Text {
     let Some(than) = than.filter(|than| than.leader.0 > 0) else {
         return text!("it had none", "此前没有投票");

@@ -48,7 +48,7 @@ pub struct Frame {
     pub columns: Columns,
     /// For each column in [`Columns::shown`], the voters that count towards the quorum for that column's write.
     pub deciders: Vec<Deciders>,
-    /// The byte range that all disk bars show.
+    /// The byte range of the log file that the UI draws as a bar for each server's disk.
     pub scale: ByteScale,
     /// Messages on the wire, oldest first.
     pub messages: Vec<MessageView>,
@@ -74,8 +74,8 @@ pub struct Frame {
     pub verdict: Option<WriteVerdict>,
     /// The write whose progress the page tracks for the reader.
     pub followed: Option<FollowedView>,
-    /// The writes that the lesson tracks, in the lesson's order. If it tracks none but the current chapter highlights exactly two
-    /// transactions, these are those two.
+    /// The writes that the lesson tracks, in the lesson's order. If the lesson tracks none and its current chapter
+    /// highlights exactly two transactions, this holds the two highlighted ones.
     pub named: Vec<Option<FollowedView>>,
     /// What clients last read from the znodes of the `named` writes.
     pub reads: Vec<ReadView>,
@@ -144,8 +144,8 @@ pub struct Columns {
     pub next_epoch: Option<i64>,
 }
 
-/// The voters that count towards the quorum for a write. During a reconfiguration a write needs quorums of two member lists;
-/// these are then the voters of whichever list lacks more acknowledgements.
+/// The voters that count towards the quorum for a write. During a reconfiguration a write needs a quorum in each of two
+/// member lists. This then holds the list that is further from its quorum.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct Deciders {
     pub voters: Vec<ServerId>,
@@ -205,7 +205,7 @@ pub struct WriteVerdict {
     pub slots: Vec<Slot>,
     /// The number of voters needed for a quorum.
     pub majority: u8,
-    /// The main statement, shown in bold.
+    /// The main statement about the transaction, which the UI shows in bold.
     pub fact: Text,
     pub reason: Text,
 }
@@ -222,8 +222,8 @@ pub struct Slot {
     pub down: bool,
 }
 
-/// Moves the voters for which `counts` is true to the front. The UI draws the voters in this order in a bar with a mark at the
-/// majority, so the counted ones reach the mark exactly when they are a quorum.
+/// Returns the voters, with those for which `counts` is true first. The UI draws them in this order in a bar that has a line
+/// at the majority, so the counted voters fill the bar up to that line exactly when they form a quorum.
 pub fn counted_first<T>(voters: &[T], counts: impl Fn(&T) -> bool) -> Vec<&T> {
     let (mut first, rest): (Vec<&T>, Vec<&T>) = voters.iter().partition(|it| counts(it));
     first.extend(rest);

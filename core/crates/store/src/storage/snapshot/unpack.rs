@@ -167,7 +167,7 @@ mod tests {
         whole.expect("bytes in memory can be read").then_some(all)
     }
 
-    /// The bytes compressed in both formats.
+    /// Compresses `plain` in both formats, gzip and snappy.
     fn packed(plain: &[u8]) -> [(Packing, Vec<u8>); 2] {
         let mut gzip = GzEncoder::new(Vec::new(), Compression::default());
         gzip.write_all(plain).expect("in memory");

@@ -59,7 +59,7 @@ fn assert_agrees_with_the_reader(anatomy: &Anatomy) {
     assert_eq!(records.collect::<Vec<_>>(), read, "{}", anatomy.name());
 }
 
-/// A server whose log holds every kind of field.
+/// A server whose log contains every kind of record field.
 fn furnished() -> Server {
     let mut server = Server::new();
     server.create("/a", "one");
@@ -157,7 +157,7 @@ fn a_flipped_bit_a_torn_tail_and_a_lost_end_byte_are_told_apart() {
     server.disk.zero(&name, at.start + 10..at.end);
     let found = verdict(&server.disk, last);
     assert!(matches!(found, PartStatus::Torn(kept) if kept <= 10));
-    // Corrupt an end byte in the middle of the log. The records after it are still shown.
+    // Corrupt the end-of-record byte of the second-to-last record. The record after it must still be reported as intact.
     server.disk = sound;
     server.disk.flip(&name, at.start - 1, 1);
     assert_eq!(verdict(&server.disk, last - 1), PartStatus::NoEndByte);
@@ -271,7 +271,7 @@ fn a_file_that_has_grown_is_read_on_and_one_that_has_changed_is_read_anew() {
 
 #[test]
 fn what_ends_a_reading_ends_the_records() {
-    // The record parts end where the reader stops.
+    // The part for the trailing zeros must begin at the offset where the log reader stops.
     let server = furnished();
     let (name, log) = log_of(&server);
     let mut reader = LogFile::open(name.clone(), log.clone()).expect("a log");

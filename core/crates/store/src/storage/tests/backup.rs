@@ -332,8 +332,8 @@ fn a_snapshot_without_its_digest_is_good_from_where_the_leader_says_so() {
         len: end - SECTIONS,
     };
     apply(&mut server.disk, &ops);
-    // The fuzzy snapshot already has the changes 1.7 and 1.8, so at 1.7 the recovered tree is one that the leader never had. It
-    // matches the leader's again once 1.8 is replayed.
+    // The fuzzy snapshot already contains the changes of zxids 1.7 and 1.8. After replaying only 1.7, the tree is therefore
+    // one that the leader never had. It matches the leader's tree again once 1.8 is replayed.
     let link = full("b1", &server.disk);
     let verdict = verify(std::slice::from_ref(&link));
     let range = verdict.restorable.expect("its last digest agrees");
@@ -361,7 +361,8 @@ fn a_history_that_lost_the_end_of_an_epoch_is_refused_where_the_next_one_tells()
     server.run_at(next, &Request::CreateSession { timeout_ms: 4_000 });
     let end = server.disk.file("log.100000007").expect("there").data_end();
     server.disk.zero("log.100000007", end - 20..end);
-    // A loss at the end of an epoch leaves no visible gap in the zxids, so the server starts.
+    // The last record of epoch 1 is now lost. Epoch 2 restarts the zxid counter, so recovery sees no gap and the server
+    // starts.
     let recovery = recover(&server.disk, &RecoverOptions::ZABLAB);
     let db = recovery.outcome.expect("it is not noticed");
     assert_eq!(db.last_zxid, next);

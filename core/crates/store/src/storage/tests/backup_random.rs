@@ -273,9 +273,9 @@ impl Life {
     fn power(&mut self, seed: u64) {
         let mut crashed = self.disk.clone();
         crashed.crash_power(&mut Dice::new(seed, Subject::Disk));
-        // Keep the power loss only if the server recovers a state that it once had. It may fail to start (a gap in the log, or
-        // an unsynced snapshot), or lose the end of one epoch but keep the next. In the second case its tree is one that no
-        // leader had, and its backups would rightly be refused.
+        // Ignore this power loss unless the server recovers a state that it once had. Recovery can go wrong in two ways: the
+        // server does not start (a gap in the log, or an unsynced snapshot), or it loses the end of one epoch but keeps the
+        // next epoch. The latter gives a tree that no leader ever had, so verification would rightly refuse its backups.
         let recovered = recover(&crashed, &RecoverOptions::ZABLAB).outcome;
         if let Ok(db) = recovered
             && self
@@ -288,7 +288,7 @@ impl Life {
         }
     }
 
-    // --- the vault ---
+    // --- taking backups ---
 
     fn begin(&mut self, parent: Option<&Manifest>, order: CopyOrder) {
         if self.job.is_some() {
@@ -483,9 +483,11 @@ fn would_be_good(life: &Life, links: &Links<Files>, promised: Zxid) -> bool {
         .is_ok_and(|db| then.is_some_and(|then| same(&db, then)))
 }
 
-/// Checks a backup that did not complete. If it failed for good, its files must not yield the server's final state, unless the
-/// server lost transactions during the backup. If it was only interrupted and its files do yield that state, resuming it must
-/// give a backup that can be restored to that state.
+/// Checks a backup that did not complete. Call it *sufficient* if its files recover the state that the server had when the
+/// backup ended.
+///
+/// - A backup that failed permanently must not be sufficient, unless the server lost transactions during the backup.
+/// - An interrupted backup that is sufficient must be restorable to that state once it is resumed.
 fn check_unfinished(life: &Life, backup: &Backup, links: &Links<Files>) {
     let (disk, had) = &backup.ended;
     let good = would_be_good(life, links, *had);
@@ -572,9 +574,9 @@ proptest! {
                     assert!(links.iter().any(|link| !link.manifest.is_whole()));
                     check_unfinished(&life, backup, &links);
                 }
-                // Check that the refusal is justified: the server had applied `seen`, but no log has it any more, so the state that
-                // the snapshot's digest describes cannot be reached. The files cannot show which effects of the missing
-                // transactions are in the snapshot.
+                // Check that the refusal is justified. The fuzzy snapshot's digest was taken at zxid `seen`, but the logs
+                // end before it, so replay cannot reach that state. Without the missing transactions, there is no telling
+                // which of their effects the snapshot contains.
                 Err(NotRestorable::SnapshotUnrepaired { seen, log_ends, .. }) => {
                     assert!(seen > log_ends && life.past.contains_key(&seen));
                     let known = recorded(&links);

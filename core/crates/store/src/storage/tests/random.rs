@@ -128,7 +128,7 @@ fn txn() -> impl Strategy<Value = Txn> {
     })
 }
 
-/// Corrupts some bytes and truncates the end.
+/// Overwrites bytes as given by the (offset, new value) pairs in `damage`, and removes `cut % 40` bytes from the end.
 fn damaged(bytes: &[u8], damage: &[(usize, u8)], cut: usize) -> Vec<u8> {
     let mut bytes = bytes.to_vec();
     for (at, byte) in damage {

@@ -88,8 +88,9 @@ fn any_flipped_bit_and_any_cut_is_noticed() {
     for at in 0..bytes.len() {
         let mut bad = bytes.clone();
         bad[at] ^= 1 << (at % 8);
-        // Damage goes unnoticed in one byte: the length of the unchecked string that follows the digest's checksum. A larger
-        // length makes the reader skip the last section of the file, which the tree does not depend on.
+        // A flipped bit is detected in every byte but one: the length of the string that follows the digest's checksum,
+        // which no checksum check covers. A larger length only makes the reader skip the file's last section, so the tree is
+        // still correct.
         let in_text = at == bytes.len() - 23;
         let whole = read(&bad, &name).is_ok_and(|s| !differs(&s.database, &server.db));
         assert_eq!(whole, in_text, "byte {at} of {}", bytes.len());
@@ -173,9 +174,9 @@ fn a_fuzzy_snapshot_of_no_state_that_ever_was_recovers_exactly() {
     assert_eq!(db.last_zxid, zxid(8));
 }
 
-/// A fuzzy snapshot visits /p after /p was deleted and recreated, so it contains the new child /p/k. Replay deletes and recreates
-/// /p, and then finds that /p/k already exists. ZooKeeper 3.9.4 therefore never adds /p/k back to the children of /p. The digest
-/// does not cover lists of children, so it misses this.
+/// A fuzzy snapshot visits /p after /p was deleted and recreated, so it contains the new child /p/k. Replay deletes and
+/// recreates /p, which empties its list of children. ZooKeeper 3.9.4 then skips the create of /p/k because that node exists,
+/// so /p never lists it again. The digest does not detect this, because it does not cover lists of children.
 #[test]
 fn a_child_that_outlived_its_parent_is_attached_again() {
     let mut server = Server::new();

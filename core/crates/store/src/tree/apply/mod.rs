@@ -57,7 +57,7 @@ impl Change {
 pub struct NodeChange {
     pub path: Arc<str>,
     pub change: Change,
-    /// The node's ACL, or its last ACL if it was deleted. `None` if the table lacked it.
+    /// The node's ACL, or its last ACL if it was deleted. `None` if the ACL was missing from the tree's ACL table.
     pub acl: Option<Arc<[Acl]>>,
 }
 
@@ -102,7 +102,7 @@ pub fn is_poison(txn: &Txn, rules: TreeRules) -> bool {
     }
 }
 
-/// The operations of a multi, cut off where the simulated ZooKeeper release first fails to decode one.
+/// Returns the operations of a multi that come before the first one that the simulated ZooKeeper release cannot decode.
 fn readable(operations: &[TxnBody], rules: TreeRules) -> &[TxnBody] {
     let unread = operations.iter().position(|body| match body {
         TxnBody::Unread { .. } => true,

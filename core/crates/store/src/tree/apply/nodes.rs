@@ -19,7 +19,8 @@ pub(super) struct Run<'a> {
     pub(super) changes: &'a mut Vec<NodeChange>,
 }
 
-/// What all kinds of create have in common.
+/// Deletes the ephemerals that a closeSession transaction lists, then any others that the session still owns. `listed` is
+/// `None` for transactions written before ZooKeeper 3.6.
 struct Birth<'a> {
     path: &'a str,
     data: &'a Option<Data>,

@@ -63,7 +63,7 @@ pub struct PrepContext<'a> {
     pub rules: TreeRules,
 }
 
-/// The leader's view of what it has prepared.
+/// Turns write requests into transactions on the leader, and tracks the node and session changes that are not applied yet.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Prep {
     pending: Pending,
@@ -254,7 +254,7 @@ impl Work<'_> {
             Request::CreateSession { timeout_ms } => Ok(self.create_session(*timeout_ms)),
             Request::CloseSession => Ok(self.close_session()),
             Request::DeleteContainer { path } => self.delete_container(path),
-            // A leader that allows these requests calls `prepare_reconfig` instead.
+            // If reconfiguration is enabled, the leader calls `prepare_reconfig` and does not get here.
             Request::Reconfig | Request::ChangeMembers(_) => Err(ErrorCode::ReconfigDisabled),
             Request::Malformed { .. } => Err(ErrorCode::MarshallingError),
             _ => Err(ErrorCode::Unimplemented),

@@ -96,7 +96,8 @@ fn acts() -> impl Strategy<Value = Vec<Act>> {
     prop::collection::vec(act, 1..80)
 }
 
-/// Creates and deletes nodes while the snapshot visits them one by one.
+/// Generates creates, deletes and ACL changes on a few paths, interleaved with steps in which a fuzzy snapshot copies one
+/// node.
 fn churn() -> impl Strategy<Value = Vec<Act>> {
     let names = || prop::sample::select(&["/a", "/a/x", "/a/y", "/b"][..]);
     let plain = prop_oneof![

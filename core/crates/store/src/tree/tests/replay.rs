@@ -99,8 +99,8 @@ fn list(user: &str) -> Vec<Acl> {
     }]
 }
 
-/// Recovers from a snapshot in which `/y` has an ACL id that is missing from the ACL table. Unless that id is reserved, replay
-/// assigns it to the different ACL of `/w`.
+/// Recovers from a snapshot in which `/y` has an ACL id that is missing from the ACL table. Unless that id is reserved,
+/// replay reuses it for the ACL of `/w`, which is a different list.
 fn dangling_list(rules: TreeRules) -> (Leader, Database) {
     let mut leader = Leader::with_rules(rules);
     leader.ids = vec![AuthId::superuser()];
