@@ -16,8 +16,8 @@ impl Stamp {
             .add(header.session.0 as u64)
             .add(header.cxid as u64)
             .add(header.time_ms as u64);
-        // All requests that a server makes itself have cxid 0, and it may delete several containers
-        // in one millisecond, so the type and path are hashed too.
+        // Transactions that a server creates itself all have cxid 0 (the cxid is the client's request number). Several can
+        // also have the same time, such as deletions of container znodes. So hash the type and path too, to tell them apart.
         let mix = match header.cxid {
             0 => mix
                 .add(body.type_code() as u64)

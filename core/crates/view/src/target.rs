@@ -25,7 +25,7 @@ pub enum Target {
     File(ServerId, String),
     /// One of the six invariants whose status the page shows, by its id (`I1` to `I6`).
     Lamp(String),
-    /// A step of the run, by its zero-based index. It is shown after `step + 1` steps.
+    /// A step of the run, by its zero-based index. Its result is visible once `step + 1` steps have run.
     Step(u64),
     /// The link between two servers, the lower id first.
     Link(ServerId, ServerId),

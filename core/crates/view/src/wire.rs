@@ -17,7 +17,7 @@ pub enum Glyph {
     Ack,
     Commit,
     Inform,
-    /// A notification of an election.
+    /// A vote in a leader election, which ZooKeeper calls a notification.
     Vote,
     /// FOLLOWERINFO, OBSERVERINFO, LEADERINFO or ACKEPOCH.
     Epoch,
@@ -129,7 +129,8 @@ pub(super) fn pace(message: &Message, world: &World) -> MessageFate {
     }
 }
 
-/// The transaction that a message is about. Zero and the start of an epoch are zxids but not transactions, so they give `None`.
+/// The zxid of the transaction that a message is about. It is `None` if the message's zxid is zero or marks the start of an
+/// epoch, because no transaction has such a zxid.
 pub(super) fn zxid(payload: &Payload) -> Option<Zxid> {
     payload.zxid().filter(|z| z.0 > 0 && !z.is_epoch_start())
 }

@@ -60,7 +60,7 @@ pub struct Now {
     /// The position of this moment on the time axis, in half cells.
     pub at: u64,
     pub us: u64,
-    /// The step of the last event that has happened by this moment.
+    /// The step number of the latest event at or before this moment.
     pub step: Option<u64>,
 }
 
@@ -71,7 +71,7 @@ pub struct Lane {
     pub who: EndView,
     /// The name of the server or client, like `S1` or `a`.
     pub name: String,
-    /// Further clients on this line.
+    /// The other clients that share this line with `who`.
     pub others: Vec<EndView>,
     /// The vertical position of the line.
     pub at: u32,
@@ -87,7 +87,7 @@ pub struct Tile {
     pub columns: Vec<Column>,
     /// The idle stretches that are collapsed.
     pub folds: Vec<Fold>,
-    /// The phases of the ensemble.
+    /// The stretches of time in which the ensemble has the same protocol phase and leader.
     pub bands: Vec<Band>,
     /// The roles of the servers.
     pub spans: Vec<Span>,
@@ -227,7 +227,7 @@ pub enum DiskWork {
     Snapshot(Zx),
 }
 
-/// What has become of a disk's unsynced records where their `DiskSpan` ends in the diagram.
+/// The state of a disk's unsynced records at the end of their `DiskSpan`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Written {
     /// The bytes are still not fsynced at the end of the tile.

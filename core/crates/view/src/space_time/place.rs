@@ -24,7 +24,7 @@ pub(super) fn place(arrow: &mut Arrow, others: &[Arrow], line: impl Fn(EndView) 
         let (from, to) = (line(arrow.from) * 1_000, line(arrow.to) * 1_000);
         let (leaves, ends) = (arrow.leaves as i64 * 1_000, arrow.ends as i64 * 1_000);
         let part = |from: i64, to: i64, way: u32| from + (to - from) * i64::from(way) / 1_000;
-        // A message that is lost ends before the line of its receiver.
+        // The arrow of a lost message stops short of the receiver's line, so scale its vertical extent down.
         let down = match arrow.end {
             ArrowEnd::Lost(done) => done * way / 1_000,
             _ => way,

@@ -26,7 +26,8 @@ use zablab_store::base::ServerId;
 pub struct Animation {
     pub(crate) plan: Plan,
     pub(crate) columns: Columns,
-    /// The changes that resize the server columns from their old widths to their new ones. They play before the move itself.
+    /// The transitions that resize the server columns from their old widths to their new ones. They are animated first,
+    /// before the other changes.
     pan: Vec<Change>,
     pub(crate) changes: Vec<Change>,
     pub(crate) wires: Vec<Wire>,
@@ -186,7 +187,8 @@ impl Animation {
             let forces = scene
                 .servers()
                 .any(|(server, it)| it.forces && mark.owner == Some(End::Server(server.id)));
-            // The label that announces an fsync does not wait for the fsync to end, and a label that goes away does so at once.
+            // Two kinds of label change without waiting for the event that causes the change: one on a server that is
+            // fsyncing, since it announces the fsync, and one that disappears.
             let is_name = matches!(mark.shape, Shape::Pill(..)) && (forces || change.to.is_none());
             let awaits_files = !scene.transfers.is_empty() && mark.entrance != Entrance::Travels
                 // An element that disappears from below the disks goes at once, because the file transfer's arrow needs its

@@ -27,8 +27,8 @@ pub(crate) struct Change {
     pub(crate) to: Option<Drawn>,
     pub(crate) start: f32,
     pub(crate) length: f32,
-    /// The area that a new mark flies in from, if a message brought it or it is read or copied from
-    /// somewhere.
+    /// The area from which a newly appearing element flies in, if a message delivered it or it is read or copied from
+    /// another element.
     pub(crate) source: Option<Area>,
 }
 

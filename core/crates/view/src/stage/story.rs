@@ -32,7 +32,8 @@ pub struct Story {
     pub values: Vec<(String, Text)>,
     /// Display names for backups, by their names in the script.
     pub backups: Vec<(String, Text)>,
-    /// The label for what clients read from the znodes of `writes`.
+    /// A display name for the data at the znodes that `writes` write to. A client that reads one of them is labelled "reads"
+    /// followed by this name.
     pub read: Option<Text>,
     /// Hides the tree and the quorum counts in each server's memory box, for a reader who has not learned about them yet.
     pub is_bare: bool,
@@ -43,7 +44,7 @@ pub struct Story {
     pub shows_epochs: bool,
     /// The lesson mentions snapshots, so the disks always show them.
     pub shows_snapshots: bool,
-    /// The lesson mentions trees, so a memory without znodes says that its tree is empty.
+    /// Whether the lesson mentions data trees. If so, a server without znodes gets a label that says its tree is empty.
     pub shows_trees: bool,
     /// Whether the backup vault is drawn even before the first backup exists, so that the user can click it.
     pub shows_vault: bool,
@@ -162,10 +163,11 @@ pub struct NamedWrite {
     pub highlighted: Range<u64>,
 }
 
-/// How a write is found.
+/// How to identify, in the run, the write that a lesson is about.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Which {
-    /// The newest matching request of a client. An empty log row is drawn for it even before it is sent.
+    /// The write is the client's newest request that matches this description. An empty log row is drawn for it even before
+    /// it is sent.
     Request(Follow),
     /// The write with this zxid.
     Zxid(Zxid),

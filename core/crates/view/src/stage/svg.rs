@@ -31,7 +31,7 @@ pub struct Group {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Label {
     pub text: String,
-    /// The bounds of the letters, or of the shape around them if that is opaque.
+    /// The bounding box of the text, or of its background shape if that is opaque.
     pub area: Area,
     /// The font size.
     pub size: f32,
@@ -71,7 +71,7 @@ impl Group {
     }
 }
 
-/// The alignment of a text relative to its point.
+/// Whether a text starts at, is centred on or ends at its position, like SVG's `text-anchor`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Anchor {
     Start,

@@ -45,7 +45,7 @@ impl Tag {
             {
                 name.to_owned()
             }
-            // In Chinese, the verb already says that it is a vote, so the name is omitted.
+            // The Chinese detail text already contains the verb "votes", so the message's name is omitted.
             () if send.word == "notification" && plan.lang == crate::Lang::Zh => about.to_owned(),
             () => format!("{name} {about}"),
         };

@@ -9,7 +9,7 @@ use crate::{Lang, Target};
 use zablab_sim::world::{Command, End, SiteChange};
 use zablab_store::base::{Order, ServerId};
 
-/// Something in the picture that has a menu.
+/// A clickable element of the picture that has a menu, such as a server or a message.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Pressable {
     pub target: Target,
@@ -114,7 +114,7 @@ impl Animation {
         let drawn = self.changes.iter().filter_map(|it| it.to.as_ref());
         let mut all: Vec<Pressable> = Vec::new();
         for it in drawn.filter_map(|it| self.pressable(&it.mark)) {
-            // A backup may be drawn as several marks.
+            // A backup may be drawn as several elements, so merge their areas into one clickable target.
             match all.iter_mut().find(|known| known.target == it.target) {
                 Some(known) => known.area = around_both(known.area, it.area),
                 None => all.push(it),

@@ -32,7 +32,8 @@ const FLIGHT: (f32, f32, f32) = (750.0, 1_300.0, 150.0);
 /// The schedule of one animation, counted from when the servers' columns have finished changing their widths.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Timing {
-    /// The start time and the longest flight time of the first messages, and then of the responses to them.
+    /// A pair of start time and longest flight time for each of the two waves of messages: the first messages, and the
+    /// responses to them.
     pub(crate) phases: [(f32, f32); 2],
     /// The time at which the fsynced records have moved down into the disk.
     pub(crate) forced: f32,

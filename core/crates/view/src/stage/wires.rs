@@ -24,7 +24,7 @@ const HALFWAY: f32 = 0.5;
 pub(crate) struct Wire {
     pub(crate) send: Send,
     route: Route,
-    /// The distances along the route at which the motion starts and ends. `times` says when.
+    /// The distances along the route at which the message starts and stops moving. `times` holds the corresponding times.
     distances: (f32, f32),
     pub(crate) times: (f32, f32),
     /// The time at which the arrow's final label starts to fade in. That is when the last message of its bundle (a group of
@@ -34,7 +34,7 @@ pub(crate) struct Wire {
     /// The SVG for the end of the arrow: an arrowhead, a cross for a lost message, or the dotted rest of the way for one in
     /// flight.
     end: Rc<str>,
-    /// The moving tag, drawn around the origin, and its width.
+    /// The SVG of the label that travels along the arrow, drawn around the origin, and the label's width.
     flying: (Rc<str>, f32),
     resting: Option<(Rc<str>, Label)>,
 }
@@ -190,13 +190,14 @@ fn name(
             () if is_lost && (to - from).abs() < need => {
                 to - within(to - from, -1.0, 1.0) * (need - m.lane * 0.3) / 2.0
             }
-            // The wire is shorter than the tag, so the tag goes beside it.
+            // The arrow is shorter than its label, so put the label beside it.
             () if legs.len() == 1 => {
                 legs[0] + within(plan.width / 2.0 - legs[0], -1.0, 1.0) * need / 2.0
             }
             () => for_all,
         };
-        // Discovery messages have long names. With their details, the tag would hide a short wire.
+        // The messages of the discovery phase have long names. If the full label would cover a short arrow completely, leave
+        // out the message's details.
         let is_long = matches!(wire.send.word, "followerinfo" | "observerinfo" | "ackepoch");
         let hides_wire = is_long && need - m.lane * 0.6 > (to - from).abs();
         for is_short in [is_mixed && !has_room || hides_wire, true] {

@@ -399,7 +399,8 @@ pub(crate) fn titled_list(list: &Ensemble, lang: Lang) -> Vec<String> {
     texts
 }
 
-/// The texts for a place that is too narrow to name the members.
+/// Short labels for a member list, for when there is no room to name its members: the number of voters (`n=3`), or an
+/// ellipsis.
 fn size_of_list(list: &Ensemble) -> [String; 2] {
     [format!("n={}", list.voters.len()), "…".to_owned()]
 }

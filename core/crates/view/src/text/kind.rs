@@ -21,7 +21,7 @@ pub enum Kind {
     Commit,
     /// What a client was told.
     Client,
-    /// A server died, and what it lost.
+    /// A server crashed. The line also says what it lost.
     Crash,
     /// A connection broke.
     Link,

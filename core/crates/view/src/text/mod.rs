@@ -138,7 +138,7 @@ impl Page<'_> {
         }
     }
 
-    /// What recovery found, when a server starts.
+    /// Prints what the server's recovery found on its disk, if this step starts a server.
     fn recovery(&mut self) {
         let (Cause::Boot, Actor::Server(server)) = (&self.step.cause, self.step.actor) else {
             return;

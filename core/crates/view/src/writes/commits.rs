@@ -16,8 +16,8 @@ pub struct Commits {
     commits: Vec<(u64, Zxid)>,
     /// The subset of `commits` that opens or closes a session.
     sessions: Vec<(u64, Zxid)>,
-    /// One entry per restore of the whole ensemble. It holds the step count after the restore, and all restores so far, each as
-    /// the epoch that it started and the zxid that it restored to.
+    /// One entry per restore of the whole ensemble: the step count after that restore, and a list of all restores up to
+    /// then. The list gives each restore's new epoch and the zxid that it went back to.
     restores: Vec<(u64, vault::HistoryForks)>,
     /// If the run began with imported disks: the step count from which the transactions on them count as committed, and their
     /// last zxid.
@@ -91,8 +91,8 @@ impl Commits {
         last.unwrap_or_else(|| self.inherited_by(steps))
     }
 
-    /// The last zxid on the imported disks that the run began with, or zero if it does not count as committed within `steps`
-    /// steps.
+    /// If the run began with imported disks, the last zxid on them. It is zero otherwise, or if their transactions do not
+    /// count as committed yet after `steps` steps.
     pub(super) fn inherited_by(&self, steps: u64) -> Zxid {
         let known = self.inherited.filter(|(at, _)| *at <= steps);
         known.map_or(Zxid::ZERO, |(_, origin)| origin)
@@ -128,8 +128,8 @@ impl Commits {
         found.is_err()
     }
 
-    /// The number of committed data writes after `from`, which would be lost if history ended
-    /// there.
+    /// The number of data writes after the zxid `from` that are committed as of step count `steps`. A restore to `from`
+    /// would lose these writes.
     pub fn writes_after(&self, from: Zxid, steps: u64) -> u64 {
         let all = self.committed_between(from, Zxid(i64::MAX), steps);
         let start = self.sessions.partition_point(|(_, zxid)| *zxid <= from);

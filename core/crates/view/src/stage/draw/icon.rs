@@ -1,6 +1,6 @@
 //! SVG icons, each drawn in a box of 24 units around the origin. They inherit their colour from the enclosing SVG group.
 
-/// An icon. Messages have the same shapes as in the time diagram.
+/// An icon. The icons for messages match their symbols in the space-time diagram.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Icon {
     Square,

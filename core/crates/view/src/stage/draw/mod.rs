@@ -45,7 +45,7 @@ pub(crate) enum Shape {
     Bracket,
     Entry(RecordBox),
     Snapshot(Snapshot),
-    /// A box with a name on its lid. It is used for the backup vault, the external store and the list of files.
+    /// A box with a title at the top. It is used for the backup vault, the external store and the list of files.
     Cabinet(Words),
     Card(Card),
     Transfer(Transfer),

@@ -11,7 +11,8 @@ use crate::stage::svg::Canvas;
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct Snapshot {
     pub(crate) class: &'static str,
-    /// The fraction of the height that stands for writes made while the snapshot was taken, which it may or may not contain.
+    /// The fraction of the box's height that represents writes made while the snapshot was being taken. The snapshot may or
+    /// may not contain those writes.
     pub(crate) fuzzy: f32,
     /// The word written vertically in the box, or `None` if the snapshot's znodes are listed there instead.
     pub(crate) word: Option<&'static str>,
@@ -166,7 +167,7 @@ impl Transfer {
     }
 }
 
-/// Draws a box with a name on its lid, such as the backup vault or the external store.
+/// Draws a box with a title at the top, such as the backup vault or the external store.
 pub(super) fn cabinet(c: &mut Canvas, place: Area, name: &Words, m: &Metrics) {
     let lid = Area {
         height: Card::height(1, m) + 2.0,

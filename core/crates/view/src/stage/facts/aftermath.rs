@@ -14,7 +14,7 @@ use zablab_store::model::Zxid;
 /// The state that is carried from one picture (scene) to the next to show how a restore affects the clients.
 #[derive(Default)]
 pub(crate) struct Aftermath {
-    /// The number of requests that each client had made at the last manual restore.
+    /// The number of requests that each client had made when an operator last restored a backup by hand.
     requests: Vec<Option<usize>>,
     /// The clients that a server has refused since their last connection, with the zxid that each has seen.
     refused: Vec<(ClientId, Zxid)>,
@@ -38,8 +38,8 @@ impl Aftermath {
                 }
             }
         }
-        // A client is refused because it has seen a higher zxid than the server has. The next leader may start a higher epoch,
-        // which ends that, so forget the refusals while there is no leader.
+        // A server refuses a client that has seen a higher zxid than its own. The next leader may start a higher epoch, and
+        // the client would then be accepted. So forget the refusals while there is no leader.
         if scene.servers().all(|(it, _)| it.role != Role::Leader) {
             self.refused.clear();
         }

@@ -68,7 +68,8 @@ impl Cause {
         self.refilled.is_some_and(|it| it < steps)
     }
 
-    /// The cause of the violation `broken`. If no disk is to blame, the server responsible for the violation `first` is blamed.
+    /// Finds the cause of the violation `broken`: a damaged or wiped disk if one is to blame, and otherwise the server
+    /// responsible for the violation `first`.
     fn of(timeline: &Timeline, broken: &Violation, first: &Violation) -> Self {
         let damage = broken.assumption.as_ref().and_then(damage);
         let wipe = damage.filter(|it| it.kind == DamageKind::Wiped);

@@ -12,7 +12,7 @@ use zablab_store::storage::{
 };
 use zablab_store::tree::DataTree;
 
-/// Larger files are drawn without their content.
+/// The size in bytes above which a file is not decoded, and so is drawn without its content.
 const BYTES_MAX: u64 = 1 << 18;
 
 /// The snapshots and logs on one disk, as far as the picture shows them.

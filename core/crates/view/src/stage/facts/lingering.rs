@@ -53,7 +53,7 @@ fn keep_ballots(
             Role::Joining => server.follows,
             _ => None,
         };
-        // A server that joins an established leader has compared no votes.
+        // Skip a server that joins an already established leader, because it has compared no votes that could be shown.
         if is_discovering || leader != Some(ballot.vote.leader) || server.current != old.current {
             continue;
         }

@@ -28,7 +28,7 @@ pub(crate) struct Listed {
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Holds {
     Epoch(Option<Epoch>),
-    /// The zxid in the name of a log, and its first and last record.
+    /// The file is a log. The fields are the zxid in its name, and the zxids of its first and last record, if it has any.
     Records(Zxid, Option<(Zxid, Zxid)>),
     Tree(Zxid),
 }

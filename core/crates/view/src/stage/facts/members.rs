@@ -74,7 +74,7 @@ impl Lists {
         [&self.active].into_iter().chain(&self.pending)
     }
 
-    /// Whether this server votes in either list.
+    /// Whether the server `id` is a voter in the active or the pending member list.
     pub(crate) fn counts(&self, id: ServerId) -> bool {
         self.all().any(|it| it.ensemble().is_voter(id))
     }
@@ -85,8 +85,9 @@ impl Lists {
         own.map(List::ensemble).eq(other.map(List::ensemble))
     }
 
-    /// The member lists in which `of` needs a quorum. The pending list is left out for a write that was proposed before the
-    /// reconfiguration, and for discovery if a real ZooKeeper release is simulated.
+    /// The member lists that must each reach a quorum for `of`, such as an election or a proposal's ACKs. The pending list
+    /// is left out for a write that was proposed before the reconfiguration. It is also left out for the discovery phase if
+    /// a real ZooKeeper release is simulated.
     pub(crate) fn asked_for(&self, of: Counted) -> Self {
         let is_asked = |pending: &List| match of {
             Counted::Reports | Counted::Promises(_) => self.discovers_with_pending,

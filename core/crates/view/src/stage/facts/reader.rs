@@ -42,9 +42,9 @@ pub(crate) struct Reader<'a> {
     pub(crate) snapshots: Option<&'a mut FileCache>,
     /// The writes that the lesson is about. They stay in a server's list of records even when only a snapshot contains them.
     pub(crate) named: &'a [Arc<Record>],
-    /// The writes to znodes that the lesson mentions.
+    /// The log records of all writes to the znodes that the lesson's text mentions.
     pub(crate) mentioned: &'a [Arc<Record>],
-    /// The server whose files are listed.
+    /// The server whose files the picture lists by name, if any.
     pub(crate) listed: Option<ServerId>,
 }
 

@@ -32,7 +32,7 @@ pub struct Scene {
     pub(crate) is_first: bool,
     /// The servers and the network.
     pub state: State,
-    /// The messages of the move, and those that are still under way.
+    /// The messages to draw: those that arrive or are lost in this move, and those that are still in flight.
     pub sends: Vec<Send>,
     /// What each server did in the move, in the order of `state.servers`.
     pub(crate) activities: Vec<Activity>,
@@ -88,7 +88,7 @@ pub(crate) enum DiskWork {
     Purges,
 }
 
-/// Voters that count towards a quorum, in the order in which they were heard.
+/// A quorum count: the voters that have responded so far, in the order in which they responded.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Count {
     pub(crate) of: Counted,
@@ -413,7 +413,8 @@ fn comparison(
         Criterion::Zxid => received.zxid > old.vote.zxid,
         Criterion::Id => received.leader > old.vote.leader,
     };
-    // A new round begins with a new vote, which is not compared with the old one.
+    // Show no comparison if a new election round has begun, because the server then starts with a fresh vote instead of
+    // comparing with its old one.
     (!own.is_empty() && new.round == old.round && wins == is_adopted).then_some(Comparison {
         own: old.vote,
         received,

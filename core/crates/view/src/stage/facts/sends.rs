@@ -14,8 +14,8 @@ use zablab_sim::world::{Cause, End, Message, Outcome, Payload, Step};
 use zablab_store::base::StepId;
 use zablab_store::model::{ErrorCode, Zxid};
 
-/// A folded move summarizes many steps and draws only one type of message: the first in this list that was delivered. The types
-/// that best show the outcome of the steps come first.
+/// Message types in order of priority. A move that summarizes many steps in one animation draws only one type of message:
+/// the first in this list that was delivered. The types that best show the outcome of the steps come first.
 const OUTCOMES: [&str; 13] = [
     "trunc",
     "snap",
@@ -31,7 +31,7 @@ const OUTCOMES: [&str; 13] = [
     "ack",
     "connect",
 ];
-/// The maximum number of messages that one move adds as being in flight.
+/// The maximum number of newly sent messages that one move (a group of similar steps) draws as still in flight.
 const UNDER_WAY_MAX: usize = 24;
 
 /// One or more messages of the same kind between the same two endpoints, drawn as one arrow.
@@ -55,7 +55,7 @@ pub struct Send {
     pub(crate) name: Text,
     /// The detail shown after the name, such as zxids, an epoch or a candidate.
     pub(crate) about: Text,
-    /// The range of records that follow a DIFF, TRUNC or SNAP.
+    /// The zxid range of the log records that are sent after a DIFF, TRUNC or SNAP message, formatted for display.
     pub(crate) cargo: String,
     pub(crate) is_bad_news: bool,
 }
@@ -77,8 +77,8 @@ pub enum Course {
     UnderWay,
 }
 
-/// The messages of all moves. Whether one arrives is known only later, so all steps are recorded
-/// first and the messages are chosen afterwards.
+/// The messages of all moves (groups of similar steps). Only a later step shows whether a message arrives, so all steps are
+/// recorded first, and the messages to draw are chosen afterwards.
 #[derive(Debug, Default)]
 pub(crate) struct Traffic {
     /// What each step sent.
@@ -113,7 +113,8 @@ pub(crate) struct MoveInput<'a> {
 }
 
 impl Traffic {
-    /// Records which messages this step sent and delivered. `index` is the position of the move that contains the step.
+    /// Records which messages this step sent and delivered. `index` is the position of the move (a group of similar steps)
+    /// that contains the step, and `is_told` says whether that move's caption describes the step.
     pub(crate) fn note(&mut self, step: &Step, index: usize, is_told: bool) {
         match &step.cause {
             Cause::Delivered(message) => {

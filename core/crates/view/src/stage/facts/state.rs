@@ -35,7 +35,7 @@ pub struct State {
     pub(crate) vault: Arc<Vault>,
     /// The store outside ZooKeeper that lock holders write to, or `None` until the run uses it.
     pub(crate) store: Option<Store>,
-    /// Whether half of the voters count as a quorum, so that two leaders can both commit.
+    /// Whether exactly half of the voters already count as a quorum. Two leaders can then commit at the same time.
     pub(crate) half_decides: bool,
 }
 
@@ -220,14 +220,15 @@ pub(crate) struct Ballot {
     pub(crate) waits: bool,
 }
 
-/// The voters that a leader has heard from, for each thing that needs a quorum.
+/// The servers that have responded to a leader, for each stage of the protocol that needs a quorum.
 #[derive(Clone, Debug)]
 pub(crate) struct Quorums {
     pub(crate) reported: Vec<ServerId>,
     /// The epoch that the leader has proposed, and the voters that have accepted it.
     pub(crate) promised: Option<(Epoch, Vec<ServerId>)>,
-    /// The servers that have the leader's log. It is set once a quorum has accepted the epoch. Servers without a vote are
-    /// included, because the new epoch may activate a member list that removes the very servers that formed its quorum.
+    /// The servers that are synchronized with the leader's log, or `None` until a quorum has accepted the new epoch.
+    /// Non-voters are included, because the new epoch may activate a member list in which the servers that formed the quorum
+    /// are no longer voters.
     pub(crate) synced: Option<Vec<ServerId>>,
     /// The oldest uncommitted proposals, each with the voters that have acknowledged it.
     pub(crate) acks: Vec<(Zxid, Vec<ServerId>)>,

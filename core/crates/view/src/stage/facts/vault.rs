@@ -71,7 +71,7 @@ pub(crate) enum Status {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Restore {
-    /// The last write that is kept.
+    /// The restore point: the zxid of the last write that the restore keeps.
     pub(crate) point: Zxid,
     /// The number of confirmed writes that the restore discards, or `None` if an operator copied the files by hand.
     pub(crate) given_up: Option<usize>,
@@ -93,7 +93,7 @@ pub(crate) struct Transfer {
 pub(crate) enum Cargo {
     File(FileName),
     AllFiles,
-    /// A snapshot that is streamed from memory.
+    /// The server's data tree is streamed from its memory to the vault, as a snapshot.
     Tree,
     /// A backup is copied from the vault back to the server.
     Back,
@@ -178,8 +178,8 @@ impl Vault {
         }
     }
 
-    /// Keeps the list of writes in each complete backup as it was first computed. After a restore an epoch may be reused, and
-    /// then the backup's zxids would be matched to the wrong writes.
+    /// Copies the list of writes of each complete backup from `before`, instead of using the recomputed list. An epoch may
+    /// be reused after a restore, and recomputing would then match the backup's zxids to the wrong writes.
     pub(crate) fn keep_contents(self: &mut Arc<Self>, before: &Self) {
         for earlier in before.backups.iter().filter(|it| it.status.is_whole()) {
             let has_changed = |it: &Backup| {
@@ -193,8 +193,9 @@ impl Vault {
         }
     }
 
-    /// Keeps the backups that were deleted since `before` in the list, marked as deleted. `is_seen` means that playback stopped
-    /// at `before`, so the backups already marked as deleted there are now removed.
+    /// Adds the backups that were deleted since the previous state `before`, marked as deleted, so that they stay visible.
+    /// `is_seen` means that playback stopped at `before`: the user has then seen the earlier deletions, so those backups are
+    /// removed.
     pub(crate) fn keep_deleted(self: &mut Arc<Self>, before: &Self, is_seen: bool) {
         if is_seen && self.backups.iter().any(Backup::is_deleted) {
             Arc::make_mut(self).backups.retain(|it| !it.is_deleted());
@@ -337,7 +338,7 @@ fn events(steps: &[Step]) -> impl Iterator<Item = &VaultEvent> {
     })
 }
 
-/// The status of a backup, regardless of its parents.
+/// The status of the backup itself, ignoring the backups that it builds on.
 fn status(backup: &vault::Backup) -> Status {
     match (&backup.manifest.state, &backup.work) {
         (State::Broken(_), _) => Status::Broken,

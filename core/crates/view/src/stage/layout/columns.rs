@@ -19,7 +19,7 @@ use zablab_store::base::{ClientId, Order, ServerId};
 
 /// The minimum width of a column that shows a comparison of votes.
 const BALLOTS: f32 = 120.0;
-/// The share of the width that a server gets to show its files.
+/// The fraction of the total width that a server's column gets when it is widened to show the server's files.
 const OPENED: f32 = 0.58;
 /// The minimum width to which a column is squeezed to make room for another.
 const SQUEEZED: f32 = 19.0;
@@ -47,7 +47,7 @@ pub(crate) struct Column {
     is_tall: bool,
 }
 
-/// The place of a client.
+/// The position of a client in the picture, and the space for its text.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Seat {
     pub(crate) id: ClientId,

@@ -13,8 +13,8 @@ const QUARTER: [(f32, f32); 7] = [
     (0.741, 0.966),
     (1.0, 1.0),
 ];
-/// The offset of the control points of a cubic curve that approximates a quarter circle, as a
-/// fraction of the radius.
+/// For a cubic Bézier curve that approximates a quarter circle, the distance of its control points from the corner that it
+/// rounds, as a fraction of the radius.
 const HANDLE: f32 = 0.448;
 
 /// A box, in the units of the picture's view box.
@@ -157,7 +157,7 @@ impl Route {
         self.pieces().map(|(.., length)| length).sum()
     }
 
-    /// Whether both routes share a lane for more than `distance`.
+    /// Whether the horizontal parts of the two routes are at the same height and overlap by more than `distance`.
     pub(crate) fn shares_lane(&self, other: &Self, distance: f32) -> bool {
         let (left, right) = (
             |it: &Self| it.from.x.min(it.to.x),

@@ -45,7 +45,8 @@ pub(crate) struct Outline {
     /// The records up to this zxid were already committed in the first scene.
     pub(crate) settled: Zxid,
     pub(crate) rows: usize,
-    /// The minimum number of log rows, even in a picture with little height. A gap in a log needs three rows to be visible.
+    /// The minimum number of log rows, even if the picture has little height. Showing that a record is missing from the
+    /// middle of a log takes three rows.
     pub(crate) least_rows: usize,
     pub(crate) lanes: usize,
     pub(crate) has_snapshots: bool,
@@ -116,7 +117,8 @@ impl Outline {
                 Command::Snapshot(_) | Command::Purge { .. } | Command::AdminRestore { .. }
             )
         };
-        // If a log does not begin with the first write, the snapshot must be drawn below it.
+        // Whether the server's snapshot holds early writes that its log lacks. The snapshot must then be drawn, below the
+        // log.
         let rests_on_snapshot = |it: &Arc<state::Server>| {
             let logged = it.records.iter().find(|it| it.look != Look::InSnapshot);
             let first = it

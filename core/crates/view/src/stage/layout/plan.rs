@@ -41,7 +41,7 @@ pub(crate) struct Metrics {
     /// Half the height of the ellipse on top of a disk.
     pub(crate) rim: f32,
     pub(crate) corner: f32,
-    /// The minimum and maximum height of a log row. `memory` is the same for the memory box.
+    /// The minimum and maximum height of a log row. The next field, `memory`, holds those of the memory box.
     row: (f32, f32),
     memory: (f32, f32),
 }
@@ -172,8 +172,8 @@ impl Plan {
         }
     }
 
-    /// Computes the plan for an unscaled box. Also returns how much height is missing, if it does
-    /// not fit.
+    /// Computes the plan for a picture of this width and height, without zooming. Also returns how much more height the
+    /// content needs, if it does not fit.
     fn at(
         outline: &Outline,
         design: Metrics,
@@ -343,7 +343,8 @@ impl Plan {
         self.left < 20.0
     }
 
-    /// The x of the center of the vault.
+    /// The x coordinate of the center of the panel at the right edge, which shows the backup vault, the external store or a
+    /// list of files.
     pub(crate) fn side_middle(&self) -> f32 {
         self.width - self.side / 2.0 - 1.0
     }

@@ -29,7 +29,7 @@ const UNUSUAL: u32 = 60;
 const TOUCHED: u32 = 50;
 const NEW: u32 = 30;
 const NEW_SESSION: u32 = 15;
-/// The extra cost of merging two rows that are held by different sets of servers.
+/// The extra cost of merging two rows if their records are not on the same set of servers.
 const BOUNDARY: u32 = 80;
 
 /// The rows of one scene, from the bottom.
@@ -49,9 +49,9 @@ struct Row {
     /// The highest log position (height) that this row covers.
     top: usize,
     weight: u32,
-    /// Bit sets of the servers that have the row's lowest record and its highest record.
+    /// Two bit sets of servers: those that have the row's lowest record, and those that have its highest record.
     holders: (u32, u32),
-    /// Whether a snapshot or a restore ends at this row.
+    /// Whether this row holds the last write of a snapshot, or the last write that a restore keeps.
     ends_snapshot: bool,
 }
 
@@ -276,8 +276,8 @@ fn heights(scene: &Scene, logs: &[Vec<&Held>], outline: &Outline) -> Vec<(Zxid, 
         );
         zxids.order();
         zxids.dedup();
-        // The records between the end of a log and a later snapshot are unknown, so the snapshot
-        // gets no predecessor.
+        // If a snapshot is newer than the end of the log, the records between the two are unknown. So the last log record is
+        // not treated as the predecessor of the snapshot's zxid.
         let is_logged =
             |zxid: &Zxid| Some(*zxid) != snapshot || log.iter().any(|it| it.zxid == *zxid);
         let before = |at: usize| Some(zxids[at.checked_sub(1)?]).filter(|_| is_logged(&zxids[at]));

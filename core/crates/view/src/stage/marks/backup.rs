@@ -15,7 +15,7 @@ use zablab_sim::world::vault::BackupKind;
 use zablab_store::base::Order;
 use zablab_store::model::{Record, TxnBody, Zxid};
 
-/// The ranks of the lines. Lower ranks get room first.
+/// The priorities (ranks) of the lines of text on a backup's card. If space is short, lines with lower numbers are kept.
 const STATUS: u8 = 0;
 const VALUE: u8 = 1;
 const CONTENT: u8 = 2;
@@ -111,7 +111,7 @@ pub(crate) fn backup_words(backup: &Backup, story: &Story, lang: Lang) -> Backup
 }
 
 impl Sheet<'_> {
-    /// A card for each backup. Together they have at most `spare` lines besides their titles.
+    /// Builds a card for each backup. All cards together get at most `spare` lines of text besides their titles.
     pub(super) fn backup_cards(&self, backups: &[Backup], spare: usize, room: f32) -> Vec<Card> {
         let pointed = || self.outline.story.pointed_at(self.scene.steps);
         let (mut all, mut queue) = (Vec::new(), Vec::new());

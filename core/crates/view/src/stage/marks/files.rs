@@ -215,8 +215,8 @@ impl Sheet<'_> {
         }
     }
 
-    /// Frames what a recovery is reading, and animates znodes between the tree and the file that
-    /// they are read from or written to.
+    /// Draws a frame around the snapshot or log record that a recovery is reading. Also animates znodes moving between the
+    /// tree and the file that they are read from or written to.
     pub(super) fn trace_disk_work(&mut self, server: &Server, work: DiskWork, znodes: &[Znode]) {
         let id = server.id;
         let snapshot = |file: Option<&SnapshotFile>| Some(format!("{id}/snapshot{}", file?.zxid));

@@ -59,7 +59,8 @@ impl Sheet<'_> {
             let voter = gauge.have.get(at);
             let shape = match voter {
                 Some(id) => Shape::Slot(Some((named(id), hue))),
-                // If member lists can differ, the servers on screen do not show who the voters are, so name the missing ones.
+                // If member lists can differ, not every server on screen is a voter. So label each empty slot with a voter
+                // that has not responded yet.
                 None if self.outline.has_lists => {
                     let missing = gauge.missing.get(at - gauge.have.len());
                     Shape::Vacancy(missing.map(named).unwrap_or_default())

@@ -163,8 +163,8 @@ impl Sheet<'_> {
         }
     }
 
-    /// Labels for a picture without a left margin. "memory" and "disk" are written vertically, and
-    /// a legend below the picture names the highlighted write.
+    /// Adds the labels for a picture that has no left margin to hold them. "memory" and "disk" are written vertically, and a
+    /// legend below the picture names the highlighted write.
     fn upright_names(&mut self, has_key: bool) {
         let (plan, m, lang) = (self.plan, self.plan.metrics, self.plan.lang);
         for (name, word, top, bottom) in [

@@ -54,7 +54,8 @@ impl Sheet<'_> {
         let owner = Some(End::Server(server.id));
         let is_bare = self.outline.story.is_bare;
         // Show the tree instead of the quorum counts if there is only one voter, or if a recovery has just rebuilt the tree.
-        // A read-only server goes on voting, but what matters is the tree from which it answers.
+        // Do the same for a read-only server: it is still in an election, but the tree from which it serves reads matters
+        // more.
         let is_alone =
             |it: &Count| it.of != Counted::Followers && !it.is_joint() && it.gauge().voters == 1;
         let shows_tree = activity.counts.iter().any(is_alone)

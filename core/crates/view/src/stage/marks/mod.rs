@@ -50,7 +50,7 @@ pub(crate) struct Mark {
     pub(crate) key: Rc<str>,
     pub(crate) layer: Layer,
     pub(crate) area: Area,
-    /// For an animated shape, the fraction of a timeout that is left or of a line that is drawn, from 0 to 1.
+    /// The progress of an animated shape, from 0 to 1: how much of a timeout is left, or how much of a line is drawn.
     pub(crate) level: f32,
     pub(crate) shape: Shape,
     /// The server or client that this element belongs to. If an animated message reaches that owner, the element changes when the
@@ -87,7 +87,7 @@ pub(crate) enum Layer {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Entrance {
     Fades,
-    /// If a message caused the mark, it flies in from the server's name square.
+    /// The element flies in from the server's name square if a message caused it to appear.
     Arrives,
     /// The mark is a line that is drawn from one end to the other.
     Grows,
@@ -203,7 +203,7 @@ impl Sheet<'_> {
     }
 }
 
-/// The first of the texts that fits, centred.
+/// Chooses the first of `texts` that fits into the width `room`, and returns it as a centred label.
 fn fitting<T: AsRef<str>>(font: Font, room: f32, texts: &[T], class: &'static str) -> Words {
     Words {
         text: font.fitting(room, texts),

@@ -12,8 +12,11 @@ use zablab_sim::world::End;
 use zablab_store::base::Order;
 
 impl Sheet<'_> {
-    /// Whether a server's memory box shows its sessions instead of its tree. It does while the server expires a session. If any
-    /// session expires in this run, it also does while a leader is missing a client's heartbeats and has no quorum count to show.
+    /// Whether a server's memory box shows its sessions instead of its tree. That is so in two cases:
+    ///
+    /// - The server is expiring a session.
+    /// - The server is a leader that is missing a client's heartbeats and has no quorum count to show. This only applies to
+    ///   runs in which some session expires.
     pub(super) fn shows_sessions(&self, server: &Server, activity: &Activity) -> bool {
         let is_silent = server.sessions.iter().any(|it| it.is_silent);
         !activity.expires.is_empty()

@@ -11,10 +11,10 @@ use zablab_sim::world::Store;
 
 /// A write that has reached the store.
 pub(crate) struct StoreLine {
-    /// The writer with its token, and the result, each with the longest form first.
+    /// The writing client's name and fencing token, in a long and a short form. `result` has the same two forms.
     pub(crate) who: [String; 2],
     pub(crate) result: [String; 2],
-    /// The token is lower than one that the store had seen before.
+    /// Whether the write's fencing token is lower than one that the store had seen before.
     is_stale: bool,
 }
 

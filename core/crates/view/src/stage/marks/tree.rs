@@ -13,12 +13,12 @@ use crate::stage::words;
 use zablab_sim::world::End;
 use zablab_store::base::{ClientId, Order, ServerId};
 
-/// Indexes of the forms of a znode's text, longest first.
+/// Indexes into the array that `znode_texts` returns, which holds a znode's label in four forms, longest first.
 const WITH_PATH: usize = 0;
 const WITH_NAME: usize = 1;
 const VALUE: usize = 2;
 const NAME: usize = 3;
-/// A value longer than this is truncated rather than shown without the znode's name.
+/// The maximum length, in characters, of a value that may be shown alone, without its znode's name.
 const SHORT_VALUE: usize = 8;
 
 impl Sheet<'_> {
@@ -191,7 +191,8 @@ impl Sheet<'_> {
             pitch,
             height,
         );
-        // A single znode needs no name to distinguish it, and its value is what changes.
+        // The forms of the label to try, longest first. If only one znode is shown, its value is preferred to its name:
+        // there is no other znode to confuse it with, and the value is what changes.
         let forms = [
             WITH_PATH,
             WITH_NAME,

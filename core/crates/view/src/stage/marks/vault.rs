@@ -8,7 +8,8 @@ use crate::stage::facts::vault::{Restore, Status};
 use crate::stage::layout::geometry::{Area, area, point};
 use crate::stage::layout::width::{bold, regular};
 
-/// If space is short, up to this many backups are reduced to their names before any backup is hidden.
+/// If the vault is short of space, its cards shrink to just the backups' names, so that up to this many stay visible. Older
+/// backups are hidden.
 const BY_NAME_MAX: usize = 5;
 
 /// The progress of a restore and the writes that it discards, in several forms, longest first. The discarded writes are omitted
@@ -51,8 +52,8 @@ pub(crate) fn restore_words(restore: &Restore, asks: bool, lang: Lang) -> Vec<St
 }
 
 impl Sheet<'_> {
-    /// The space at the right edge, from the bottom of the disks up to the top of the servers, or up to a client if one is
-    /// there.
+    /// The area of the panel at the right edge. It reaches from the top of the servers to the bottom of the disks, but
+    /// starts lower if a client is drawn on that side.
     pub(super) fn side(&self) -> Area {
         let (plan, m) = (self.plan, self.plan.metrics);
         let has_client = plan.clients_above.is_none()
