@@ -22,7 +22,7 @@ use zablab_core::lab::{Action, Anchor, Card, Lab, NoticeKind, Search, Shared};
 use zablab_core::scenario::{Options, Progress, Runner, parse};
 use zablab_tests::released::{self, RELEASES, Release};
 
-/// A line of `scripts.txt`: the path of a script, then the named moments that its run had.
+/// A line of `scripts.txt`: the path of a script, then the names of the positions in its run that must still exist.
 struct Script {
     path: String,
     moments: Vec<String>,
@@ -182,7 +182,7 @@ fn command_lines_end_with_the_same_exit_codes() {
     }
 }
 
-/// Judges a script as `zablab run` does.
+/// Runs a script, and returns an error if an expectation fails or a property breaks unexpectedly, as `zablab run` does.
 fn passes(script: &str) -> Result<(), String> {
     let program = parse(script).map_err(|error| error.to_string())?;
     let options = Options {
@@ -218,7 +218,8 @@ fn follow(address: &str) -> Result<(), String> {
     let shared = shared.map_err(|_| "the run in the link cannot be read")?;
     lab.dispatch(Action::Follow(shared.clone()));
     finish(&mut lab);
-    // A notice of the kind `Limit` says that the digest differs, which a corrected engine may cause.
+    // Ignore a notice of the kind `Limit`. It says that the run's digest (hash) differs from the one in the link, which can
+    // happen after a bug fix in the engine.
     if let Some(notice) = lab.notice().filter(|it| it.kind != NoticeKind::Limit) {
         return Err(notice.text.en.to_string());
     }

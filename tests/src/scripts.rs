@@ -21,7 +21,7 @@ pub fn all() -> Vec<PathBuf> {
     found
 }
 
-/// A script by its place below `tests/scripts`, without `.zab`.
+/// Loads the script `tests/scripts/NAME.zab`.
 pub fn named(name: &str) -> Program {
     read(&root().join(format!("{name}.zab")))
 }

@@ -123,7 +123,7 @@ fn compare(kind: &str, found: &str) {
 mod accept {
     use std::path::Path;
 
-    /// Rewrites the whole file, so that the order in which the tests run does not matter.
+    /// Rewrites all of `digests.txt` at once, so that the order in which the tests run does not matter.
     pub(super) fn write(scripts: &str, seeds: &str) {
         let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("digests.txt");
         std::fs::write(&file, format!("{scripts}{seeds}")).expect("the file can be written");

@@ -105,7 +105,7 @@ fn multi(
     out.int(-1).bool(true).int(-1);
 }
 
-/// The type of a result in a multi.
+/// The op code that marks this operation's result in the reply to a multi request.
 const fn result_type(request: &Request, rules: TreeRules) -> i32 {
     match request {
         Request::Create { op, .. } => match op {
@@ -175,8 +175,8 @@ fn fields(word: &str, r: &mut Reader<'_>) -> Result<Value, Corrupt> {
     })
 }
 
-/// A string as a client receives it. A character outside the Basic Multilingual Plane becomes six replacement
-/// characters.
+/// The string that a client decodes after the server has serialized `text`. A character outside the Basic Multilingual Plane
+/// becomes six replacement characters.
 pub(super) fn on_the_wire(text: &str) -> String {
     let mut out = Writer::new();
     out.string(text);

@@ -197,7 +197,7 @@ fn acl(out: &mut Writer, args: &Args) -> Result<(), BodyError> {
     Ok(())
 }
 
-/// A text, or null.
+/// Writes the string argument `key` to `out`. A missing argument is written as null.
 fn string(out: &mut Writer, args: &Args, key: &str) -> Result<(), BodyError> {
     let value = args.get(key).unwrap_or(&Value::Null);
     out.buffer(text_bytes(value, key)?.as_deref());
@@ -258,7 +258,7 @@ fn decoded(value: &Value, what: &str) -> Result<Option<Vec<u8>>, BodyError> {
         .map_err(|_| wrong())
 }
 
-/// A number, or the default when it is not there.
+/// The integer argument `key`, or `default` if it is missing.
 pub(super) fn number(args: &Args, key: &str, default: i64) -> Result<i64, BodyError> {
     match args.get(key) {
         None => Ok(default),

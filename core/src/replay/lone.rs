@@ -20,9 +20,9 @@ use crate::tree::TreeRules;
 /// What the server did on a connection.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ServerOutput {
-    /// The session is confirmed, or refused with session 0.
+    /// The response to a connect request. Session id 0 means that the session was refused.
     Connected(ServerPacket),
-    /// A reply, with the cxid of its request.
+    /// A reply, with the cxid (the client's sequence number) of its request.
     Reply(i32, Arc<Reply>),
     /// A watch event, with the zxid of the last transaction applied before it.
     Event(Arc<WatchEvent>, Zxid),

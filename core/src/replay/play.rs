@@ -56,7 +56,7 @@ pub fn play(trace: &Trace, profile: Profile) -> Result<Outcome, TraceError> {
 #[derive(Clone, Debug)]
 struct Line {
     conn: ConnId,
-    /// Its session, as recorded.
+    /// The id that the connection's session has in the trace.
     session: i64,
     open: bool,
     /// Events that have arrived but are not compared yet, each with the zxid that caused it.
@@ -75,7 +75,7 @@ struct Player {
     asks_everybody: bool,
 }
 
-/// The reply in the shape of the recording, and the connections that the server closed.
+/// The result of one step: the simulated server's reply in the trace's JSON format, and the connections that it closed.
 type Came = (Map<String, Value>, Vec<ConnId>);
 
 /// What the client of the current step received.
@@ -319,7 +319,7 @@ impl Player {
         Ok((reply, got.closed))
     }
 
-    // --- the server's own work ---
+    // --- the server's background work, such as expiring sessions ---
 
     /// Advances time while the simulated server's reply would have a lower zxid than the recorded one.
     fn catch_up(&mut self, exchange: &Exchange, conn: ConnId, cxid: i32, request: &Request) {

@@ -42,7 +42,7 @@ pub struct Exchange {
     pub closed: Option<Vec<String>>,
 }
 
-/// An event as it was recorded.
+/// A watch event that a client received, in the format of the trace.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Heard {
     /// The client that received it.

@@ -162,7 +162,7 @@ fn a_time_with_an_offset_or_a_zone_names_the_same_instant_as_in_utc() {
         assert_eq!(code, Some(0), "{time}: {out}{err}");
         out
     };
-    // The run begins at midnight UTC, and writes `/x` in its first second and `/y` after that.
+    // The simulated run that was backed up begins at midnight UTC. It writes `/x` in its first second and `/y` after that.
     let between = restored("2026-01-01T00:00:01Z");
     assert_ne!(between, restored("9999-12-31T23:59:59Z"));
     for time in [

@@ -9,7 +9,8 @@ use std::sync::atomic::{AtomicUsize, Ordering};
 /// The `.tar.gz` archives in `tests/datadirs`. They are unpacked into one folder, so their directory names must not overlap.
 const ARCHIVES: [&str; 3] = ["standalone", "ensemble", "past"];
 
-/// The folder `tests/` of the repository, with scripts, recordings and the drivers of real servers.
+/// The repository's `tests/` folder. It holds test scripts, data recorded from real servers, and the programs that run real
+/// servers.
 pub fn test_data() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../tests")
 }

@@ -23,7 +23,7 @@ struct Moment {
     query: &'static str,
     hash: &'static str,
     clicks: &'static [&'static str],
-    /// What to wait for before the picture is taken.
+    /// A CSS selector that must match before the screenshot is taken, or empty if there is nothing to wait for.
     until: &'static str,
 }
 
@@ -190,7 +190,7 @@ async fn take(wish: &Wish) -> Result<(), String> {
     Ok(())
 }
 
-/// The head of the page of pictures.
+/// The start of `index.html`, which shows all screenshots.
 const HEAD: &str = "<!DOCTYPE html>
 <html lang=\"en\"><meta charset=\"utf-8\"><title>ZabLab: screenshots</title>
 <style>

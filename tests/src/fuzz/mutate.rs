@@ -56,7 +56,7 @@ impl Mutator {
         self.seeds[chosen].clone()
     }
 
-    /// A number below `n`, and 0 for 0.
+    /// A random number below `n`, or 0 if `n` is 0.
     fn below(&mut self, n: usize) -> usize {
         if n == 0 {
             return 0;

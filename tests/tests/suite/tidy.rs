@@ -40,7 +40,7 @@ const WITHOUT_FLOATS: [&str; 2] = ["core/crates/store/", "core/crates/sim/"];
 const CHECKS: &str = "core/crates/sim/src/check/";
 /// The protocol's modules that the invariant checker may use. They only define messages and states.
 const CHECKED: [&str; 2] = ["packet", "state"];
-/// Hosts that may be named.
+/// The only host names that may appear in the project's files.
 const HOSTS: [&str; 11] = [
     "127.0.0.1",
     "apache.org",
@@ -145,8 +145,8 @@ fn no_type_above_the_engine_has_its_methods_in_many_files() {
         for file in all.iter().filter(inside) {
             let code = code_of(&file.text);
             for name in code.lines().filter_map(implemented_type) {
-                // Unrelated types may share a name, such as `Props`. So all files that declare a type of this name count as a
-                // single file.
+                // Count the files that hold methods of each type. Types are matched by name, and unrelated ones may share a
+                // name such as `Props`, so all files that declare a type of this name count as one.
                 let home = match declares(&code, name) {
                     true => "its own file",
                     false => &file.path,
@@ -281,7 +281,7 @@ fn nothing_is_left_for_later() {
 
 #[test]
 fn no_file_cites_a_text_that_is_not_here() {
-    // The phrases are split, because this test also scans its own file.
+    // The forbidden phrases are written in two pieces, because this test also scans its own file.
     let marks = [concat!("(refer", "ence "), concat!("product con", "tract")];
     let mut wrong = Vec::new();
     for file in files() {

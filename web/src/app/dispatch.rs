@@ -50,7 +50,8 @@ impl App {
             Msg::Theme => session.place.toggle_theme(),
             Msg::Picture(picture) => {
                 session.place.choose_picture(picture);
-                // The run is saved under the page's URL, which may have changed.
+                // Save the run again, because its storage key is the page's URL, which the choice of picture may have
+                // changed.
                 self.save_run();
                 self.session.fit_room();
             }
@@ -228,8 +229,8 @@ impl App {
                 place::remember("view", ui.view());
                 self.write_address();
                 if self.session.shows_stage() {
-                    // After a reload, the full view could default to the server table. Store the user's choice between the
-                    // table and the animated picture, so that it is kept.
+                    // Remember whether the user sees the animated picture or the server table. Otherwise a reload of the
+                    // full view could fall back to the table.
                     place::remember("picture", self.session.place.picture.word());
                 }
             }

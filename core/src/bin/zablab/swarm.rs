@@ -31,14 +31,14 @@ struct Failed {
     script: String,
 }
 
-/// To check determinism, some scripts are run twice: one in this many of class A (only faults that ZooKeeper must survive), and all
-/// of class B (any fault).
+/// To check determinism, scripts are run a second time. In class A (only faults that ZooKeeper must survive), one script in
+/// this many is rerun. In class B (any fault), every script is.
 const SECOND_RUN: u64 = 10;
 /// How often progress is printed to standard error.
 const TELL_EVERY: Duration = Duration::from_mins(1);
 
 thread_local! {
-    /// The seed that this thread is playing.
+    /// The seed whose script this thread is running, for the panic hook to print.
     static SEED: Cell<Option<u64>> = const { Cell::new(None) };
 }
 

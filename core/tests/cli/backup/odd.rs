@@ -227,7 +227,7 @@ fn the_newest_is_the_one_that_was_whole_last_and_sources_are_not_mixed() {
     };
     let done = restore("r1");
     assert!(done.out.contains("is at 0x1194, from i1"), "{}", done.out);
-    // Setting the clock back does not change the order within a chain.
+    // An incremental backup builds on the previous one, even if the clock was set back so that the previous one looks older.
     let next = backup(&more);
     assert_eq!(next["backup"]["parent"], "i1");
     let id = next["backup"]["id"].as_str().expect("a name").to_owned();

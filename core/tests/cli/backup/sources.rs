@@ -17,7 +17,7 @@ use crate::program::{differences, zablab};
 /// The size to which a server preallocates a log.
 const PRE_ALLOCATED: u64 = 64 << 20;
 
-/// The verdict of `recover` on a directory.
+/// Runs `zablab recover` on a data directory, and returns its JSON report.
 fn recovered(dir: &Path) -> Value {
     zablab("recover", &[dir.to_path_buf()], &["--as", "3.9.4"]).expect("a verdict")
 }
@@ -217,7 +217,8 @@ fn dense_logs_and_sparse_ones_are_copied_up_to_their_last_record() {
     let dir = home.join("version-2");
     fs::create_dir_all(&dir).expect("a folder of the test");
     fs::write(dir.join("snapshot.0"), snapshot::whole(&Database::new())).expect("written");
-    // The first log is almost filled with writes to a few znodes. The rest is zeros on disk, not a hole in a sparse file.
+    // The first log is almost filled with writes to a few znodes. Its remaining space is written out as zeros, so the file
+    // is not sparse.
     let mut bytes = log_writer::header().to_vec();
     let mut zxid = 0;
     for n in 0..4 {

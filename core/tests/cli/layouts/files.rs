@@ -240,7 +240,8 @@ fn a_copy_beside_a_log_is_named() {
     );
 }
 
-/// A server treats two paths as two directories, even if they lead to the same one.
+/// If the data and log directories are symlinks to the same directory, a server still treats them as separate, and refuses
+/// to start.
 #[test]
 fn one_volume_under_two_names_is_refused() {
     let empty = snapshot::whole(&Database::new());
@@ -390,7 +391,8 @@ fn a_refusal_names_the_next_step() {
     }
 }
 
-/// The file is saved as people do it: with a byte order mark, comments, blanks and Windows line ends.
+/// `boot` can take the directories and members from `zoo.cfg` files. These look hand-edited: they have a byte order mark,
+/// comments, extra blanks and Windows line endings.
 #[test]
 fn a_configuration_names_everything_at_once() {
     let dirs = member_dirs("zoo-cfg");

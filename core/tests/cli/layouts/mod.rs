@@ -201,8 +201,8 @@ fn large_snapshot(nodes: i64) -> Vec<u8> {
     snapshot::whole(&db)
 }
 
-/// At first only the last bytes of the older snapshots are loaded. When the newest snapshot turns out to be damaged, the one
-/// before it must be loaded in full.
+/// The program at first loads only the last bytes of each older snapshot. When the newest snapshot turns out to be damaged,
+/// it must load the previous one in full.
 #[test]
 fn behind_a_damaged_snapshot_the_next_one_is_read() {
     let dir = scratch("large").join("version-2");

@@ -91,7 +91,8 @@ fn a_snapshot_that_is_read_and_written_again_is_the_same_file() {
                     write(&mut written, &item);
                 }
                 Ok(None) => break,
-                // This one was written with digests switched off, so a server that has them on cannot read it.
+                // The snapshots of `past-1003` were written with digests switched off, so a server that has digests on
+                // cannot read them.
                 Err(_) if path.to_string_lossy().contains("past-1003") => break,
                 Err(corrupt) => panic!("{}: {corrupt:?}", path.display()),
             }

@@ -13,7 +13,7 @@ use super::RELEASES;
 use super::damage::Homes;
 use crate::datadirs::recordings;
 
-/// The last transaction of the directory that all cases begin with.
+/// The last zxid in the data directory that every test case starts from.
 const LAST: Zxid = Zxid(0x3_0000_0013);
 
 #[test]

@@ -16,7 +16,7 @@ use crate::program::{differences, zablab};
 /// The recorded directories for which the whole tree that the real server served was recorded too.
 const WITH_TREE: [&str; 5] = ["trace", "mix", "s1", "killed", "tail"];
 
-/// Settings of a real server, each with a value and the option of `recover` that stands for it.
+/// Each entry is a setting of a real server, a value for it, and the `recover` option that simulates that value.
 const FLAGS: [(&str, bool, &str); 3] = [
     ("trustEmpty", true, "--trust-empty"),
     ("autocreate", false, "--no-autocreate"),

@@ -75,7 +75,8 @@ fn recorded_disks_run_on() {
             for (server, name) in (1..).zip(load).filter(|(_, name)| *name != "-") {
                 script.push_str(&format!("load {name} server={server}\n"));
             }
-            // Real releases do not fsync their directories, so a power loss may keep them from starting.
+            // Real releases do not fsync their directories, so after a power loss they may not start. When simulating one,
+            // crash only the process instead.
             script.push_str(&match profile {
                 "zablab" => STORY.to_owned(),
                 _ => STORY.replace("power", "process"),

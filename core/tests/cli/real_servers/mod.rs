@@ -45,7 +45,8 @@ const ENDS: [&str; 18] = [
     "synchronization/a-tail-nobody-confirmed-is-cut-off",
 ];
 
-/// A script that simulates release 3.8.0, which does not fsync its snapshots, so after a power loss no server starts from the disk.
+/// A script that simulates release 3.8.0, which does not fsync its snapshots. The disk that it leaves would not start after
+/// a power loss, so it is not tested with `--durable`.
 const UNFORCED: &str = "export/the-disk-of-a-3-8-0-server-in-the-middle-of-a-snapshot";
 
 /// Scripts that leave three disks, each with the orders in which the servers are then started.
@@ -67,7 +68,8 @@ const ENSEMBLES: [(&str, &[&str]); 3] = [
 /// Cases in which some servers were restored from a backup. Each has a script, the line at which the script is stopped, and
 /// the server start orders to try. The first two servers of a start order form a quorum.
 const RESTORED: [(&str, &str, &[&str]); 5] = [
-    // Two empty servers outvote the restored one, or the restored one leads and the others get its data.
+    // One server is restored and two are empty. Depending on the start order, the empty ones elect a leader among
+    // themselves, or the restored one leads and sends them its data.
     (
         "backup/one-server-restored-meets-two-empty-ones",
         "restart 2",
@@ -78,7 +80,7 @@ const RESTORED: [(&str, &str, &[&str]); 5] = [
         "restart 1",
         &["1,2,3", "3,1,2"],
     ),
-    // The leader brings the restored one up to date.
+    // One server is restored from an older backup, and the leader brings it up to date.
     (
         "backup/a-restored-replica-is-brought-up-to-date",
         "restart 2",
@@ -91,7 +93,8 @@ const RESTORED: [(&str, &str, &[&str]); 5] = [
         "restart 2",
         &["1,2,3"],
     ),
-    // The election with and without the server that still has the writes.
+    // Two servers are restored, and the third still has the later writes. It takes part in the election in one start order,
+    // but not in the other.
     (
         "backup/a-restored-majority-is-overruled-by-the-one-that-remembers",
         "restart 1",
@@ -184,7 +187,8 @@ fn a_real_ensemble_does_as_the_simulated_one() {
     }));
 }
 
-/// Starts the disks in that order with `zablab boot` and its `options`, and with real servers.
+/// Starts an ensemble from `disks` twice: simulated by `zablab boot` with `options`, and on real servers. Both start their
+/// servers in `order`. Returns an error if the results differ.
 fn starts_alike(disks: &[PathBuf], order: &str, options: &[&str]) -> Result<(), String> {
     let ours = zablab("boot", disks, &[&["--order", order], options].concat())?;
     let start = || verify(disks, &["--ensemble", "--order", order]);

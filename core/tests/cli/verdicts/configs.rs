@@ -15,7 +15,7 @@ const SINGLE: &str = "initLimit=10\nsyncLimit=5\ndataDir=HOME/data\nstandaloneEn
 const STATIC: &str = "initLimit=10\nsyncLimit=5\ndataDir=HOME/data\ndynamicConfigFile=HOME/zoo.cfg.dynamic.100000000\n";
 const DYNAMIC: &str = "server.1=zk1:2888:3888:participant;0.0.0.0:2181\nserver.2=zk2:2888:3888:participant;0.0.0.0:2181\n";
 
-/// Lines that a server refuses as line 8 of [`GOOD`].
+/// Lines that make a server reject the configuration when they are appended to [`GOOD`].
 const REFUSED: [&str; 50] = [
     "syncLimit=5)",
     "syncLimit=5 # ticks",
@@ -69,7 +69,7 @@ const REFUSED: [&str; 50] = [
     "version=3.8.0",
 ];
 
-/// Lines that a server accepts as line 8 of [`GOOD`].
+/// Lines that a server accepts when they are appended to [`GOOD`].
 const ACCEPTED: [&str; 23] = [
     "",
     "syncLimit = +5 \t",

@@ -142,7 +142,7 @@ const fn zxid(epoch: i64, counter: i64) -> i64 {
     epoch << 32 | counter
 }
 
-/// A healthy member with one znode.
+/// Writes the data directory of a healthy ensemble member, with one znode and this `myid`.
 fn member(dir: &Path, myid: &str) {
     Past::default().create(zxid(1, 1), "/a", "1").write(dir, 0);
     put(&dir.join("myid"), myid);

@@ -1,4 +1,4 @@
-//! Checks that servers keep the numbers from their `myid` files.
+//! Checks that `boot` uses the server ids from the `myid` files, even if they are not 1, 2 and 3.
 
 use super::{member, put, run};
 use crate::datadirs::scratch;

@@ -44,7 +44,7 @@ cargo xtask bench-page --parts FILE
   --parts FILE bytes by module of a wasm file with names: target/wasm32-unknown-unknown/page/zablab-web.wasm
 ";
 
-/// Five servers without faults, running for as many events as the budgets assume.
+/// A long run of five servers without faults. The performance budgets assume a run of this length.
 const LONG: &str = "zablab 1\nensemble servers=5 seed=3\nrun 2600s\n";
 
 /// The command-line options.

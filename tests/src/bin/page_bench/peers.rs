@@ -31,7 +31,8 @@ impl Peer {
     }
 }
 
-/// Prints a column for each page. Ours plays five servers, and a peer runs its default animation.
+/// Measures each page, and prints the results side by side. For the cost of a frame, our page plays a run of five servers,
+/// and each other page runs its default animation.
 pub(crate) async fn compare(bench: &Bench) {
     let frame = |[ms, _]: [f64; 2]| Figure::new("main thread for each frame", ms, "ms");
     let mut columns = vec![("ZabLab", bench.visited().figures(bench).await)];

@@ -21,7 +21,7 @@ pub(super) const ROOT: &str = "document.documentElement.dataset";
 pub(super) struct Visit {
     browser: OtherBrowser,
     pub(super) site: Site,
-    /// Another origin, for articles that embed the page.
+    /// A second web server, on another origin. It serves the test pages that embed ZabLab in a frame.
     host: Site,
     folder: TempDir,
 }
@@ -118,7 +118,8 @@ impl Visit {
             }
             self.go_on();
         }
-        // Skip rotated labels, because their boxes are as wide as a whole line is high, which is more than the visible text.
+        // No label may stick out of the picture. Skip rotated labels, because their bounding boxes include the line spacing,
+        // and so are wider than the visible text.
         let outside = "(stage => [...stage?.querySelectorAll('text') ?? []].filter(text => {
             const [all, own] = [stage, text].map(it => it.getBoundingClientRect());
             return own.width > own.height && (own.left < all.left - 1 || own.right > all.right + 1);

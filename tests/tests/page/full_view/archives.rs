@@ -147,7 +147,7 @@ fn every_kind_of_archive_gives_the_disks_of_its_directories() {
         ];
         assert_eq!(dropped(&page, &drop, 3).await.disks, plain.disks);
 
-        // Directories of equal name.
+        // Two dropped directories that have the same name must both be imported.
         for (dir, files) in [("c", &one), ("d", &two)] {
             for (path, bytes) in files {
                 write(&format!("{dir}/{path}"), bytes);

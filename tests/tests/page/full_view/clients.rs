@@ -135,8 +135,8 @@ fn an_unknown_outcome_has_a_shape_and_a_word() {
                 of("outcome", "a")
             );
             assert_eq!(page.value(&drawn).await, true);
-            // The client does not know the result of its write, but the page's verdict line says that the write had no
-            // effect.
+            // The client does not know whether its write succeeded. The simulator does know, so the page says that the write
+            // had no effect.
             assert!(page.text("[data-kind=verdict]").await.contains(gone));
             assert_sound(&page, &site).await;
         }

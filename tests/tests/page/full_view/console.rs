@@ -31,7 +31,7 @@ async fn open(page: &Page) {
         .await;
 }
 
-/// Types a line and waits until something is printed for it.
+/// Enters `line` in the console, and waits until the console's output contains `printed`.
 async fn enter(page: &Page, line: &str, printed: &str) {
     page.keys(&format!("{line}{ENTER}")).await;
     let printed = serde_json::Value::from(printed);

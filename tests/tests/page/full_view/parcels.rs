@@ -11,7 +11,8 @@ const MIDDLE: &str = "(e => { const r = e.getBoundingClientRect(); return [(r.le
 /// JavaScript for the drawing of a parcel, which stands for backup data in transit.
 const PARCEL: &str = "document.querySelector('[data-kind=parcel] .g')";
 
-/// Plays the run, and returns the extreme positions in all four directions at which parcels of this kind were seen.
+/// Plays the run, and returns the screen area in which parcels (backup data in transit) of this kind appeared, as `[left,
+/// right, top, bottom]`.
 async fn follow(page: &Page, kind: &str) -> [f64; 4] {
     page.take_clock().await;
     let script = format!(

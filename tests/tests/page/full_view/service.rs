@@ -52,7 +52,7 @@ fn the_tree_is_that_of_the_server_and_of_the_moment_in_every_layout() {
             // The details have the eleven fields of the znode's stat, and its access control list.
             assert_eq!(page.count("[data-kind=stat]").await, 12);
             assert_sound(&page, &site).await;
-            // Before the first write there is nothing but the server's own nodes.
+            // Before the first write, the tree has only the built-in znodes `/` and `/zookeeper`.
             page.go(&view.address(&site.page(), "s=happy-path", "at=beat:sessions"))
                 .await;
             page.wait_until(&format!("{PATHS} === '/ /zookeeper'"))

@@ -55,7 +55,7 @@ fn steps_go_as_far_as_the_unit_and_back_again() {
             "Number(document.documentElement.dataset.step) <= {writes}"
         ))
         .await;
-        // Esc closes without a choice.
+        // Esc closes the menu without choosing a step size.
         page.keys(ENTER).await;
         page.wait_until("document.activeElement.dataset.kind === 'unit'")
             .await;

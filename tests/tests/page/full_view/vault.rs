@@ -52,8 +52,8 @@ fn a_learner_loses_a_confirmed_write_sees_which_steps_back_and_does_it_right() {
         choose_one(&page).await;
         try_it(&page, 2).await;
         assert_eq!(step(&page).await, told, "the run stays where it is");
-        // S3 is down, so the outcome depends on S1 and S2. If the restore goes as planned, S2 catches up from S1 and
-        // nothing is lost. Without S1, no server can serve.
+        // The wizard simulates two cases, because S3 is down. If S1 stays up, the restored S2 catches up from it and nothing
+        // is lost. If S1 fails too, no server can serve.
         let state = page
             .value(&format!("{}.dataset.state", of("trial", "0")))
             .await;

@@ -28,7 +28,7 @@ const OUTSIDE: &str = "(() => {
     }).map(([name]) => name).join(', ');
 })()";
 
-/// Pixels by which the page is higher than the window.
+/// JavaScript for the number of pixels by which the page is taller than the window.
 const HIGHER: &str = "document.documentElement.scrollHeight - innerHeight";
 
 /// JavaScript that lists the scrollable elements whose content overflows.
@@ -109,7 +109,7 @@ fn on_a_phone_every_control_is_as_large_as_a_finger() {
     });
 }
 
-/// Cells of the server table that reach out of their column.
+/// JavaScript that lists the cells of the server table that overflow their column.
 const BEYOND: &str = "(() => {
     const edge = document.querySelector('.leftcol').getBoundingClientRect().right;
     return [...document.querySelectorAll('.server-table .disk, .server-table .lcell, .bfoot')]

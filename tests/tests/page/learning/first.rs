@@ -36,8 +36,8 @@ fn is(file: &Path, start: &str, end: &str) -> bool {
     name.is_some_and(|name| name.starts_with(start) && name.ends_with(end))
 }
 
-/// Serves a copy of the built page that cannot start. `halt` is called on every file of the copy, and chooses which ones to
-/// damage.
+/// Serves a copy of the built page that is broken so that it cannot start. `halt` is called on every file of the copy, and
+/// damages the ones that the test needs broken.
 fn halted(name: &str, halt: impl Fn(&Path)) -> (Site, PathBuf) {
     let folder = std::env::temp_dir().join(format!("zablab-{name}-{}", std::process::id()));
     copy_page(&folder);
@@ -189,7 +189,8 @@ fn a_press_waits_for_a_late_second_part_and_the_lesson_goes_on() {
         page.keys(RIGHT).await;
         wait_for_chapter(&page, 2).await;
         assert_eq!(page.value(FETCHED).await, 0);
-        // Older versions of Chromium refuse to instantiate a large module synchronously.
+        // Remove the synchronous `WebAssembly.Instance` constructor, to imitate older versions of Chromium, which refuse it
+        // for a large module.
         page.value("(WebAssembly.Instance = null, deliver())").await;
         page.wait_until(FULL_VIEW).await;
         assert_eq!(page.count(".toast").await, 0);

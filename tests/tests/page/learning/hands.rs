@@ -54,7 +54,8 @@ fn two_backups_bring_a_deleted_znode_back_in_eleven_presses() {
             page.wait_until("document.documentElement.dataset.playback === 'playing'")
                 .await;
             page.value(PLAY_TO_REST).await;
-            // Let time pass first, because the page ignores a press that comes right after playback has stopped.
+            // Let time pass before the next press, because the page ignores a press that comes right after playback has
+            // stopped.
             page.value("(testClock.stall(500), testClock.frame())")
                 .await;
             assert_eq!(page.count(znodes).await, copies, "{thing} {verbs:?}");

@@ -26,7 +26,8 @@ pub(crate) const PLAY_TO_REST: &str = "(async () => {
     return (now - start) / 1000;
 })()";
 
-/// Seconds to read the text: 200 words or 300 Chinese characters a minute.
+/// JavaScript that estimates the seconds needed to read the lesson's text on screen, at 200 words or 300 Chinese characters
+/// a minute.
 const READING: &str = "(text => (text.match(/\\p{sc=Han}/gu) ?? []).length / 5 + (text.match(/[!-~]+/g) ?? []).length * .3)
     ([...document.querySelectorAll('.read, .answers, .onward')].map(e => e.innerText).join(' '))";
 /// The time that a reader is assumed to need for one tap or key press, in seconds.

@@ -109,8 +109,8 @@ impl Window {
     }
 }
 
-/// Reads through every scenario and checks what is visible. `choose` gives the windows and languages for a scenario's
-/// index.
+/// Plays every bundled lesson, and asserts that the required elements are visible without scrolling. `choose` maps a
+/// lesson's index to the windows and languages to test it in.
 fn assert_in_sight(choose: impl Fn(usize) -> Vec<(Window, Lang)>) {
     in_browser(async |site, browser| {
         let (mut wrong, mut explanations) = (Vec::new(), 0);

@@ -11,7 +11,8 @@ async fn host(browser: &Browser, site: &Site, frames: &[&str]) -> Page {
     let page = browser
         .open(&site.page(), "s=leader-dies", "", &View::default())
         .await;
-    // The host page can be any document of this origin except ZabLab's own page, so open the style sheet as a document.
+    // The test needs a host document of the same origin that is not ZabLab's own page. So navigate to the style sheet, and
+    // replace that document's body.
     let style = "document.querySelector('link[rel=stylesheet]').href";
     let address = page.value(style).await;
     page.go(address.as_str().expect("the page has a style sheet"))

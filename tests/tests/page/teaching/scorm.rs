@@ -134,7 +134,7 @@ impl Learner {
 #[test]
 fn a_learning_platform_keeps_place_score_and_end() {
     in_browser(async |site, browser| {
-        // The teacher saves the package while at the end of the lesson.
+        // The teacher exports the package while viewing the end of the lesson. A student must still start at the beginning.
         let learner =
             Learner::with_package(&browser, &site, "s=leader-dies", "at=beat:returned").await;
         let manifest = fs::read_to_string(learner.folder.path().join("imsmanifest.xml"));

@@ -345,7 +345,7 @@ fn everything_in_share_works_from_a_plain_trunk_build_under_any_path() {
     });
 }
 
-/// The styles, code and lessons of a saved page.
+/// The part of a page saved as one file that holds its styles, code and lessons.
 fn code(file: &str) -> &str {
     let from = file.find("<style").expect("it has a style sheet");
     &file[from..file.find("</head>").expect("it has a head")]

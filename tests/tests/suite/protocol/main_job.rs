@@ -14,7 +14,7 @@ use zablab_tests::scripts;
 const SCRIPT: &str =
     include_str!("../../../scripts/scenario/two-leaders-fall-and-everybody-catches-up.zab");
 
-/// Every plan by which a learner was synchronised, in order.
+/// For each learner, every synchronisation in order: the learner's last zxid, and the leader's plan (DIFF, TRUNC or SNAP).
 type Plans = BTreeMap<ServerId, Vec<(Zxid, SyncPlan)>>;
 
 fn run() -> (Runner, Plans) {

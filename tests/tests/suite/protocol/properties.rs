@@ -76,7 +76,7 @@ fn ensemble() -> impl Strategy<Value = Ensemble> {
     prop_oneof![majority(), hierarchical()]
 }
 
-/// The servers whose bit is set.
+/// The subset of the ensemble's servers that the bit mask `bits` selects.
 fn chosen(ensemble: &Ensemble, bits: u16) -> Vec<ServerId> {
     let picked = |(place, _): &(usize, ServerId)| bits >> place & 1 == 1;
     let servers = ensemble.servers().enumerate();
@@ -133,10 +133,13 @@ struct Meeting {
     learner: Vec<Zxid>,
 }
 
-/// Generates a leader's history, which uses only even epochs, and a learner's history, which starts with a prefix of the
-/// leader's. As in a real run, the learner may also have a tail that the leader lacks. The tail either continues an epoch of
-/// which the learner has all the leader's transactions, or is in an odd epoch and follows all the leader's older
-/// transactions.
+/// Generates a leader's history and a learner's history. The learner's starts with a prefix of the leader's, and may end
+/// with transactions that the leader lacks.
+///
+/// As in a real run, those extra transactions are of one of two kinds:
+/// - They continue one of the leader's epochs, past the leader's last transaction in that epoch.
+/// - They belong to an epoch that the leader missed, and the learner has all the leader's transactions from before it. Such
+///   epochs are odd, because the leader's history uses only even ones.
 fn meeting() -> impl Strategy<Value = Meeting> {
     let epochs = btree_set(1..9_i64, 1..5).prop_flat_map(|epochs| {
         let lengths = vec(1..6_u32, epochs.len());

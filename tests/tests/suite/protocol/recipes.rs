@@ -31,7 +31,7 @@ struct Run {
 /// Checks the lock after every step.
 struct Guard {
     what: String,
-    /// No two clients may believe at once that they hold the lock.
+    /// Whether to assert that no two clients believe at the same time that they hold the lock.
     exclusive: bool,
     /// How often a client acquired the lock.
     held: usize,

@@ -20,7 +20,7 @@ use zablab_core::scenario::swarm::{Failure, Tally, judge};
 const SEEDS_A: u64 = 2_000;
 /// The number of class B runs (any fault), with seeds from 1.
 const SEEDS_B: u64 = 500;
-/// Threads of each of the two tests.
+/// The number of threads that each of the two tests (class A and class B) uses.
 const THREADS: usize = 2;
 /// The maximum number of failures that are printed in full.
 const TOLD: usize = 12;

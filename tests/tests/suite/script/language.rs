@@ -263,7 +263,7 @@ fn lines_keep_their_place() {
     assert_eq!(places, [(4, 1), (5, 1), (7, 3)]);
 }
 
-/// Bad scripts, the place of the error, and a part of its message.
+/// Invalid scripts, each with the line and column of its error and a part of the expected message.
 const BAD: &[(&str, (u32, u32), &str)] = &[
     ("crahs 2 power", (1, 1), "did you mean \"crash\"?"),
     ("kill 2", (1, 1), "did you mean \"crash\"?"),

@@ -92,7 +92,7 @@ fn page() -> String {
     read("scripts.md") + &read("membership.md")
 }
 
-/// The blocks that are marked as scripts, in order.
+/// The contents of the Markdown code blocks whose language is `zab`, in order.
 fn scripts(page: &str) -> Vec<&str> {
     let blocks = page.split("\n```zab\n").skip(1);
     let found: Vec<&str> = blocks

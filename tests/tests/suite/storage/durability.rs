@@ -23,8 +23,8 @@ fn effects(step: &Step) -> impl Iterator<Item = &Effect> {
     })
 }
 
-/// The snapshot reads one znode before a write and another after a later write. It then holds the second write without
-/// the first, a state that no server ever had. Replaying the log makes it exact.
+/// A snapshot is taken while writes go on, so it can contain a later write but miss an earlier one. No server ever had that
+/// state. Recovery must still give the exact state, by replaying the log on top of the snapshot.
 #[test]
 fn a_fuzzy_snapshot_is_no_state_that_ever_was_and_recovery_from_it_is_exact() {
     let program = scripts::named("storage/a-snapshot-is-a-walk-while-writes-go-on");
@@ -108,7 +108,7 @@ fn a_power_loss_takes_bytes_that_were_written() {
     assert_eq!(before[..written(&after)], after[..written(&after)]);
 }
 
-/// A fresh log file has its header, 64 KiB of room, and grows in steps of 64 KiB.
+/// A new log file is preallocated to its header plus 64 KiB, and grows in steps of 64 KiB.
 #[test]
 fn a_log_file_is_preallocated() {
     let text = "ensemble servers=1 seed=1\n\

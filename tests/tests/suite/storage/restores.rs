@@ -59,7 +59,8 @@ fn watched(script: &str, change: impl Fn(&mut Step)) -> Monitor {
         change(&mut step);
         monitor.observe(&step, world);
     };
-    // Replace each wait by three seconds of simulated time, which is enough for all scripts here.
+    // Instead of evaluating `until` and `run` commands, let three seconds of simulated time pass for each. That is enough
+    // for all scripts here.
     let pause = |world: &World| zablab_core::base::Instant(world.now().0 + 3_000_000);
     for action in program.actions() {
         match action {
@@ -134,8 +135,8 @@ fn an_epoch_that_is_not_new_is_not_faithful() {
     assert!(broken(&monitor).contains(&Property::S20));
 }
 
-/// A paused leader that does not know that it was replaced keeps proposing in its old epoch. Those proposals are in no
-/// later leader's history.
+/// A leader that was replaced while it was paused resumes and keeps proposing in its old epoch. No later leader has those
+/// proposals, so a restore that drops them must not count as a loss.
 #[test]
 fn what_an_overruled_leader_proposes_in_the_end_is_not_restored() {
     let runner = finished(

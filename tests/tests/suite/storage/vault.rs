@@ -17,7 +17,7 @@ use zablab_core::world::{Command, World};
 /// The number of random scenarios.
 const SEEDS: u64 = 400;
 
-/// An ensemble of three with something to back up.
+/// The start of a script: it waits for a leader and writes one znode, so that there is something to back up.
 const PEACE: &str = "until leader 3 within=10s\nclient a server=3\na create /p \"old\"\n\
                      until reply a OK within=5s\nuntil quiet within=5s\n";
 

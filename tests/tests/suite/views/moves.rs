@@ -108,8 +108,9 @@ pub(super) fn keep_the_rules(
     if let Some(pair) = moves.windows(2).find(|it| it[0].position >= it[1].position) {
         return Err(format!("the positions do not rise: {pair:?}"));
     }
-    // A move (one animation with a caption) normally describes the simulation steps that it contains. A few kinds of move
-    // only prepare for a step, which must then be in the next move. A recovery may take several preparatory moves in a row.
+    // A move (one animation with a caption) may describe only the simulation steps that it contains. The exceptions are
+    // moves that lead up to a step, such as the moment before a fault: they describe a step of the next move. A recovery may
+    // have several such moves in a row.
     for (at, part) in moves.iter().enumerate() {
         let is_of_recovery = |it: &&Move| matches!(it.kind, Kind::Recovery(_));
         let whole = match part.kind {

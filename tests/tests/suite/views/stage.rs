@@ -315,9 +315,9 @@ fn is_as(shown: &Server, host: &Host) -> Result<(), &'static str> {
         .records
         .iter()
         .find(|it| it.zxid == last.record.zxid());
-    // When a defect of a real release is simulated, a write can be logged twice, and it is durable if either copy was
-    // fsynced. A scan from the first log file stops at the first damaged record, so also scan from the file that holds the
-    // last record.
+    // Find every copy of the last record. A simulated defect of a real release can log a write twice, and the write is
+    // durable if either copy was fsynced. The log is scanned a second time from the file with the last record, because the
+    // scan from the start stops at any damaged record.
     let all = logged(Zxid::ZERO).chain(logged(last.record.zxid()));
     let mut copies = all.filter(|it| it.record == last.record);
     let is_forced = copies.any(|copy| {

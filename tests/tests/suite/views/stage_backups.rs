@@ -178,8 +178,8 @@ fn a_backup_copied_onto_all_servers_is_a_restore_and_onto_two_a_loss() {
     assert!(seen[1].says("S1/record/e2·1", "undone") && seen[1].says("client0", "OK, then undone"));
     assert!(seen[2].says("restore", "All disks were set back to e1·4 by hand"));
     assert!(seen[3].states("cause").is_empty());
-    // After the restore, the servers use epoch number 2 again. The backup `aside` is from the first epoch 2, and must still
-    // show the data of that time.
+    // After the restore, the servers reuse epoch number 2. The backup `aside` was taken when that number was first used, and
+    // must still show the data of that time.
     assert!(seen[3].says("vault/aside", "/db: test") && seen[3].says("vault/old", "/db: db-a"));
     assert_eq!(after(2)[3].states("cause"), ["cause broken"]);
 }

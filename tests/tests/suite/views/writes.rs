@@ -156,7 +156,8 @@ fn with_checker(
 ) -> Result<(), String> {
     let world = writes.world();
     let lost = monitor.lost();
-    // If no snapshot is durable, the checker reads a log from its start and misses all records after the first damaged one.
+    // Detects a damaged log, on which the checker may wrongly report a write as lost. Without a durable snapshot, the
+    // checker reads the log from its start and stops at the first damaged record.
     let has_fault = |server: &ServerId| {
         let mut records = scan::records(&world.host(*server).disk, Zxid(1), LastLog::MayBeTorn);
         records.any(|it| it.is_err())
@@ -178,8 +179,8 @@ fn with_checker(
         let known = monitor
             .transaction(zxid)
             .ok_or_else(|| format!("unknown: {}", brief(write)))?;
-        // A failed multi reports its errors per operation and not in the reply itself, so the checker counts it as
-        // confirmed.
+        // The checker counts a failed multi request as confirmed, because the reply itself has no error code. The errors are
+        // in the results of its operations.
         let is_multi = matches!(known.record.txn.body, TxnBody::Multi(_));
         let is_answered = is_ok || is_multi && matches!(write.told, Told::Refused(_));
         ensure!(
@@ -196,8 +197,9 @@ fn with_checker(
             "committed {committed}: {}",
             brief(write)
         );
-        // After the whole ensemble was restored from a backup, the checker still refers to the previous leader until a new
-        // one is established.
+        // Right after the whole ensemble was restored from a backup, ignore the checker's claim that a leader has discarded
+        // a committed write. Until a new leader is established, the checker still compares with the history of the previous
+        // one.
         let overruled =
             monitor.overruled(zxid, world.steps()).is_some() && !(is_just_restored && committed);
         let is_found = || !lost.contains(&zxid) || write.durable_on.iter().all(has_fault);

@@ -44,7 +44,7 @@ fn is_done(reply: &Reply, txn: Option<Zxid>) -> bool {
     txn.is_some() && reply.outcome() == ErrorCode::Ok
 }
 
-/// Two writes that follow each other in a session, answered at different instants.
+/// Finds two consecutive writes of one client whose replies arrived at different times.
 fn two_writes(histories: &Histories) -> Option<(At, At)> {
     let time = |(client, entry): At| match &histories.stories[client].asked.get(entry)?.outcome {
         RequestOutcome::Told {
@@ -196,7 +196,8 @@ pub fn write_beyond_the_order(histories: &mut Histories) -> Option<()> {
     Some(())
 }
 
-/// Moves a confirmed write's invocation and reply to the end of time.
+/// Sets the request and reply times of a confirmed write to the largest possible time, so that the write was committed
+/// before it was sent.
 pub fn ask_too_late(histories: &mut Histories) -> Option<()> {
     let at = find(histories, |_, _, reply, txn| is_done(reply, txn))?;
     let late = Instant(u64::MAX);
@@ -205,7 +206,8 @@ pub fn ask_too_late(histories: &mut Histories) -> Option<()> {
     Some(())
 }
 
-/// Changes a committed request with an unknown outcome into one that could not have been committed.
+/// Finds a request that was committed although its client never learned the outcome, and replaces it with a delete that
+/// could not have succeeded.
 pub fn change_a_doubtful_request(histories: &mut Histories) -> Option<()> {
     let committed: Vec<_> = {
         let order = histories.order.as_ref()?.committed();
@@ -225,7 +227,8 @@ pub fn change_a_doubtful_request(histories: &mut Histories) -> Option<()> {
     Some(())
 }
 
-/// Duplicates a watch event at an instant when no reply could have set the watch again.
+/// Delivers a watch event twice, although a watch fires only once. It picks an event that arrived at a time with no reply,
+/// because such a reply could have set the watch again.
 pub fn repeat_an_event(histories: &mut Histories) -> Option<()> {
     for story in &mut histories.stories {
         let answered = |now: Instant| {

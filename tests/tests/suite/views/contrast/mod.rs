@@ -13,10 +13,10 @@ use std::collections::BTreeMap;
 
 use colour::{Colour, Eyes};
 
-/// The hues that carry meaning.
+/// The CSS variable names of the colours that convey a state, and so must be easy to tell apart.
 const HUES: [&str; 7] = ["lead", "vol", "dur", "com", "loss", "copy", "slate"];
 
-/// The tolerance for rounding, because the design states one decimal.
+/// The tolerance for comparing contrast ratios, because the expected values are rounded to one decimal.
 const ROUNDED: f64 = 0.05;
 
 /// A theme's colours by name.

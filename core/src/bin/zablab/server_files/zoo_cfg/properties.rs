@@ -35,12 +35,13 @@ impl ConfigEntry {
         self.raw.trim_matches(|sign| sign <= ' ')
     }
 
-    /// A fault of this line.
+    /// Builds a configuration error located at this entry's line. `why` says what is wrong, and `next` how to fix it.
     pub fn fault(&self, why: impl Into<String>, next: impl Into<String>) -> ConfigFault {
         ConfigFault::new(&self.at, why, next)
     }
 
-    /// The fault for a value that is not of the kind that `wanted` describes, with advice for common mistakes.
+    /// Builds the error "KEY must be `wanted`" for this entry, with advice for common mistakes such as quotes around the
+    /// value.
     pub fn is_not(&self, wanted: &str) -> ConfigFault {
         let (key, value) = (as_typed(&self.key), as_typed(&self.raw));
         let next = if value.contains('#') {
@@ -120,7 +121,7 @@ pub fn as_typed(text: &str) -> String {
     typed.unwrap_or_else(|| text.to_owned())
 }
 
-/// How a value must be written so that Java reads these characters.
+/// Escapes backslashes and non-ASCII characters as `\uXXXX`, so that Java reads the value back as `text`.
 pub fn escaped(text: &str) -> String {
     let unit = |unit: u16| match u8::try_from(unit) {
         Ok(byte) if byte.is_ascii() && byte != b'\\' => char::from(byte).to_string(),

@@ -1,4 +1,5 @@
-//! The settings of `zoo.cfg` that a server checks before it opens any file, apart from its members.
+//! Checks the settings of `zoo.cfg` as a server does before it opens any other file. The member list (the `server.N` lines)
+//! is not checked here.
 //!
 //! In ZooKeeper: `QuorumPeerConfig.parseProperties`.
 
@@ -102,7 +103,8 @@ pub fn has_port(settings: &Properties, key: &str, release: Profile) -> bool {
     settings.get(key).is_some() && !is_none
 }
 
-/// Checks the limits that only a member of an ensemble needs. In ZooKeeper: `QuorumPeerConfig.checkValidity`.
+/// Checks that `initLimit` and `syncLimit` are set and not 0, which only a member of an ensemble needs. In ZooKeeper:
+/// `QuorumPeerConfig.checkValidity`.
 pub fn limits(settings: &Properties) -> impl Iterator<Item = ConfigFault> {
     let usual = [("initLimit", 10), ("syncLimit", 5)].into_iter();
     usual.filter_map(|(key, ticks)| {
@@ -142,7 +144,7 @@ fn value_fault(entry: &ConfigEntry) -> Option<ConfigFault> {
     Some(entry.is_not(wanted))
 }
 
-/// Java reads a port as a signed number and checks its range afterwards.
+/// Parses a port number as Java does: first as a signed integer, and then with a range check.
 pub fn port(text: &str) -> Option<u16> {
     text.parse::<i32>().ok()?.try_into().ok()
 }
