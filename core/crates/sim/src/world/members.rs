@@ -15,9 +15,11 @@ use zablab_store::model::{Ensemble, Member, Members, Request, Zxid};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MemberFiles {
     pub membership: Membership,
-    /// The versions that have a file `zoo.cfg.dynamic.<version>`, oldest first. A server never deletes one.
+    /// The versions of the member list that have been saved, each in a file `zoo.cfg.dynamic.<version>`, oldest first. A
+    /// server never deletes these files.
     dynamic: Arc<[Zxid]>,
-    /// Whether `zoo.cfg.bak` exists. With reconfiguration on, a server that starts from a list in `zoo.cfg` makes this copy.
+    /// Whether `zoo.cfg.bak` exists. A server makes this copy of `zoo.cfg` when it starts with reconfiguration enabled and
+    /// with its member list in `zoo.cfg`.
     has_backup: bool,
 }
 
@@ -65,7 +67,8 @@ impl World {
         &self.members.ensemble
     }
 
-    /// Puts a spare machine into service without starting it. Its list defaults to the current members plus the machine itself.
+    /// Puts a spare machine into service without starting it. Its member list is `list`, or by default the current members
+    /// plus the machine itself.
     pub(super) fn add_machine(
         &mut self,
         id: ServerId,
@@ -92,7 +95,8 @@ impl World {
         )
     }
 
-    /// Replaces a stopped server's member list. A pending list is kept only if its version is higher than that of the new list.
+    /// Replaces a stopped server's member list. If the server also has a pending list (proposed, but not known to be
+    /// committed), that list is kept only if its version is higher than that of `members`.
     pub(super) fn edit_members(
         &mut self,
         id: ServerId,

@@ -23,7 +23,7 @@ pub enum Payload {
 }
 
 impl Payload {
-    /// The name of its packet, as scripts write it.
+    /// The name of the packet type, as it is written in scripts.
     pub const fn word(&self) -> &'static str {
         match self {
             Self::Peer(p) => p.word(),
@@ -54,7 +54,7 @@ impl Payload {
 /// A sent message. Its arrival time is fixed when it is sent.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Message {
-    /// Its number in the run.
+    /// The message's sequence number within the simulation run.
     pub id: u64,
     pub from: End,
     pub to: End,

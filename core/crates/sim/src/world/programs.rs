@@ -26,7 +26,8 @@ pub struct Running {
     /// When it entered that state.
     pub since: Instant,
     program: Program,
-    /// Its unanswered requests, as indexes into the client's history.
+    /// The recipe's unanswered requests. Each is an index into the client's request history, and the tag (id) that the
+    /// recipe gave the request.
     asked: Vec<(u32, Tag)>,
     pub(super) wake: Option<Slot>,
 }
@@ -191,7 +192,8 @@ impl World {
                 if let Some(running) = &mut client.running {
                     running.asked.push((entry, tag));
                 }
-                // A closing client accepts no more requests. Its recipe will learn that the session is over.
+                // The request is refused if the client is closing, so stop waiting for its reply. The recipe will be told
+                // that the session is over.
                 if self.invoke(id, Arc::new(request), outcomes).is_err() {
                     self.tag_of(id, entry);
                 }

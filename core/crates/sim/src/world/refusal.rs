@@ -32,19 +32,19 @@ pub enum Refusal {
     ClientClosed(String),
     /// The client's process is frozen.
     ClientPaused(String),
-    /// The client is paused already, or is not paused.
+    /// The command would pause a client that is already paused, or resume one that is not paused.
     ClientPauseState(String),
     /// The client is already running a recipe.
     RunsRecipe(String),
     /// The client has no recipe to stop.
     RunsNoRecipe(String),
-    /// The server is down.
+    /// The command needs a running server, but the server is down.
     Down(ServerId),
-    /// The server is up.
+    /// The command needs a stopped server, but the server is running.
     Up(ServerId),
     /// The server has already started. A disk image can only be loaded before a server's first start.
     Started(ServerId),
-    /// The server is paused already, or is not paused.
+    /// The command would pause a server that is already paused, or resume one that is not paused.
     PauseState(ServerId),
     /// There is no such file on that disk.
     NoFile { server: ServerId, file: String },
@@ -64,17 +64,18 @@ pub enum Refusal {
     NoBackup(String),
     /// A backup of that name exists.
     BackupExists(String),
-    /// The backup is not a streamed snapshot.
+    /// `admin-restore` needs a hot backup (a snapshot streamed by the admin command `snapshot`), but this backup holds no
+    /// such snapshot.
     NoStream(String),
-    /// The release has no admin commands `snapshot` and `restore`.
+    /// The simulated ZooKeeper release does not have the admin commands `snapshot` and `restore`.
     NoAdminCommand,
-    /// The server is running but not serving.
+    /// The server is running, but is not serving clients.
     NotServing(ServerId),
     /// The disk has no room for the files.
     DiskFull(ServerId),
     /// A joint restore (of several servers from one backup) is under way.
     Restores,
-    /// A joint restore omits a server that is running, or whose disk holds an older history.
+    /// A restore of all servers together omits this server, although it is running or its disk still holds files.
     LeftOut(ServerId),
     /// The servers to be restored do not form a quorum.
     NoQuorumOfRestored,
@@ -84,7 +85,7 @@ pub enum Refusal {
     VaultCut,
     /// The server to be backed up has no power.
     NoPower(ServerId),
-    /// An incremental backup cannot build on this backup, because this one is incomplete.
+    /// The backup named as the parent of an incremental backup is incomplete.
     NotWhole(String),
     /// The backup is under way already.
     UnderWay(String),
@@ -99,7 +100,8 @@ pub enum Refusal {
 }
 
 impl Refusal {
-    /// The message for the user. It ends without a full stop, unless a second sentence gives a reason.
+    /// The message for the user. A message of one sentence has no final full stop; one with a second sentence, which gives a
+    /// reason, has.
     pub fn text(&self) -> Text {
         match self {
             Self::NoServer(s) => text!("there is no server {n}", "没有服务器 {n}"; n = s.0),

@@ -69,7 +69,7 @@ pub enum Cause {
     Opened(ServerId),
     /// A quorum connection with a peer is gone.
     Closed(ServerId),
-    /// Part of a large message was transferred on one of the actor's connections.
+    /// A large message (a SNAP packet) that the actor is sending or receiving has made progress, but has not arrived yet.
     Passes(Arc<Message>),
     /// A write was refused by the disk.
     DiskFailed,
@@ -77,18 +77,18 @@ pub enum Cause {
     ClientConnected,
     /// The client or server that handles this step learns that a client connection has closed.
     ClientDisconnected(ClientId),
-    /// A client wakes up: reconnects, sends a ping, or gives up waiting.
+    /// A client's timer expired, so the client reconnects, sends a ping, or gives up waiting.
     ClientTimer,
     /// The timer of a client's recipe expired.
     ProgramWake,
-    /// A backup or restore continues.
+    /// The next scheduled part of a backup or restore is due.
     Operator,
 }
 
 /// A result of a step. A step lists its outcomes in the order in which they happened.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Outcome {
-    /// An effect of the state machine that was applied.
+    /// The simulator carried out an effect (an action) that a server's state machine requested.
     Effect(Effect),
     /// A disk write or fsync that was not performed, because the disk is full. The server has not been told of the failure yet.
     Refused(Effect),
@@ -125,7 +125,7 @@ pub enum Outcome {
         client: ClientId,
         server: ServerId,
         why: Obstacle,
-        /// The server that it will try next.
+        /// The server that the client will try next.
         next: ServerId,
     },
     /// A client's session has expired, so these queued requests fail without being sent.
@@ -137,7 +137,7 @@ pub enum Outcome {
     /// A client received a watch event.
     Notified {
         client: ClientId,
-        /// Index in the client's events.
+        /// The index in the client's list of received watch events.
         entry: u32,
     },
     /// A client's recipe (a program such as a lock or a leader election) changed its state.
@@ -148,7 +148,7 @@ pub enum Outcome {
         /// The new state.
         standing: Standing,
     },
-    /// A client wrote to the store outside of the ensemble.
+    /// A lock holder wrote to the external store, which stands for the resource that the lock protects.
     Stored {
         client: ClientId,
         /// The fencing token that the client presented.
@@ -162,7 +162,7 @@ pub enum Outcome {
     Vault(VaultEvent),
 }
 
-/// One event of the run.
+/// One event of the simulation run, with everything that it caused.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Step {
     /// Its number, from 0.
@@ -171,9 +171,9 @@ pub struct Step {
     pub actor: Actor,
     pub cause: Cause,
     pub outcomes: Vec<Outcome>,
-    /// The acting server's state before, `None` when it was down.
+    /// The status of the acting server before the step, or `None` if it was down.
     pub before: Option<Status>,
-    /// The acting server's state after, `None` when it is down.
+    /// The status of the acting server after the step, or `None` if it is down.
     pub after: Option<Status>,
 }
 

@@ -40,7 +40,7 @@ pub struct PacketTrap {
     pub word: String,
     /// Matches only packets that carry this zxid.
     pub zxid: Option<Zxid>,
-    /// The number of matching packets that pass first.
+    /// The number of matching packets to let through before the trap fires.
     pub pass: u32,
     /// The delay, or `None` if the packet is lost.
     pub delay: Option<Duration>,

@@ -62,7 +62,7 @@ impl ClientWatches {
         }
     }
 
-    /// Adds or removes the watch that an answered request asked for.
+    /// Updates the client's watches after the reply to `request`, if the request set or removed a watch.
     pub(super) fn answered(&mut self, request: &Request, outcome: ErrorCode) {
         let ok = outcome == ErrorCode::Ok;
         match request {

@@ -44,7 +44,7 @@ pub struct World {
 }
 
 impl World {
-    /// The start of a run: every server is about to boot on an empty disk.
+    /// Creates the world at the start of a run: every server is about to boot on an empty disk.
     pub fn new(config: Arc<Config>) -> Self {
         let first = Membership::from_zoo_cfg(config.ensemble.clone());
         let mut world = Self {
@@ -98,7 +98,7 @@ impl World {
         self.agenda.next_at()
     }
 
-    /// The host of a server. The id must be that of a machine of the run.
+    /// The machine that server `id` runs on. Panics if the run has no such machine.
     pub fn host(&self, id: ServerId) -> &Host {
         &self.hosts[usize::from(id.0) - 1]
     }
@@ -207,9 +207,9 @@ impl World {
         self.happen(event)
     }
 
-    /// Processes the silent events (those that produce no step) up to `limit`, or up to the first event that does produce one. No
-    /// step records them, so for a replay to match they are always processed at the same points: before a step, a command or a
-    /// wait.
+    /// Processes the silent events (those that produce no step) up to the time `limit`, stopping at the first event that is
+    /// not silent. Silent events are not recorded, so a replay matches only if they are always processed at the same points:
+    /// before a step, a command or a wait.
     pub(super) fn pass_silent(&mut self, limit: Instant) {
         while let Some((at, event)) = self.agenda.first()
             && at <= limit
@@ -344,7 +344,8 @@ impl World {
         }
     }
 
-    /// Completes an fsync on the disk. Also returns the input for the process that requested it, if that still runs.
+    /// Completes an fsync on the disk. Returns the cause for the step and, if the process that requested the fsync is still
+    /// running, the input that notifies it.
     fn settle_fsync(&mut self, done: &SyncDone) -> (Cause, Option<Input>) {
         let host = self.host_mut(done.server);
         host.disk.finish_sync(&done.ticket);

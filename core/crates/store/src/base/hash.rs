@@ -26,7 +26,7 @@ impl Mix {
         Self(x ^ (x >> 29) ^ self.0.rotate_left(17))
     }
 
-    /// Adds a byte string and its length.
+    /// Mixes a byte string and its length into the hash.
     #[must_use]
     pub fn bytes(self, bytes: &[u8]) -> Self {
         let mut mix = self.add(bytes.len() as u64);

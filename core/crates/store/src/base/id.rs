@@ -16,7 +16,8 @@ pub struct ServerId(pub u8);
 #[serde(transparent)]
 pub struct ClientId(pub u16);
 
-/// A ZooKeeper session id: the server id in the top byte, then clock and counter.
+/// A ZooKeeper session id. The top byte is the id of the server that created it, and the rest holds a timestamp and a
+/// counter.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct SessionId(pub i64);
 
@@ -33,7 +34,7 @@ pub struct WriteId(pub u64);
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct ConnId(pub u64);
 
-/// A backup of the run, in order of creation from 0.
+/// Identifies a backup within a run. Backups are numbered from 0 in order of creation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct BackupId(pub u16);
 

@@ -19,7 +19,7 @@ type Chunk<K, V> = Arc<Vec<(K, V)>>;
 /// A sorted map with copy-on-write chunks.
 #[derive(Clone, Debug)]
 pub struct Ordered<K, V> {
-    /// Largest keys first, within chunks as well; no chunk is empty.
+    /// The entries in descending key order, both across chunks and within each chunk. No chunk is empty.
     chunks: Vec<Chunk<K, V>>,
     len: usize,
 }

@@ -44,7 +44,7 @@ impl Say for &Text {
 pub struct Sentence {
     /// The English template. A byte below 0x20 is a placeholder that holds an argument's number.
     pub en: &'static str,
-    /// Simplified Chinese.
+    /// The template in Simplified Chinese.
     pub zh: &'static str,
 }
 
@@ -196,7 +196,7 @@ macro_rules! sentence {
     }};
 }
 
-/// An argument of a sentence: the variable of that name, or the expression after `=`.
+/// Expands one argument of `text!`: `name` stands for the variable of that name, and `name = expr` for the expression.
 #[doc(hidden)]
 #[macro_export]
 macro_rules! said {

@@ -43,7 +43,7 @@ codes! {
     BadArguments = -8, "BADARGUMENTS";
     /// The session is not known to this server.
     UnknownSession = -12, "UNKNOWNSESSION";
-    /// Reconfiguration without a quorum of the new ensemble.
+    /// A reconfiguration was refused because no quorum of the new member list is connected to the leader.
     NewConfigNoQuorum = -13, "NEWCONFIGNOQUORUM";
     /// Another reconfiguration is under way.
     ReconfigInProgress = -14, "RECONFIGINPROGRESS";
@@ -70,9 +70,9 @@ codes! {
     AuthFailed = -115, "AUTHFAILED";
     /// The session moved to another server.
     SessionMoved = -118, "SESSIONMOVED";
-    /// The server is read-only.
+    /// A write was sent to a server that is in read-only mode.
     NotReadOnly = -119, "NOTREADONLY";
-    /// A local session may not own ephemerals.
+    /// A local session (one that only its own server knows) tried to create an ephemeral node.
     EphemeralOnLocalSession = -120, "EPHEMERALONLOCALSESSION";
     /// There is no such watch.
     NoWatcher = -121, "NOWATCHER";
@@ -80,7 +80,7 @@ codes! {
     RequestTimeout = -122, "REQUESTTIMEOUT";
     /// Reconfiguration is switched off.
     ReconfigDisabled = -123, "RECONFIGDISABLED";
-    /// SASL is required.
+    /// The session was closed because the server requires SASL authentication.
     SessionClosedRequireSaslAuth = -124, "SESSIONCLOSEDREQUIRESASLAUTH";
     /// A hard quota is exceeded.
     QuotaExceeded = -125, "QUOTAEXCEEDED";

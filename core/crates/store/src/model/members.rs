@@ -130,11 +130,11 @@ impl Ensemble {
 /// that rejects a malformed entry, and only after its other checks.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct MemberChange {
-    /// The lines of the servers that join or change their role.
+    /// The servers that join or change their role, each as a `server.N=…` line of a configuration file.
     pub joining: Option<String>,
     /// The ids of the servers that leave.
     pub leaving: Option<String>,
-    /// The lines of the whole new list. If it is given, `joining` and `leaving` are ignored.
+    /// The whole new member list, as `server.N=…` lines. If it is given, `joining` and `leaving` are ignored.
     pub members: Option<String>,
     /// The version that the present list must have, or `None` for any.
     pub version: Option<Zxid>,
@@ -179,7 +179,7 @@ fn entries(list: &str) -> impl Iterator<Item = &str> {
     entries.filter(|entry| !entry.is_empty())
 }
 
-/// The parts of `server.4=host:2888:3888:observer;2181`.
+/// A parsed line of a member list, such as `server.4=host:2888:3888:observer;2181`.
 struct Line<'a> {
     member: Member,
     host: &'a str,

@@ -23,9 +23,9 @@ pub struct Stat {
     pub cversion: i32,
     /// The number of changes to the ACL.
     pub aversion: i32,
-    /// Owning session, or 0.
+    /// The id of the session that owns the node if it is ephemeral, or 0.
     pub ephemeral_owner: i64,
-    /// In bytes.
+    /// The length of the node's data in bytes.
     pub data_length: i32,
     pub num_children: i32,
     /// Zxid of the last create or delete of a child.
@@ -37,7 +37,8 @@ pub struct Stat {
 pub enum ReplyBody {
     /// The reply consists only of its header.
     Empty,
-    /// The path that was created, with its stat for `create2`.
+    /// The path and stat of the node that was created. On the wire, a plain `create` returns only the path, and `create2`
+    /// both.
     Created {
         /// Full path, sequence suffix included.
         path: String,
@@ -61,9 +62,9 @@ pub enum ReplyBody {
         list: Vec<Acl>,
         stat: Stat,
     },
-    /// Paths of ephemerals, sorted.
+    /// The reply to `getEphemerals`: the paths of the session's ephemeral nodes, sorted.
     Paths(Vec<String>),
-    /// A number of nodes.
+    /// The reply to `getAllChildrenNumber`: the number of nodes below the path.
     Number(i32),
     /// The connection's identities as scheme and name, without secrets.
     Identities(Vec<(String, String)>),

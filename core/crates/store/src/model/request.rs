@@ -11,19 +11,19 @@ use super::zxid::Zxid;
 /// Kind of node a create asks for. ZooKeeper: `CreateMode`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum CreateMode {
-    /// Flags 0 on the wire.
+    /// A node that stays until it is deleted (`flags` is 0 on the wire).
     Persistent,
-    /// Flags 1 on the wire.
+    /// A node that is deleted when its session ends (`flags` is 1).
     Ephemeral,
-    /// Flags 2 on the wire.
+    /// A persistent node whose name gets a sequence number appended (`flags` is 2).
     PersistentSequential,
-    /// Flags 3 on the wire.
+    /// An ephemeral node whose name gets a sequence number appended (`flags` is 3).
     EphemeralSequential,
-    /// Flags 4 on the wire.
+    /// A node that the leader deletes once its last child is gone (`flags` is 4).
     Container,
-    /// Flags 5, with a time to live in milliseconds.
+    /// A persistent node with a time to live in milliseconds (`flags` is 5).
     Ttl(i64),
-    /// Flags 6, with a time to live in milliseconds.
+    /// A sequential node with a time to live in milliseconds (`flags` is 6).
     TtlSequential(i64),
     /// Any other flags. The server rejects them as bad arguments.
     Other(i32),
@@ -37,7 +37,7 @@ pub enum CreateOp {
     Create,
     /// Op code 15: the reply also contains the stat.
     Create2,
-    /// Op code 19.
+    /// Op code 19, which creates a container node.
     Container,
     /// Op code 21, which carries a time to live in milliseconds regardless of the mode.
     Ttl(i64),
@@ -96,7 +96,7 @@ pub enum Taken {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Request {
     Create {
-        /// Path, or prefix for the sequential kinds.
+        /// The node's path. For a sequential node, the server appends the sequence number to it.
         path: String,
         /// The node's data. Null (`None`) is different from empty data.
         data: Option<Data>,
@@ -122,10 +122,10 @@ pub enum Request {
     SetAcl {
         path: String,
         acl: Vec<Acl>,
-        /// Expected aversion; -1 for any.
+        /// The expected version of the ACL (`aversion`), or -1 for any.
         version: i32,
     },
-    /// Passes if the node has that version; legal inside a multi only.
+    /// Succeeds if the node has the given version. It is allowed only inside a multi.
     Check {
         path: String,
         /// Expected version; -1 for any.
@@ -141,7 +141,7 @@ pub enum Request {
     CloseSession,
     /// The leader's own request to delete an unused container or an expired TTL node.
     DeleteContainer { path: String },
-    /// A `reconfig` that names no change. If it is accepted, the same members get a new version.
+    /// A `reconfig` request that lists no changes. If it is accepted, the member list stays the same but gets a new version.
     Reconfig,
     /// A `reconfig` that changes the member list.
     ChangeMembers(Arc<MemberChange>),
@@ -210,7 +210,8 @@ pub enum Request {
         /// The op code.
         op: i32,
     },
-    /// Waits until the server has applied what the leader had committed.
+    /// Waits until the client's server has applied every transaction that the leader had committed when the request reached
+    /// it.
     Sync {
         /// The path is sent but has no effect.
         path: String,

@@ -44,8 +44,8 @@ pub enum TxnBody {
         acl: Vec<Acl>,
         /// If true, the session in the header owns the node.
         ephemeral: bool,
-        /// The parent's stored cversion after the create. Logs of very old servers have -1, which means
-        /// to increment it.
+        /// The parent's stored cversion (its count of child creations) after the create. Logs of very old servers have -1,
+        /// which means that the count is to be incremented.
         parent_cversion: i32,
         /// True for op code 15 (`create2`, whose reply carries a stat), false for op code 1. The encoding is otherwise the
         /// same.
@@ -56,7 +56,7 @@ pub enum TxnBody {
         path: String,
         data: Option<Data>,
         acl: Vec<Acl>,
-        /// Stored cversion of the parent afterwards.
+        /// The parent's stored cversion (its count of child creations) after the create.
         parent_cversion: i32,
         /// Time to live in milliseconds.
         ttl_ms: i64,
@@ -66,7 +66,7 @@ pub enum TxnBody {
         path: String,
         data: Option<Data>,
         acl: Vec<Acl>,
-        /// Stored cversion of the parent afterwards.
+        /// The parent's stored cversion (its count of child creations) after the create.
         parent_cversion: i32,
     },
     /// Deletes a znode (op code 2).
@@ -119,7 +119,8 @@ pub enum TxnBody {
     Unread {
         /// The transaction type.
         code: i32,
-        /// The raw bytes. If they are null, a server that reaches this operation exits.
+        /// The operation's undecoded bytes, or `None` if they are null in the log. A server that tries to apply a null
+        /// operation exits.
         bytes: Option<Arc<[u8]>>,
     },
     /// A write that failed (op code -1). It still takes a zxid.

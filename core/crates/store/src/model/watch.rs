@@ -118,7 +118,7 @@ impl EventKind {
     }
 }
 
-/// A notification. ZooKeeper: `WatcherEvent` and the header before it.
+/// The notification that a client receives when a watch fires. ZooKeeper: `WatcherEvent` and its reply header.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct WatchEvent {
     pub kind: EventKind,

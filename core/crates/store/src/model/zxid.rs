@@ -14,7 +14,8 @@ use crate::base::Text;
 pub struct Epoch(pub i64);
 
 impl Epoch {
-    /// The highest epoch whose zxids are positive. No election can follow it.
+    /// The highest usable epoch. The zxids of any higher epoch would be negative, so no further leader can be elected after
+    /// it.
     pub const LAST: Self = Self(i32::MAX as i64);
 }
 

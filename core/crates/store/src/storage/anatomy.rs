@@ -93,7 +93,7 @@ pub enum ItemKind {
     Seal,
     /// The digest of the tree.
     Digest,
-    /// The last zxid of the server.
+    /// The last zxid that the server had applied, as recorded in the snapshot.
     LastZxid,
     /// An item that cannot be parsed.
     Broken,
@@ -104,7 +104,7 @@ pub enum ItemKind {
 pub enum PartStatus {
     /// The part is intact.
     Whole,
-    /// Only this many bytes of the record are left.
+    /// The part is cut short. Holds the number of its bytes that are present.
     Torn(u64),
     /// A record that lacks its end-of-record byte.
     NoEndByte,
@@ -172,7 +172,7 @@ impl Anatomy {
         anatomy
     }
 
-    /// Replaces the content of the file. The common prefix is not scanned again.
+    /// Switches to a new `content` of the file. In a log, the records in the unchanged prefix are not scanned again.
     #[must_use]
     pub fn renewed(mut self, content: &Content) -> Self {
         let same = self.content.same_until(content);

@@ -28,7 +28,7 @@ impl World {
         }
     }
 
-    /// The SNAP that `me` is still sending on this connection.
+    /// The SNAP packet (a whole tree) that `me` is still sending on this connection, if any.
     pub(in crate::world) fn stream(&self, me: End, conn: ConnId) -> Option<&Arc<Message>> {
         self.config.snap_rate?;
         let takes_time = |m: &Message| self.transfer_time(&m.payload) > Duration::ZERO;
@@ -59,7 +59,8 @@ impl World {
         }
     }
 
-    /// Schedules the next progress signal for `me`, if the message will still be in flight then.
+    /// Schedules a signal that tells `me`, one tick from now, that the transfer of `message` is still progressing. Does
+    /// nothing if the message arrives by then.
     pub(in crate::world) fn notice_next(
         &mut self,
         me: ServerId,

@@ -9,7 +9,7 @@ use super::ProgramEffect;
 /// Identifies a request within a recipe.
 pub type Tag = u32;
 
-/// The outstanding request. `Q` says what it is for.
+/// Tracks the one request that a recipe has outstanding, if any. A value of type `Q` records why the recipe sent it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Asking<Q> {
     asked: Tag,
@@ -87,7 +87,7 @@ pub(super) fn below(dir: &str, name: &str) -> String {
     }
 }
 
-/// The names in a list of children.
+/// The names of the children in a `getChildren` reply. Empty for any other reply.
 pub(super) fn names(reply: &Reply) -> &[String] {
     match &reply.body {
         ReplyBody::Children { names, .. } => names,
@@ -119,7 +119,7 @@ pub(super) const fn czxid(reply: &Reply) -> Option<Zxid> {
     }
 }
 
-/// The number at the end of the name of a sequential node.
+/// The sequence number at the end of a sequential znode's name.
 pub(super) fn number(name: &str) -> Option<u64> {
     let start = name.len().checked_sub(DIGITS)?;
     let digits = name.get(start..)?;
@@ -127,7 +127,7 @@ pub(super) fn number(name: &str) -> Option<u64> {
     all.then(|| digits.parse().ok()).flatten()
 }
 
-/// Digits at the end of the name of a sequential node.
+/// The number of digits in the sequence number at the end of a sequential znode's name.
 pub(super) const DIGITS: usize = 10;
 
 #[cfg(test)]

@@ -27,7 +27,7 @@ enum Next {
     Wait,
 }
 
-/// A reader of a configuration.
+/// The state of a client that reads and watches a configuration znode.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::world) struct Config {
     path: String,

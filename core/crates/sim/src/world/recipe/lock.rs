@@ -23,7 +23,8 @@ const PERIOD: Duration = Duration::from_s(1);
 pub(in crate::world) struct Lock {
     place: QueuePosition,
     hold: Option<Duration>,
-    /// Whether the client has held the lock since its znode last became the first in line.
+    /// Whether the client has acquired the lock. It stays true while the connection is lost, and is reset when the client's
+    /// znode is no longer first in line.
     held: bool,
     /// How much longer the client will hold the lock, or `None` to hold it until the recipe is stopped.
     left: Option<Duration>,

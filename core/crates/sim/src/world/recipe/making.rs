@@ -24,7 +24,8 @@ use zablab_store::model::txn::Data;
 use zablab_store::model::{ErrorCode, Reply, Request, Zxid};
 use zablab_store::tree::path;
 
-/// What an outstanding request is for.
+/// The purpose of an outstanding request: to create an ancestor, to create the znode itself, to sync, or to list the
+/// children.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Part {
     Above,
@@ -44,7 +45,7 @@ pub(super) struct Own {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Stage {
-    /// The znode does not exist.
+    /// The znode does not exist, so it must be created.
     Create,
     /// The znode may exist, so a `sync` comes next.
     Sync,
@@ -54,7 +55,7 @@ enum Stage {
     Made(Own),
 }
 
-/// The creation of one znode.
+/// The state machine that creates one znode exactly once.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Making {
     dir: String,

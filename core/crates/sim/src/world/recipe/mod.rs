@@ -116,7 +116,7 @@ pub enum RecipeState {
     Inside,
     /// The client is a member of the group.
     Member,
-    /// The client is about to leave.
+    /// The client is leaving: for example, it is releasing its lock or leaving the barrier.
     Leaving,
     /// The client has finished its work.
     Done,
@@ -176,12 +176,13 @@ impl RecipeState {
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Standing {
     pub state: RecipeState,
-    /// Depending on the recipe: items put or taken, values seen, clients at the barrier, or members of the group.
-    /// Otherwise 0.
+    /// A count whose meaning depends on the recipe: queue items put or taken, configuration values seen, clients at the
+    /// barrier, or members of the group. It is 0 for the other recipes.
     pub count: u32,
     /// For a consumer, the item that it took last. For a configuration reader, the value that it read last.
     pub data: Option<Data>,
-    /// The fencing token, which distinguishes this holder or leader from earlier ones: the czxid of its znode.
+    /// The fencing token: the zxid that created the client's znode. It distinguishes this lock holder or leader from earlier
+    /// ones.
     pub token: Option<Zxid>,
 }
 

@@ -35,13 +35,14 @@ enum Order {
     Behind(String),
     /// Like `Behind`, with the watch already set.
     Watching(String),
-    /// The client's znode has no predecessor. `sure` turns false when the connection is lost.
+    /// The client's znode is first in line. `sure` becomes false when the connection is lost, because the session may then
+    /// have expired.
     First {
         sure: bool,
     },
 }
 
-/// A client's place in a line.
+/// A client's position in the waiting line of sequential znodes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct QueuePosition {
     dir: String,

@@ -53,7 +53,7 @@ pub enum VaultEvent {
         /// Whether the whole backup took one step, so that there was no [`Self::Begun`].
         at_once: bool,
     },
-    /// The source's log has no new records, so no incremental backup is made.
+    /// The server's log has no new records since the parent backup, so no incremental backup is made.
     NothingNew {
         /// The backup that would have been made.
         backup: Arc<str>,
@@ -80,13 +80,13 @@ pub enum VaultEvent {
         backup: Arc<str>,
         verdict: Arc<TrialResult>,
     },
-    /// A retention rule deletes backups.
+    /// The backup policy deletes backups that are too old or too many.
     Retired {
-        /// The name of the retention rule.
+        /// The name of the backup policy.
         backup: Arc<str>,
         /// The backups that are deleted.
         gone: Arc<[Arc<str>]>,
-        /// The backups that the rule would delete, but keeps because another backup depends on them.
+        /// The backups that the policy would delete, but keeps because another backup depends on them.
         held: Arc<[Held]>,
     },
     /// The files of one server were replaced by those of a backup.
@@ -133,9 +133,9 @@ pub struct Held {
 pub enum StopReason {
     /// An operator stopped it.
     Operator,
-    /// The source lost power.
+    /// The server being backed up lost power.
     SourceDown,
-    /// The source or the vault failed.
+    /// Reading from the server or writing to the backup storage failed.
     Fault(SourceFault),
 }
 
@@ -148,7 +148,7 @@ pub struct Declared {
     pub zxid: Zxid,
     /// The writes that were confirmed to clients and that the restore discards, oldest first.
     pub lost: Arc<[Zxid]>,
-    /// The number of ephemerals that are deleted with their sessions.
+    /// The number of ephemeral znodes that the restore deletes because it drops their sessions.
     pub ephemerals: u32,
     pub drop_sessions: bool,
 }

@@ -27,7 +27,8 @@ use zablab_store::storage::backup::{
 };
 use zablab_store::storage::{Content, Disk, FileName};
 
-/// A backup is copied in pieces of at least `PIECE` bytes, and in at most about `PIECES` of them.
+/// A backup is copied in pieces of at least `PIECE` bytes. A large backup uses larger pieces, so that there are at most
+/// about `PIECES` of them.
 const PIECE: u64 = 1 << 10;
 const PIECES: u64 = 256;
 
@@ -37,7 +38,8 @@ pub struct Job {
     pub(super) taking: Taking,
     /// The copy rate in bytes per second.
     pub(super) rate: u64,
-    /// The job number. If a backup is stopped and resumed, the events that were scheduled under its earlier number are ignored.
+    /// Identifies this job in scheduled events. A backup that is stopped and resumed gets a new number, so events left over
+    /// from before the stop are ignored.
     pub(super) run: u64,
     /// The file that was copied last.
     pub(super) file: FileName,
@@ -58,7 +60,7 @@ pub struct Transfer {
     pub until: Instant,
 }
 
-/// The state of continuous log shipping.
+/// The state of log shipping, which backs up a server's log continuously as a series of incremental backups.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Shipping {
     pub order: ShipOrder,
@@ -82,7 +84,7 @@ pub enum Work {
 }
 
 impl Work {
-    /// The job, while it runs.
+    /// The copy job, if the backup is being copied.
     pub fn job(&self) -> Option<&Job> {
         match self {
             Self::Running(job) => Some(job),

@@ -66,7 +66,7 @@ pub use zablab_store::storage::backup::{CopyOrder, Point};
 pub enum BackupKind {
     /// All files of one server, as they are on its disk.
     Cold,
-    /// The stream of the admin command `snapshot`.
+    /// A snapshot of a running server's tree, as streamed by the admin command `snapshot`.
     Hot,
     /// A snapshot and the log that follows it, copied piece by piece.
     Full,
@@ -87,8 +87,9 @@ pub struct Backup {
     /// The files of the backup, by their names in the server's `version-2` directory.
     pub files: BTreeMap<FileName, Content>,
     pub manifest: Manifest,
-    /// For a cold or hot backup, `files` reduced to the byte ranges that the manifest lists: a log, for example, loses its
-    /// preallocated zeros. `None` for the other kinds, whose `files` hold only those ranges anyway.
+    /// The contents of `files`, cut down to the byte ranges that the manifest lists. This removes, for example, a log's
+    /// preallocated zeros. Only cold and hot backups need it: for the other kinds it is `None`, because `files` holds only
+    /// those ranges.
     parts: Option<BTreeMap<FileName, Content>>,
     /// Whether the backup is being copied or has stopped.
     pub work: Work,
@@ -499,7 +500,8 @@ impl World {
         Ok(self.vault_step(cause, Vec::new()))
     }
 
-    /// Sends a streamed snapshot to a serving server, which replaces its tree with it.
+    /// Restores a hot backup with the admin command `restore`: a server that is serving clients replaces its tree with the
+    /// backup's snapshot.
     fn admin_restore(&mut self, name: &str, to: ServerId, cause: Cause) -> Result<Step, Refusal> {
         let backup = self.vault.found(name)?;
         self.admin_server(to)?;
@@ -509,7 +511,8 @@ impl World {
         Ok(self.server_step(to, cause, input))
     }
 
-    /// Returns the server if it answers admin commands: its release has them, and it is serving.
+    /// Returns the server if it can answer admin commands: the simulated ZooKeeper release must have them, and the server
+    /// must be serving clients.
     fn admin_server(&self, id: ServerId) -> Result<&Peer, Refusal> {
         self.needs_up(id)?;
         if self.config.profile == Profile::V3_8_0 {

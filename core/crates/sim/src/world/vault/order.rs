@@ -81,7 +81,8 @@ pub struct RestoreOrder {
     pub until: Option<Point>,
     /// Whether to close the sessions in the backup, which deletes their ephemeral znodes.
     pub drop_sessions: bool,
-    /// A lower bound for the new epoch, because an operator may know of epochs that no disk records.
+    /// A lower bound for the epoch in which the restored servers start. It lets an operator account for epochs that were
+    /// used but are no longer recorded on any disk.
     pub epoch: Option<Epoch>,
 }
 

@@ -51,7 +51,7 @@ pub struct Restoring {
     history: History,
     epoch: Epoch,
     staged: usize,
-    /// The transfer to the next server.
+    /// The copy of the backup's files to one server that is in progress.
     transfer: Option<Transfer>,
 }
 
@@ -140,7 +140,8 @@ impl World {
         })
     }
 
-    /// A joint restore applies to the whole ensemble, so every server that it does not name must be down and empty.
+    /// Checks that the servers `to` can be restored and form a quorum. The restore applies to the whole ensemble, so every
+    /// other server must be down and have an empty disk.
     fn names_everybody(&self, to: &[ServerId]) -> Result<(), Refusal> {
         for id in to {
             self.server_exists(*id)?;

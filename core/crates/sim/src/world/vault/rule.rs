@@ -277,8 +277,8 @@ impl World {
                 }),
             }
         }
-        // Report a backup as kept only if its child is not due for deletion itself. In a chain of overdue backups, this lists only
-        // the newest, because the older ones are kept for the same reason.
+        // A backup in `held` is due for deletion, but is kept because a child builds on it. Report it only if that child is
+        // not due as well. Of a chain of such backups, only the newest is then reported.
         held.retain(|held: &Held| !due.contains(&held.child));
         let known = self.vault.held.iter().eq(held.iter());
         if !gone.is_empty() || !known {

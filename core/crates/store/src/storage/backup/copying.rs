@@ -23,7 +23,7 @@ use crate::storage::snapshot;
 #[derive(Clone, Default)]
 pub struct Sum(Sha256);
 
-/// A snapshot being copied. Its length is the one it had when it was chosen.
+/// A snapshot that is being copied. `len` is the file's length at the time when it was chosen for the backup.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct SnapshotCopy {
     pub(super) name: FileName,
@@ -46,7 +46,7 @@ pub(super) struct SnapshotCopy {
 pub(super) struct Waiting {
     pub(super) name: FileName,
     pub(super) from: u64,
-    /// The approximate end of its data.
+    /// The approximate offset at which the log's records end and its preallocated zeros begin.
     pub(super) used: u64,
     /// True for the newest log, which the server may still be writing.
     pub(super) newest: bool,
@@ -63,8 +63,8 @@ pub(super) struct LogCopy {
     sum: Sum,
     created: bool,
     records: Option<Records>,
-    /// The highest zxid that the backup holds so far. The next higher zxid must follow it without a gap. `None` turns this check
-    /// off.
+    /// The highest zxid in the backup so far, used to detect gaps: the next record with a higher zxid must directly follow
+    /// it. `None` turns this check off.
     reaches: Option<Zxid>,
 }
 
@@ -78,7 +78,7 @@ struct Passage {
     then: Then,
 }
 
-/// What follows the whole records.
+/// What a scan of log bytes found after the last complete record.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Then {
     /// An incomplete record, for which more bytes are needed.
@@ -156,7 +156,8 @@ impl SnapshotCopy {
         }
     }
 
-    /// Copies some bytes and returns their number. Zero before the end means that the file is being rewritten.
+    /// Copies up to `bytes` more bytes and returns how many were copied. A result of 0 before the end of the snapshot means
+    /// that the server is rewriting the file.
     pub(super) fn piece(
         &mut self,
         source: &impl Source,
@@ -383,7 +384,7 @@ impl LogCopy {
         match waiting.first_chunk::<4>() {
             Some(&MAGIC) if waiting.len() >= len => Ok((len, None)),
             _ if waiting.len() < len && !no_more => Ok((0, Some(Then::More))),
-            // The server has just created the file.
+            // The header is incomplete because the server has only just created this log.
             _ if waiting.len() < len && self.log.newest => Ok((0, Some(Then::End))),
             _ => match source.read(&self.log.name, 0, HEADER_LEN)? {
                 again if again.len() == len && again.starts_with(&MAGIC) => {

@@ -13,7 +13,7 @@ use crate::storage::jute::LENGTH_MAX;
 use crate::storage::log_reader::{self, StopWhy};
 use crate::storage::log_writer::{RECORD_END, RECORD_FRAME};
 
-/// The bytes of a record's checksum and length.
+/// The size in bytes of the checksum and length fields at the start of a record.
 const HEAD: usize = 12;
 /// The size of the largest record that is copied.
 pub(super) const RECORD_MAX: u64 = log_reader::RECORD_MAX + RECORD_FRAME;
@@ -23,7 +23,7 @@ pub(super) const USUAL: usize = LENGTH_MAX as usize + RECORD_FRAME as usize;
 /// The length and checksum of a log record, and the main fields of its transaction header.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Framed {
-    /// The length in bytes, including the frame.
+    /// The record's length in bytes, including its checksum, length field and end-of-record byte.
     pub(super) len: usize,
     pub(super) zxid: Zxid,
     pub(super) time_ms: i64,
@@ -34,7 +34,7 @@ pub(super) struct Framed {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Frame {
     Record(Framed),
-    /// The record needs this many bytes, counted from the start.
+    /// The record is incomplete. Holds the total number of bytes needed, counted from its start.
     Needs(usize),
     /// The log ends here. Holds the reason and the byte range of the record that ends it. If that record only lacks its
     /// end-of-record byte, another record may still follow.

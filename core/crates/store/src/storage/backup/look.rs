@@ -134,10 +134,11 @@ impl<S: Source> Read for Reading<'_, S> {
     }
 }
 
-/// Whether a snapshot is named after a transaction between these two zxids.
+/// Whether the server has a snapshot whose file name holds the zxid of a transaction between `after` and `before`.
 ///
-/// The first transaction of an epoch seems to follow any earlier zxid. Such a snapshot shows that there is a gap all the same,
-/// because the server has received the transactions in between by SNAP, which logs nothing.
+/// This detects a gap in the logs that the zxids cannot show, because the first transaction of an epoch may follow any
+/// earlier zxid. Such a snapshot means that the server received the transactions in between as a whole tree (SNAP), so they
+/// are in no log.
 pub(super) fn has_snapshot_between(
     source: &impl Source,
     after: Zxid,
@@ -167,7 +168,8 @@ pub(super) fn log_of(source: &impl Source, zxid: Zxid) -> Result<Option<FileName
     Ok(found.map(|(_, name)| name))
 }
 
-/// The used bytes of `log` and all later logs. A log that is deleted in the meantime counts as 0.
+/// The total size of `log` and all later logs, without preallocated zeros. A log that is deleted in the meantime counts as
+/// 0.
 pub(super) fn used_from(source: &impl Source, log: &FileName) -> Result<u64, SourceFault> {
     let logs = logs(source)?.into_iter();
     let from = logs.skip_while(|(_, name)| name != log);

@@ -308,7 +308,7 @@ impl Town {
         alive.filter(|i| self.state(*i) == state).count()
     }
 
-    /// Ephemeral nodes of a client.
+    /// The ephemeral znodes that client `i` owns.
     fn own(&self, i: usize) -> Vec<String> {
         let owned = self.db.tree.ephemerals_of(self.fellows[i].session);
         owned.map(|path| path.to_string()).collect()

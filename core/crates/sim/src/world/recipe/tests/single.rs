@@ -10,7 +10,7 @@ const BARRIER: Recipe = Recipe::Barrier {
     hold: Some(Duration::from_s(1)),
 };
 
-/// The state in which each recipe settles without faults.
+/// Each recipe, with the state that it reaches when a single client runs it without faults.
 const ALONE: [(Recipe, RecipeState); 7] = [
     (LOCK, RecipeState::Holding),
     (Recipe::Produce { items: 3 }, RecipeState::Done),
