@@ -30,7 +30,7 @@ impl Layout {
         }
     }
 
-    /// The class of the page's root.
+    /// The CSS class that the page's root element gets in this layout.
     pub(crate) const fn class(self) -> &'static str {
         match self {
             Self::Cockpit => "cockpit",

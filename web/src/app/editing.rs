@@ -29,7 +29,8 @@ pub(super) struct Editing {
 /// What the page has to do after a request to or from the editor.
 pub(super) enum EditorEffect {
     Open(Stored),
-    /// The simulator has a new version of the draft to run. If `at_once` is true, the next render waits for that run.
+    /// The edited draft was passed to the simulator for the preview. If `at_once` is true, its script is run before the next
+    /// render.
     Previewed {
         at_once: bool,
     },

@@ -18,7 +18,7 @@ use crate::widgets::progress::in_next_frame;
 #[derive(Default)]
 pub(super) struct HomeworkState {
     assigned: Option<Assigned>,
-    /// The files that were dropped last, while the table of hand-ins is open.
+    /// The student submissions that the teacher dropped last, or `None` while the grading table is closed.
     hand_ins: Option<Rc<Vec<(String, File)>>>,
 }
 

@@ -137,7 +137,8 @@ fn is_past_an_end(shortcut: Shortcut, lab: &Lab) -> bool {
     }
 }
 
-/// The fault command that a shortcut gives for the focused server.
+/// Translates a shortcut into the command that crashes, restarts, pauses or resumes the focused server. Returns `None` if it
+/// does not apply in the server's state.
 fn fault(shortcut: Shortcut, event: &KeyboardEvent, lab: &Lab) -> Option<Command> {
     let server = server_at(event)?;
     let frame = lab.frame();

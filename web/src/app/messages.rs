@@ -32,7 +32,7 @@ pub enum Msg {
     /// Chooses whether the full view shows the servers as an animated picture or as a table.
     Picture(Picture),
     Resized,
-    /// Copies a link to the current moment.
+    /// Copies a link to the current position in the run.
     Link,
     /// The result of copying the link. If the browser refused, the error holds the link.
     Copied(Result<(), String>),

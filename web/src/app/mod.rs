@@ -225,8 +225,7 @@ impl Component for App {
         {
             promise("data-link", &link);
         }
-        // The homework's lesson is not opened until the student has entered a name, so its title is not available before
-        // that.
+        // While a homework is asking for the student's name, its lesson is not open yet, so there is no title to show.
         let has_title = self
             .homework
             .assigned()

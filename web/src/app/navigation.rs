@@ -223,8 +223,9 @@ impl App {
         let Some(found) = self.lesson.accept(outcome) else {
             return;
         };
-        // A unit (a sequence of lessons) starts with its list of lessons open, unless the link names one of the lessons. The
-        // list also stays closed in an embedded page, where it would steal the keyboard focus, and if it would hide warnings.
+        // For a unit (a sequence of lessons), open the dialog that lists its lessons. Do not open it if the link names one
+        // of the lessons, if the page is embedded (the dialog would steal the keyboard focus), or if it would cover
+        // warnings.
         let shows_list = found
             .unit
             .as_ref()
@@ -303,7 +304,8 @@ impl App {
     pub(super) fn open_editor(&mut self, draft: Stored) {
         self.editing.open(draft);
         self.show_view(Ui::Story);
-        // The draft is shared as a single lesson, even if it was copied from a unit (a sequence of lessons).
+        // Close any open unit (a sequence of lessons). A draft that was copied from one must still be shared as a single
+        // lesson.
         self.unit.close();
         self.write_address();
     }

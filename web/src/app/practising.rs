@@ -46,7 +46,8 @@ impl Practising {
     pub(super) fn open(&mut self, practice: Practice, session: &Session) {
         session.time.catch_up();
         let mut lab = session.lab.borrow_mut();
-        // Two seeds can generate the same question, and the lab would then show it as already answered.
+        // Clear the earlier answers. Two seeds can generate the same question, which would otherwise appear as already
+        // answered.
         lab.forget_answers();
         lab.dispatch(Action::OpenLesson(practice.lesson().clone()));
         self.practice = Some(practice);
@@ -71,7 +72,8 @@ impl Practising {
             Request::Next(level) => practice.next(level),
             Request::Kind(kind) => Practice::any(kind),
         };
-        // Runs are saved per URL and each question has its own URL, so old entries would fill the storage.
+        // Delete the saved run of the question that is being left. Runs are saved per URL and each question has its own, so
+        // they would otherwise fill the storage.
         saved_run::write(None);
         session.notices.clear();
         Some(PracticeEffect::Open(next))

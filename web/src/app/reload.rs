@@ -34,15 +34,16 @@ impl Origin<'_> {
         if let Some(assigned) = self.homework {
             return assigned.place(self.lab);
         }
-        // Do not save an unchanged lesson in an `<iframe>`. Several frames in one host page share their storage, and each
-        // must reload at the moment that the host's author chose.
+        // A teacher's lesson is normally saved even if the reader has not changed its run, but not in an `<iframe>`. All
+        // frames of a host page share their storage, and each must reload at the position that the host page's author chose.
         match self.is_teachers() && host::window().is_none() {
             true => Some(self.lab.saved_in_any_case()),
             false => self.lab.saved(),
         }
     }
 
-    /// What the URL must name. `practice` is the question that is shown, if any.
+    /// The content that the URL must name, so that a reload shows it again. `practice` is the practice question on screen,
+    /// if any.
     pub(super) fn shown(&self, practice: Option<&Practice>) -> Shown {
         if let Some(practice) = practice {
             return Shown::Practice(practice.name());
@@ -104,7 +105,8 @@ impl Autosave {
     /// Returns the saved run to restore at startup, unless the URL asks for something else. `lesson` is the teacher's lesson
     /// that the URL names, and `has_run_in_address` says whether the URL contains a run of its own.
     pub(super) fn read(lesson: Option<&Outcome>, has_run_in_address: bool) -> Option<String> {
-        // Restoring a run of an older version of the lesson would hide what its author has changed since.
+        // Ignore a run that was saved from an older version of the lesson, because restoring it would hide the author's
+        // later changes.
         let is_current = |saved: &String| match lesson {
             Some(Ok(found)) => found.has_saved_run(saved),
             Some(Err(_)) => false,
@@ -159,8 +161,8 @@ impl RecoveryLink {
             .built_from
             .get()
             .is_none_or(|(edition, ..)| edition != now.0);
-        // Between two chapters, keep the old link, because a lesson resumes at a chapter. Building a link to any other
-        // moment would also force the page to load its second wasm file.
+        // Keep the old link while playback is paused between two chapters. A lesson resumes at a chapter anyway, and
+        // building a link to any other position would force the page to load its second wasm file.
         let is_between_chapters = place.ui.view() == "story" && !story.own && !story.here;
         let has_paused =
             self.built_from.get() != Some(now) && !lab.is_playing() && !is_between_chapters;

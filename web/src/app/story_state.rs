@@ -51,7 +51,7 @@ pub enum StoryRequest {
     View(Ui),
     /// Leaves the lesson's script, so that the reader can act on the servers, freely or in the lesson's exercise.
     FreePlay,
-    /// Sends the client's write during free play, when the user acts on the servers outside the lesson's script.
+    /// Makes the client send its write. This is offered in free play, where the reader acts outside the lesson's script.
     Send,
     /// Carries out a button's action on a server, such as switching it off or wiping its disk.
     Do(ServerId, Tool),
@@ -104,7 +104,7 @@ pub(super) struct StoryState {
     timeline: bool,
     chosen: Option<usize>,
     sure: Option<usize>,
-    /// Whether the reader has left the moment at which the page opened.
+    /// Whether the reader has moved away from the position in the run at which the page opened.
     moved: bool,
     /// Whether the screen is blacked out in lecture mode.
     is_blank: bool,
@@ -165,7 +165,7 @@ impl StoryState {
         self.is_blank = false;
     }
 
-    /// The selected answer and confidence.
+    /// The indexes of the answer and of the confidence level that the reader has selected.
     pub(super) const fn chosen(&self) -> (Option<usize>, Option<usize>) {
         (self.chosen, self.sure)
     }
@@ -222,8 +222,8 @@ impl StoryState {
         unit: Option<&InUnit>,
     ) -> StoryEffect {
         match request {
-            // When playback stops at a chapter, the main button sends one of these requests. Ignore a late press that was
-            // meant to skip the animation.
+            // During playback the main button skips the animation, but once playback stops it sends one of these requests.
+            // Ignore a press right after the stop, because it was probably meant to skip.
             StoryRequest::Next
             | StoryRequest::NextLesson
             | StoryRequest::AllLessons

@@ -17,8 +17,8 @@ use crate::story::{InUnit, UnitSheet};
 pub(super) struct UnitState {
     /// The unit that was opened last. It counts as open while the lab shows one of its lessons.
     last: Option<Progress>,
-    /// How often the unit's lesson list was requested. The list dialog opens whenever this count changes. The dialog's
-    /// component outlives a change of unit, so the count is not kept per unit.
+    /// How often the unit's lesson list was requested. The list dialog opens whenever this count changes, so the count is
+    /// not reset when another unit is opened.
     list_requests: u32,
 }
 
@@ -82,7 +82,7 @@ impl UnitState {
         self.last.as_ref().is_some_and(is_meant)
     }
 
-    /// The lesson that a URL fragment names by its number.
+    /// The index of the unit's lesson that `part=` in a URL fragment names, if it has that key.
     pub(super) fn part_named_by(&self, fragment: &str) -> Option<usize> {
         let part = self.last.as_ref()?.unit.course.part_in(fragment);
         part.filter(|_| fragment.contains("part="))

@@ -151,7 +151,7 @@ impl Visits {
     fn keep(&mut self, current: Current) {
         // While the simulator is still running a new lesson's script, it holds the state of the previous lesson.
         let is_settled = current.lab.working().is_none();
-        // Homework is not saved here. It is restored from its URL, which also restricts the page to the homework again.
+        // Skip homework as well. Back restores it from its URL, which also restricts the page to that homework again.
         let Some(entry) = self
             .entry
             .as_ref()

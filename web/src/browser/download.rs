@@ -41,7 +41,7 @@ pub(crate) fn save_bytes(name: &str, bytes: &[u8]) -> Result<(), JsValue> {
 /// Reports a failure in a browser alert, because the reader may have left the panel during compression.
 fn report(saved: Result<(), JsValue>, name: &str, lang: Lang) {
     if saved.is_err() {
-        // If the frame may not show dialogs, there is no other way to report it.
+        // Ignore a failure. If the page is in a frame that may not show dialogs, there is no other way to tell the reader.
         let _ = gloo_utils::window().alert_with_message(&not_saved(lang, name));
     }
 }

@@ -167,8 +167,8 @@ impl Reported {
         let Some(host) = window() else {
             return;
         };
-        // Detect a switch to another lesson by the lesson's number in its unit (sequence of lessons). A teacher's lessons
-        // have no ids, and their chapters may have the same names.
+        // Within a unit (a sequence of lessons), detect a switch to another lesson by the lesson's number. Nothing else
+        // identifies it: a teacher's lessons have no ids, and different lessons may use the same chapter names.
         let is_other_part = self.unit.as_ref().map(|it| it.part) != unit.as_ref().map(|it| it.part);
         self.again |= is_other_part;
         let (news, stands) = (Object::new(), !lab.is_playing());
@@ -187,7 +187,8 @@ impl Reported {
             self.scenario = Some(scenario);
             (self.results, self.answered, self.ended) = (0, None, false);
         }
-        // Results are sent even during playback. Otherwise a reader could leave before a wrong answer is reported.
+        // Report quiz results even during playback. If they waited for the next pause, a reader could leave before a wrong
+        // answer is reported.
         self.add_results(&news, lab, again);
         if let Some(unit) = unit.as_ref().filter(|_| again || self.unit != unit) {
             set(&news, "unit", unit.object().into());

@@ -59,12 +59,12 @@ impl Theme {
     }
 }
 
-/// How much of the page is shown.
+/// The page's view mode, which the URL selects with `?ui=`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Ui {
-    /// The story view: one text and one action at a time.
+    /// The story view, the mode for lessons. It shows one text and offers one action at a time.
     Story,
-    /// The story view in lecture mode.
+    /// The story view in lecture mode, for presenting to an audience.
     Present,
     /// The full view, with as many panels as fit the window.
     #[default]

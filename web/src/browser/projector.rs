@@ -28,7 +28,7 @@ thread_local! {
 /// Which measurements CSS `zoom` affects in this browser. According to the CSS standard, both fields are true.
 #[derive(Clone, Copy)]
 struct Zoom {
-    /// The boxes that `getBoundingClientRect` reports.
+    /// Whether the sizes that `getBoundingClientRect` reports include the zoom factor.
     boxes: bool,
     viewport_units: bool,
 }
@@ -84,7 +84,8 @@ fn measure() -> Result<Zoom, JsValue> {
     let window = gloo_utils::window().inner_width()?.as_f64();
     let [root, body] = [gloo_utils::document_element(), gloo_utils::body().into()]
         .map(|it| it.get_bounding_client_rect().width());
-    // Each ratio is 1 or the zoom factor, apart from the width of a scrollbar.
+    // Each ratio below is about 1 or about the zoom factor. A scrollbar makes it inexact, so compare with a value between
+    // the two.
     let is_zoomed = |ratio: f64| ratio > LARGER.sqrt();
     Ok(Zoom {
         boxes: !is_zoomed(window.unwrap_or(root) / root),
@@ -120,7 +121,8 @@ fn enlarge() -> Result<Zoom, JsValue> {
     Ok(zoom)
 }
 
-/// Rewrites a style sheet for a window that is [`LARGER`] times smaller than the real one.
+/// Rewrites a style sheet for the zoomed page. Pixel lengths in media queries are multiplied by [`LARGER`]. Viewport units
+/// are divided by it if `zooms_viewport_units` is true.
 fn resized(css: &str, zooms_viewport_units: bool) -> String {
     let mut out = String::with_capacity(css.len() + css.len() / 16);
     let mut rest = css;

@@ -140,7 +140,7 @@ pub(super) fn apply(area: &HtmlTextAreaElement, edit: &Edit) {
     select(area, edit.selected.clone());
 }
 
-/// Scrolls to the line of the cursor, unless it and a few lines below it are in view.
+/// Scrolls the cursor's line into view, unless that line and a few lines below it are already visible.
 pub(super) fn reveal_cursor(area: &HtmlTextAreaElement) -> Option<()> {
     const BELOW: f64 = 96.0;
     let field: Element = area.closest(".editor-field").ok()??;

@@ -201,7 +201,8 @@ impl FullView<'_> {
         })
     }
 
-    /// A handle to the simulator that makes a component render again whenever another moment of the run is shown.
+    /// A handle to the simulator for use as a component's property. It changes whenever another position in the run is
+    /// shown, which makes the component render again.
     fn moment(&self) -> LabHandle {
         self.screen.session.handle(Lab::shown)
     }

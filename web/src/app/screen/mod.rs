@@ -74,7 +74,8 @@ impl Screen<'_> {
     }
 
     fn space_time(&self) -> Html {
-        // The diagram offers to highlight one transaction. Prefer the one whose status is shown below the server table.
+        // Choose the transaction that the diagram offers to highlight: the one whose status is shown below the server table,
+        // or else the one highlighted in that table, or else the table's last one.
         let judged = self.frame.verdict.as_ref().map(|verdict| verdict.zxid);
         let last = self.frame.columns.shown.last().copied();
         let offers = judged.or(lens(self.frame)).or(last);
@@ -82,7 +83,7 @@ impl Screen<'_> {
     }
 }
 
-/// The zxid of the column that is highlighted in the server table's logs. That write is not yet known to be committed or
+/// The zxid of the write that is highlighted in the server table's logs, because it is not yet known to be committed or
 /// lost.
 fn lens(frame: &Frame) -> Option<Zx> {
     frame.columns.shown.get(frame.columns.lens?).copied()

@@ -58,7 +58,8 @@ pub(in crate::app) fn story_view(
         &on_story,
     );
     let (chosen, playing) = (state.chosen(), lab.is_playing());
-    // Each caption stays long enough to be read, so screen readers announce all of them.
+    // Pass `playing=false`, so that screen readers announce every caption even during playback. In this view each caption
+    // stays long enough to be read.
     let spoken = html! { <LiveRegion text={story.plain().get(lang).to_owned()} {lang} playing=false turning=false /> };
     let class = classes!("app", "storied", size.class(), story::state(&story));
     let task = lab.task();

@@ -18,8 +18,8 @@ use crate::widgets::progress::now_ms;
 
 /// The time between two renders of a deferred pane, in milliseconds.
 const LEISURE_MS: f64 = 150.0;
-/// The minimum interval between renders, as a multiple of the time that our code took for the last one. The browser's
-/// layout and paint take about twice as long as our code, so half of the time stays free.
+/// The minimum interval between renders, as a multiple of the time T that our code took for the last one. The browser's
+/// layout and paint add about 2 T, so an interval of 6 T leaves the main thread idle half of the time.
 const APART: f64 = 6.0;
 
 /// A cache of the deferred panes as they were last rendered.

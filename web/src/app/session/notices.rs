@@ -18,7 +18,7 @@ pub(crate) struct Notices {
     complaints: Vec<Complaint>,
     /// The reader asked for a link, but the run uses imported disks, which a link cannot hold.
     needs_disks: bool,
-    /// The result of copying a link.
+    /// The result of copying a link to the clipboard. If the browser refused, the error holds the link.
     copied: Option<Result<(), String>>,
     /// The run comes from a link that the reader has just followed.
     is_from_link: bool,
@@ -81,7 +81,7 @@ impl Notices {
         self.copied = Some(copied);
     }
 
-    /// At most one notice: the progress of a job, the result of an action, or a problem with the URL.
+    /// Renders at most one notice: the progress of a running job, the result of an action, or a problem with the URL.
     pub(crate) fn view(
         &self,
         lab: &Lab,

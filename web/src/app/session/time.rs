@@ -166,8 +166,8 @@ fn clock(
         }
         match lab.wait_us() {
             _ if works => Next::Frame,
-            // A frame of the animated picture is drawn without a Yew render, so the minimum interval between renders does not
-            // apply.
+            // While the picture is animating, request the next frame at once. Such a frame needs no Yew render, so the
+            // minimum interval between renders does not apply.
             Some(0) if watching.get() && lab.motion_ms().is_some() => Next::Frame,
             Some(wait_us) if watching.get() => {
                 let due_us = wait_us.min(waiting.due_us().unwrap_or(u64::MAX));
