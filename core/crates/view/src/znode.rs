@@ -65,7 +65,7 @@ pub struct StatLine {
     pub name: &'static str,
     /// The value as `zkCli` prints it, except that dates have another format.
     pub value: String,
-    /// The value in ZabLab's notation: `e1·7`, or a client's name.
+    /// The same value in ZabLab's notation, if it has one: a zxid as `e1·7`, or a session as its client's name.
     pub also: Option<String>,
 }
 
@@ -158,7 +158,7 @@ pub(super) fn kind(world: &World, node: &Znode) -> NodeKind {
     }
 }
 
-/// The client that has, or had, that session.
+/// The client that has, or once had, the session `session`.
 pub(super) fn owner_of(world: &World, session: SessionId) -> Option<&zablab_sim::world::Client> {
     let mut clients = world.clients().iter();
     let had = |client: &&zablab_sim::world::Client| {
@@ -268,7 +268,7 @@ mod tests {
         assert_eq!(short(b"\xff\x00"), ("ff 00".to_owned(), true, 2, 0));
         assert_eq!(short(b"a\x07"), ("61 07".to_owned(), true, 2, 0));
         assert_eq!(short(b"0123456789"), ("01234567".to_owned(), false, 10, 2));
-        // The third character is cut off in its middle.
+        // The byte limit falls in the middle of the third character, so that character is left out.
         let cut = short("数据树".as_bytes());
         assert_eq!(cut, ("数据".to_owned(), false, 9, 3));
         // An invalid character that is not at the end makes the data binary.

@@ -17,7 +17,7 @@ use crate::args::ExportOptions;
 use crate::boot;
 use crate::output::{self, Failure};
 
-/// Bytes written at once.
+/// The number of bytes that are written at a time.
 const PIECE: u64 = 1 << 20;
 
 #[derive(Serialize)]

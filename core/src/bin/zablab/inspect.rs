@@ -44,7 +44,7 @@ struct Entry {
     #[serde(skip_serializing_if = "Option::is_none")]
     checksum: Option<String>,
     text: String,
-    /// The whole values, because `text` has only the beginning of a long one.
+    /// The complete znode values. `text` shows only the beginning of a long value.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     values: Vec<Value>,
 }
@@ -217,7 +217,8 @@ fn log_lines(file: String, name: &str, content: Content, filter: &Filter<'_>) ->
                 matches!(corrupt.why, Why::Checksum { .. }),
             ),
         };
-        // A server stops here, but the records after the damage are still worth showing.
+        // A real server stops reading at the damage, but the records after it are still worth showing, so try to skip the
+        // damaged one.
         if !may_go_on || !matches!(log.pass(), Ok(Ok(_))) {
             break why;
         }

@@ -42,7 +42,8 @@ pub struct WriteState {
     pub told: Told,
     /// The write's state on each machine, in id order, including spare machines that are not members.
     pub places: Vec<Place>,
-    /// The member lists whose quorums the write needs. There are two only while it awaits its commit during a reconfiguration.
+    /// The member lists that must each have a quorum for this write. There are two only while the write is uncommitted
+    /// during a reconfiguration.
     pub lists: Membership,
     /// The voters of `lists` on whose disks the write would survive a power loss.
     pub durable_on: Vec<ServerId>,
@@ -83,7 +84,8 @@ pub enum Fate {
 pub enum Gone {
     /// No server has the write.
     NoDisk,
-    /// A restore of the whole ensemble discarded the write, after announcing that it would.
+    /// A restore of the whole ensemble discarded the write on purpose: it was among the losses that the restore declared in
+    /// advance.
     Declared,
     /// The servers have a different write under the same zxid.
     Replaced,
@@ -122,7 +124,7 @@ impl Fate {
         matches!(self, Self::AtRisk | Self::Kept | Self::Lost(_))
     }
 
-    /// Why a write that had a zxid will not take effect.
+    /// The reason why the write is gone, or `None` unless its fate is `Lost` or `Dropped`.
     pub const fn gone(self) -> Option<Gone> {
         match self {
             Self::Lost(gone) | Self::Dropped(gone) => Some(gone),
@@ -137,7 +139,7 @@ impl Fate {
 }
 
 impl Gone {
-    /// The reason as a part of a sentence.
+    /// The reason as a clause to embed in a sentence, such as "no server has it any more".
     pub fn text(self) -> Text {
         match self {
             Self::NoDisk => text!("no server has it any more", "已经没有服务器保存它"),
@@ -173,7 +175,7 @@ impl WriteState {
     }
 }
 
-/// A write under one zxid, with what the ensemble has decided about it.
+/// A write together with one zxid that it was given, and whether the ensemble has committed or discarded it.
 pub(super) struct Txn<'a> {
     pub(super) id: WriteId,
     pub(super) zxid: Zxid,
@@ -203,7 +205,8 @@ impl<'a> Writes<'a> {
             Some(_) => self.place_without_leader(&self.holder(host.id, logs), id),
         };
         let places: Vec<Place> = self.world.hosts().iter().map(place).collect();
-        // Once a write is overwritten on all servers, replaying its records does not bring it back.
+        // A write that concurrent writes have overwritten on all servers does not count as durable, even if it is still in
+        // their logs, because replaying those logs would not bring it back.
         let stands = places.iter().any(Place::stands);
         let durable = places.iter().filter(|it| it.durable && stands);
         let durable = durable.map(|it| it.server);
@@ -213,8 +216,8 @@ impl<'a> Writes<'a> {
         let committed_in = commits.min();
         let committed = committed_in.is_some() || txn.as_ref().is_some_and(|it| it.was_committed);
         let lists = self.lists_for(id, committed);
-        // Also require a quorum of the ensemble's current member list. If the write's leader uses a different list, the current
-        // members could otherwise elect a leader that lacks the write.
+        // To count as kept, the write must be durable on a quorum of both its own member list and the ensemble's current
+        // one. If the two lists differ, the current members could otherwise elect a leader that lacks the write.
         let is_kept = [&lists.active.ensemble, self.world.ensemble()]
             .iter()
             .all(|list| list.is_quorum(durable.clone()));
@@ -284,8 +287,8 @@ impl<'a> Writes<'a> {
         };
         match &asked.outcome {
             RequestOutcome::Pending => Told::Waiting,
-            // An OK without a transaction: a read-only server has closed a local session on its own, so the ensemble saw no
-            // write.
+            // An OK reply without a transaction means that a read-only server closed a local session on its own. The
+            // ensemble saw no write, so no client counts as waiting for one.
             RequestOutcome::Told {
                 reply, txn: None, ..
             } if reply.error == ErrorCode::Ok => Told::Nobody,
@@ -414,7 +417,8 @@ impl<'a> Writes<'a> {
         let leaders = self.notes.leaders(self.steps()).iter();
         let newest = leaders.max_by_key(|(_, leader)| leader.epoch);
         let lacks = newest.filter(|it| txn.zxid.epoch() < it.1.epoch && !began_with(it, &txn));
-        // A restore of the whole ensemble can bring back writes that earlier leaders did not have.
+        // A restore of the whole ensemble can bring back a write that the newest leader lacked. So for a committed write,
+        // that leader only counts if it was established after the last restore.
         let restored_in = self.notes.restored_in(self.steps());
         let lacks = lacks.filter(|(since, _)| !txn.is_committed || restored_in < Some(*since));
         let lacks = lacks.filter(|_| !self.is_kept_by_older_leader(txn.zxid));
@@ -422,8 +426,8 @@ impl<'a> Writes<'a> {
         txn
     }
 
-    /// Whether the leader of this zxid's epoch still has a quorum and has applied the zxid. If two leaders can commit at once,
-    /// each keeps its own writes.
+    /// Whether the leader of this zxid's epoch is still followed by a quorum and has applied the zxid. If so, the write is
+    /// not lost even though a newer leader lacks it. This happens when two leaders can commit at the same time.
     fn is_kept_by_older_leader(&self, zxid: Zxid) -> bool {
         self.world.hosts().iter().any(|host| {
             let status = host.process.as_ref().map(Peer::status);
@@ -438,8 +442,8 @@ impl<'a> Writes<'a> {
     fn gone(&self, txn: &Txn<'a>, places: &[Place]) -> Option<Gone> {
         let is_anywhere = places.iter().any(Place::stands);
         if !self.has_leader() {
-            // When writes are ordered by timestamp, a server that has not received this write yet will still apply it on top of
-            // the others, so the write is not gone yet.
+            // In the protocol that orders writes by timestamp, a server that has not received this write yet will still
+            // apply it on top of the writes that it has. So the write is not gone yet.
             let is_awaited = self.world.config().protocol == Protocol::ByTimestamp
                 && (places.iter()).any(|it| !it.is_held() && !self.world.host(it.server).is_spare);
             return match places.iter().any(|it| it.displaced) {
@@ -453,8 +457,8 @@ impl<'a> Writes<'a> {
             let all = self.with_zxid(txn.zxid);
             all.filter(|it| Some(Stamp::of(it)) != txn.stamp)
         };
-        // If two writes share a zxid, the one in the tree of every running server wins, whatever
-        // the logs say. This happens when they all load a backup.
+        // If two writes share a zxid, the one that is in the tree of every running server counts as the survivor, even if
+        // the logs hold the other. Trees and logs can disagree like that after all servers have loaded a backup.
         let is_in_all_data = |record: &Arc<Record>| {
             let mut up = self.peers();
             let has = |peer| has_in_data(peer, record) == Some(true);
@@ -494,8 +498,8 @@ impl<'a> Writes<'a> {
     }
 }
 
-/// Whether a leader's initial history contains the transaction. A paused leader of an earlier epoch
-/// may propose more afterwards, and those proposals are in no later history.
+/// Whether the history that a leader had when it was established contains the transaction. Comparing zxids is not enough: a
+/// paused leader of an earlier epoch may resume and propose more transactions, which no later leader has.
 fn began_with((since, leader): &(u64, Leader), txn: &Txn<'_>) -> bool {
     let is_left_out = |stamp| leader.without.contains(&(txn.zxid, stamp));
     txn.zxid <= leader.history

@@ -14,8 +14,8 @@ use zablab_store::base::Gather;
 use zablab_store::model::{Epoch, Record, TxnBody, Zxid};
 use zablab_store::storage::epochs;
 
-/// The facts about a server that are expensive to compute. It borrows nothing, so that
-/// [`super::Writes`] can cache it and stay covariant.
+/// The facts about a server that are expensive to compute. It borrows nothing, so that [`super::Writes`] can cache it in a
+/// `OnceCell` and still be covariant in its lifetime.
 pub(super) struct Contents {
     log: WholeLog,
     durable_snapshot: Option<Zxid>,
@@ -47,7 +47,8 @@ impl Contents {
     ) -> Self {
         let options = config.recover_options();
         let log = logs.whole(host.id, &host.disk, options.tmp_counts);
-        // A recovery may refuse a fuzzy snapshot when the log ends before the last write that is in it.
+        // A fuzzy snapshot (one taken while writes continued) needs the log up to the last write that it may contain.
+        // Depending on the recovery options, it is refused if the durable log ends earlier.
         let is_repaired = |zxid: &Zxid| {
             let to = recall
                 .fuzzy_to(host.id, *zxid)
@@ -106,9 +107,9 @@ impl<'a> Holder<'a> {
         newest.find(|it| it.zxid() == zxid)
     }
 
-    /// Whether the server's memory contains the effect of `record`, or `None` if that cannot be told. It extends [`has_in_data`]
-    /// to `createSession` by looking for the session. A session does not store its zxid, so finding it only counts if the log has
-    /// no record with that zxid.
+    /// Whether the server's memory contains the effect of `record`, or `None` if that cannot be determined. It works like
+    /// [`has_in_data`], but also handles `createSession`, by looking for the session. A session does not store the zxid that
+    /// created it, so this is only done if the log has no record with that zxid.
     pub(super) fn shows(&self, record: &Record) -> Option<bool> {
         let peer = self.peer()?;
         match record.txn.body {

@@ -77,13 +77,13 @@ impl<'a> Writes<'a> {
         self.notes.recall(self.steps())
     }
 
-    /// The write that a transaction carries out.
+    /// The id of the write that this transaction belongs to.
     pub fn id_of(&self, record: &Record) -> WriteId {
         self.notes.id_of(Stamp::of(record))
     }
 
-    /// The transaction of a write, once it is proposed. Without a leader, this is the first
-    /// server's.
+    /// The transaction of a write, once it is proposed. In a protocol without a leader each server makes its own transaction
+    /// for the write, and this returns the first of them.
     pub fn record(&self, id: WriteId) -> Option<&'a Arc<Record>> {
         self.notes.record(id, self.steps())
     }

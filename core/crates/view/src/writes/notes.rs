@@ -36,7 +36,7 @@ pub struct Notes {
     decisions: PastDecisions,
     commits: Commits,
     unread: Unread,
-    /// The client request of each transaction.
+    /// For each transaction, the step count at which it was linked to a client's request, and that request.
     requests: BTreeMap<Stamp, (u64, WriteId)>,
     /// The transactions of each write. A write only has several in protocols without a leader, where each server makes its own.
     records: BTreeMap<WriteId, Vec<(u64, Numbered)>>,
@@ -45,8 +45,8 @@ pub struct Notes {
     answered: BTreeMap<WriteId, u64>,
     leaders: Vec<(u64, Leader)>,
     undone: Vec<(u64, Undone)>,
-    /// All discarded transactions as of each restore of the whole ensemble. A later restore can
-    /// bring some back.
+    /// For each restore of the whole ensemble, its step count and all transactions that count as discarded after it. Each
+    /// entry holds the full set, because a later restore can bring some back.
     given_up: Vec<(u64, Arc<BTreeSet<Key>>)>,
 }
 
@@ -60,8 +60,9 @@ pub(super) struct Numbered {
     pub(super) record: Arc<Record>,
 }
 
-/// A server into which an operator loaded an older data tree, and the range `(after, to]` of the zxids that this undid. The range
-/// is `None` if the entry says that the server's data was replaced again, by a wipe, a copied backup or a SNAP.
+/// Records that an operator loaded an older data tree into a server, which undid the zxids in the range `(after, to]`. An
+/// entry with `None` as its range cancels the server's earlier entry, because its data was replaced again by a wipe, a
+/// copied backup or a SNAP.
 type Undone = (ServerId, Option<(Zxid, Zxid)>);
 
 /// An established leader and the history that it began with.
@@ -93,7 +94,7 @@ impl Notes {
         let weight = classify::weight(step);
         self.decisions
             .note(step, world, weight == Weight::Milestone);
-        // Most steps of a long run are heartbeats.
+        // Skip background steps such as heartbeats. They make up most of a long run.
         if weight == Weight::Background {
             return;
         }
@@ -101,8 +102,8 @@ impl Notes {
         self.commits.note(step, monitor);
         self.unread.note(step, world);
         self.note_undone(at, step);
-        // Only a leader's `Commit` effect decides a write. On a learner, that effect only means that it has learned of the
-        // commit.
+        // Only a leader's `Commit` effect commits a write. On a follower or observer, that effect only means that the server
+        // has learned of the commit.
         let leads = step.before.is_some_and(|it| it.role == Role::Leading);
         let mut committing = None;
         for outcome in &step.outcomes {
@@ -359,15 +360,16 @@ pub(super) fn key(record: &Record) -> Key {
     (record.zxid(), Stamp::of(record))
 }
 
-/// The index of a transaction's request in a client's history. Cxids count from 1 in sending order,
-/// so the search can start at `cxid - 1`.
+/// Finds the request that caused a transaction, and returns its index in the client's history. A client numbers its requests
+/// (the cxid) from 1 in sending order, so the search can start at index `cxid - 1`.
 fn entry_of(client: &Client, header: &TxnHeader) -> Option<usize> {
     let first = usize::try_from(header.cxid).ok()?.checked_sub(1)?;
     let history = (client.session == header.session).then_some(&client.history)?;
     (first..history.len()).find(|entry| history[*entry].cxid == header.cxid)
 }
 
-/// Which write a running server has under a zxid, if that zxid was used more than once.
+/// If several writes have had this zxid, identifies the one that the running server `peer` has. Returns `None` if the zxid
+/// was not reused, or if the server has none of them.
 fn own_among_several(peer: &Peer, zxid: Zxid, monitor: &Monitor, steps: u64) -> Option<Stamp> {
     monitor.claimants(zxid, steps).nth(1)?;
     let mut all = monitor.claimants(zxid, steps);

@@ -197,8 +197,8 @@ impl<'a> Writes<'a> {
                 None => self.unread(self.notes.id_of(logged.stamp), zxid),
             });
         }
-        // A snapshot or a damaged record does not show which of two writes it holds, so the more
-        // likely one is chosen.
+        // A snapshot or a damaged record does not show which of the writes with this zxid it holds. So take the most likely
+        // one: the one that the server applied, else the committed one (unless the record is damaged), else the newest.
         let committed = || all().find(|it| self.txn(it).is_committed);
         let is_damaged = holder.damage(zxid).is_some();
         let record = holder.applied(zxid);
@@ -264,8 +264,8 @@ impl<'a> Writes<'a> {
             in_snapshot,
             in_durable_snapshot: covers(holder.durable_snapshot),
             queued: holder.queued.get(&zxid).is_some_and(is_record),
-            // After receiving a whole tree, a server knows the tree's last zxid but not the transactions in it. So a match with
-            // the last applied zxid counts too.
+            // A server that has received a whole tree (SNAP) knows the tree's last zxid, but not the transactions in it. So
+            // the write also counts as applied if its zxid is the server's last applied zxid.
             applied: logged.is_none()
                 && !in_snapshot
                 && (holder.applied(zxid).is_some_and(is_record) || is_own && is_last_applied),
@@ -275,7 +275,7 @@ impl<'a> Writes<'a> {
     }
 }
 
-/// All traces of one write on one server.
+/// Everything that one server's log, snapshots and memory show about one write.
 struct Evidence {
     /// False if the server has a different write under the same zxid.
     is_own: bool,
@@ -317,7 +317,7 @@ impl Evidence {
     /// The state of a write on a server that has joined a leader whose history lacks the write.
     fn left_behind(&self, holder: &Holder<'_>, txn: &Txn<'_>) -> Place {
         let missing = Place::missing(holder.host.id);
-        // No recovery reads a record that is older than the snapshot.
+        // The log record only counts if it is newer than the snapshot, because recovery never replays older records.
         if self.record() == InLog::Whole && holder.log.snapshot() < Some(txn.zxid) {
             return Place {
                 state: match txn.is_committed && self.shown == Some(true) {
@@ -329,7 +329,7 @@ impl Evidence {
                 ..missing
             };
         }
-        // A damaged record is not shown as truncated.
+        // The write is shown as truncated if the server once had it, unless its record is damaged.
         let had = self.damage.is_none() && (self.logged.is_some() || self.queued || self.cut);
         let state = match self.shown {
             Some(true) => CellState::Stray,

@@ -95,8 +95,8 @@ impl Writes<'_> {
         }
     }
 
-    /// Whether a proposal of this record is still in flight. That includes the socket of a follower
-    /// that is waiting for its disk.
+    /// Whether a proposal of this record is still in flight. That includes a proposal that waits unread in the socket of a
+    /// follower that is blocked on its disk.
     pub(super) fn is_being_proposed(&self, record: &Record) -> bool {
         let carries = |packet: &Packet| matches!(packet, Packet::Proposal(it) | Packet::Inform(it, _) if it.hash == record.hash);
         let is_in_socket = |peer: &Peer| matches!(peer.part(), Part::Learning(it) if it.stalled.iter().any(carries));

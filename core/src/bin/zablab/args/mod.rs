@@ -76,7 +76,7 @@ pub fn parse(mut args: Vec<OsString>) -> Result<Verb, clap::Error> {
     }
     move_dashes_behind_verbs(&command, &mut args[1..]);
     let matches = match command.try_get_matches_from_mut(&args) {
-        // `zablab help` succeeds whatever follows it.
+        // If the arguments after `zablab help` are invalid, show the general help instead of an error.
         Err(error) if error.use_stderr() && args[1] == "help" => {
             command.try_get_matches_from_mut([&args[0], &args[1]])
         }

@@ -39,7 +39,8 @@ pub struct RunOptions {
 }
 
 impl RunOptions {
-    /// The lines to print, or `None` if the script decides.
+    /// The kinds of trace lines that the options ask for, or `None` if they ask for none, so that the script's own setting
+    /// applies.
     pub fn show(&self) -> Option<Show> {
         if self.verbose {
             return Some(Show::new(Filter::everything()));

@@ -12,17 +12,17 @@ pub fn failed(path: &Path, why: &dyn Display) -> SourceFault {
     SourceFault::Failed(format!("{}: {why}", path.display()).into())
 }
 
-/// Ends the command with an error about this path.
+/// Builds the error that ends the command, with a message that names `path`.
 pub fn ends_at(path: &Path, why: &dyn Display) -> Failure {
     words(&failed(path, why))
 }
 
-/// Ends the command with the message of a fault.
+/// Converts a file system fault into the error that ends the command.
 pub fn words(fault: &SourceFault) -> Failure {
     refused(&fault.to_string())
 }
 
-/// Like `words`, but a full disk is reported with the directory that was being written.
+/// Like `words`, but if the disk is full, the message names `place`, the directory that was being written.
 pub fn words_at(place: &Path, fault: &SourceFault) -> Failure {
     match fault {
         SourceFault::Full => ends_at(place, &"no space is left"),
@@ -30,7 +30,7 @@ pub fn words_at(place: &Path, fault: &SourceFault) -> Failure {
     }
 }
 
-/// Ends the command with this reason and exit code 2.
+/// Builds the error that ends the command with this reason and exit code 2.
 pub fn refused(why: &str) -> Failure {
     Failure::Input(format!("zablab backup: {why}"))
 }

@@ -87,7 +87,8 @@ fn is_free(to: &Path, vault: &Path) -> Result<(), Failure> {
     Ok(())
 }
 
-/// Creates `version-2`. On failure it removes what it has written.
+/// Restores the backup into a staging directory, and renames that to `version-2`. If the restore fails, it removes what it
+/// has written.
 fn place(
     options: &RestoreOptions,
     vault: &Vault,
@@ -108,7 +109,7 @@ fn place(
         fs::rename(&staging, &target).map_err(|e| ends_at(&target, &e))?;
         sync_dir(&options.to).map_err(|e| words(&e))?;
     } else {
-        // If this fails, the next restore removes the directory.
+        // An error is ignored here, because the next restore removes a leftover staging directory.
         let _ = fs::remove_dir_all(&staging);
     }
     drop(held);

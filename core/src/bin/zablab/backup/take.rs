@@ -23,8 +23,8 @@ use crate::output::{self, Failure};
 use crate::server_files::data_dir::version_2;
 use crate::server_files::layout;
 
-/// The manifest is saved again after the first file that ends at least this many bytes after the last save. That limits how much
-/// a resumed backup has to copy again.
+/// How many bytes are copied between two saves of the manifest. The save waits until the current file is complete. Saving
+/// regularly limits how much a resumed backup has to copy again.
 const NOTED_EVERY: u64 = 256 << 20;
 
 /// What is printed with `--json`.
@@ -162,8 +162,9 @@ fn begin(
     Ok((Work { taking, store }, false))
 }
 
-/// Records in the incremental backup `taking` the full backup that it builds on, found by following the parent links from
-/// `parent`. If one of those backups is missing, `taking` is returned unchanged, and `backup verify` reports the problem later.
+/// Tells the incremental backup `taking` which full backup it ultimately builds on. That backup is found by following the
+/// parent links from `parent`. If a backup in the chain is missing, `taking` is returned unchanged, and `backup verify`
+/// reports the problem later.
 fn on_its_base(taking: Taking, vault: &Vault, parent: Option<&BackupId>) -> Taking {
     let chain = parent.and_then(|parent| chain_of(parent, |id| vault.get(id).cloned()).ok());
     match chain.as_deref() {

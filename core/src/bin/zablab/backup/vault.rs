@@ -35,7 +35,7 @@ const TAKING: &str = ".taking";
 const BEGINNING: &str = ".beginning";
 const LOCK: &str = ".lock";
 const NAME_MAX: usize = 64;
-/// A reader holds the lock only for a moment, so a writer retries a few times.
+/// How often a writer tries to get the vault's lock. Retrying helps because a reader holds the lock only for a moment.
 const LOCK_TRIES: u32 = 4;
 const LOCK_WAIT: Duration = Duration::from_millis(25);
 

@@ -98,7 +98,7 @@ pub fn median(values: &[f64]) -> f64 {
     percentile(values, 50)
 }
 
-/// Repeats a series of measurements, and keeps the lowest time of each.
+/// Runs `measure`, which returns a list of timings, `times` times. Returns the lowest timing at each position of the list.
 pub fn fastest(times: usize, mut measure: impl FnMut() -> Vec<f64>) -> Vec<f64> {
     let mut best = measure();
     for _ in 1..times {

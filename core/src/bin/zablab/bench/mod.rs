@@ -32,7 +32,7 @@ struct Report {
 const LONG: u64 = 100_000;
 /// The number of events in the longest run that is allowed.
 const LONGEST: u64 = 1_000_000;
-/// The writes in the run that measures speed with a large tree.
+/// The number of znodes that are created for the benchmark that measures speed with a large tree.
 const WRITES: u64 = 5_000;
 /// The number of writes in a burst, all requested at one instant. It equals the most commands that a script may have.
 const FLOOD: u64 = 2_000;

@@ -18,7 +18,7 @@ use zablab_core::world::{Command, CrashKind};
 const CLIENT: &str = "a";
 /// The number of events between two writes of a steady writer, enough for each write to commit.
 const PACE: u64 = 60;
-/// Bytes in a written node.
+/// The number of data bytes in each znode that the client writes.
 const DATA: usize = 32;
 
 /// A run of five servers with an established leader and one client. It checks the invariants and keeps its history.

@@ -12,7 +12,7 @@ use crate::server_files::layout::{self, Member, ServerDirs};
 pub struct Disk {
     pub image: Arc<Image>,
     pub notes: Vec<String>,
-    /// A real server would exit before it reads these files.
+    /// Whether a real server would refuse to start before reading these files, for example because of a configuration error.
     pub is_refused: bool,
 }
 

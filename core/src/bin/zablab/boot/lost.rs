@@ -190,7 +190,7 @@ impl History {
     }
 }
 
-/// The zxid and the time of each record, in each file up to the first damage.
+/// The zxid and the timestamp of each log record. Each log file is read up to its first damaged record.
 fn records(files: &impl ReadFiles) -> impl Iterator<Item = (Zxid, i64)> {
     let open = |(_, name): (Zxid, FileName)| {
         let content = files.content(&name)?.clone();

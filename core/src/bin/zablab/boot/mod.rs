@@ -342,7 +342,7 @@ fn mode(mode: SyncMode) -> &'static str {
     }
 }
 
-/// Describes a synchronization in the words of a real leader's log.
+/// Describes how a learner is synchronized (DIFF, TRUNC or SNAP), with the wording that a real ZooKeeper leader logs.
 fn sent(learner: i64, peer: zablab_core::model::Zxid, plan: &SyncPlan) -> String {
     match plan.mode {
         SyncMode::Diff => format!("DIFF zxid={:#x} for peer sid: {learner}", plan.zxid.0),

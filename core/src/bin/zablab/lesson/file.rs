@@ -44,7 +44,8 @@ impl LessonPaths {
         }
     }
 
-    /// A lesson of a unit. `paths` are its file and its translation, relative to `folder`.
+    /// Builds the paths of a lesson that belongs to a unit (a sequence of lessons). `paths` are the lesson's file and its
+    /// translation, relative to `folder`.
     pub fn in_folder(folder: &Path, paths: &[String]) -> Self {
         let mut paths = paths.iter().map(|it| folder.join(it));
         Self {
@@ -53,7 +54,7 @@ impl LessonPaths {
         }
     }
 
-    /// The file with the script.
+    /// The lesson's main file, which contains the script, as opposed to its translation.
     pub fn lesson(&self) -> &Path {
         &self.lesson
     }

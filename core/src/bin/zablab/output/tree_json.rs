@@ -10,7 +10,7 @@ use zablab_core::tree::{DataTree, Znode};
 /// This znode is left out of comparisons. Each server rewrites it for itself, so it differs even between healthy members.
 const CONFIG: &str = "/zookeeper/config";
 
-/// A tree that can be written as JSON, from a path downwards.
+/// A data tree and a path in it. It serializes to JSON as the subtree at that path.
 pub struct Dump<'a>(pub &'a DataTree, pub &'a str);
 
 #[derive(Debug, PartialEq, Serialize)]

@@ -32,7 +32,8 @@ pub fn faults(place: &ServerDirs) -> Vec<ConfigFault> {
     faults
 }
 
-/// The `version-2` of the data and log directories, or the directory itself if it has no `version-2` yet.
+/// The directories that the server writes to: the `version-2` subfolder of its data directory and of its log directory. If
+/// one has no such subfolder yet, the directory itself is returned.
 fn written(place: &ServerDirs) -> Vec<PathBuf> {
     let named = std::iter::once(&place.dir).chain(&place.log_dir);
     let found = named.filter_map(|dir| data_dir::version_2(dir).ok());

@@ -173,7 +173,8 @@ pub fn release(profile: Profile) -> Rules {
     .recover_options()
 }
 
-/// The database that the server serves after its start, when it has dropped the ephemerals of unknown sessions.
+/// The database that the server serves once it has started. By then it has dropped the ephemeral znodes whose sessions it
+/// does not know.
 pub fn served(recovery: &Recovery, extended_types: bool) -> Option<Database> {
     let mut db = recovery.outcome.clone().ok()?;
     if extended_types {

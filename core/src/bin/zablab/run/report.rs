@@ -12,7 +12,7 @@ use zablab_core::world::Host;
 /// The JSON report of one run: `{"steps":…,"digest":…,"lamps":{…},…}`. The `lamps` are the invariants that the page shows.
 #[derive(Debug, Serialize)]
 pub struct Report {
-    /// The script, when a directory was run.
+    /// The script that this report is about. It is only set when a whole directory of scripts was run.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub file: Option<String>,
     steps: u64,

@@ -56,7 +56,7 @@ pub struct DataDir {
     pub left_out: Vec<String>,
     /// A file that makes a server with a separate log directory refuse to start.
     pub misplaced: Option<Misplaced>,
-    /// The names as the file system lists them.
+    /// The file names, in the order in which the file system lists them.
     listed: Vec<FileName>,
     /// Files that are not loaded yet, except perhaps for their end marker.
     hollow: BTreeMap<FileName, PathBuf>,
@@ -64,10 +64,10 @@ pub struct DataDir {
     taken: u64,
 }
 
-/// A file that lies in the wrong one of two directories.
+/// A file in the wrong directory: a log in the snapshot directory, or a snapshot in the log directory.
 pub struct Misplaced {
     pub name: String,
-    /// Describes the directory that it must not be in.
+    /// A description of the directory that the file must not be in, for the error message.
     pub place: &'static str,
     /// True if the snapshot and log paths lead to the same directory, such as through a symbolic link.
     pub one_place: bool,

@@ -51,7 +51,7 @@ impl Servers {
     }
 }
 
-/// How many folders deep misplaced data is searched for.
+/// How many levels of subfolders are searched for data that is not where a server looks for it.
 const DEPTH: usize = 3;
 
 /// Where one server has its files.
@@ -363,7 +363,8 @@ fn myid(dir: &Path) -> Result<Option<(PathBuf, MyId)>, Failure> {
     }
 }
 
-/// Finds data in a subfolder, where a server does not look.
+/// Searches the subfolders of `dir` for logs or snapshots, which a server would not find there. Returns the first folder
+/// that has some.
 fn strayed(dir: &Path) -> Option<PathBuf> {
     let mut level = vec![dir.to_path_buf()];
     for _ in 0..DEPTH {

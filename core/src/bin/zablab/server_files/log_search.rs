@@ -48,9 +48,11 @@ pub fn beside(dir: &Path) -> Option<Log> {
     })
 }
 
-/// The folders that may hold the log of `home`: `home` itself, its subfolders and its siblings. Also included are the subfolders
-/// of any sibling of its parent whose name differs from the parent's only in words such as `data` and `log`, so that `log/zk1` is
-/// found for `data/zk1`.
+/// The folders that may hold the log of the data directory `home`:
+///
+/// - `home` itself, its subfolders and its siblings.
+/// - The folders in a parallel hierarchy, such as `log/zk1` for `data/zk1`. These are the subfolders of each sibling of the
+///   parent whose name differs from the parent's only in words such as `data` and `log`.
 fn around(home: &Path) -> BTreeSet<PathBuf> {
     let mut found: BTreeSet<PathBuf> = folders_in(home).collect();
     found.insert(home.to_owned());

@@ -194,8 +194,8 @@ impl Sheet<'_> {
             !self.overlay.is_quiet && (is_highlighted || !is_final && stack.look != Look::Durable);
         let mut texts: Vec<String> = Vec::new();
         let record = single.and_then(|it| it.record.as_deref());
-        // A write that was refused, lost or damaged is not labelled with just the lesson's name for it. Its state is shown
-        // instead.
+        // A refused write shows just "refused", without the lesson's name for it. Below, a lost or damaged write is likewise
+        // never labelled with that name alone.
         let is_refused = record.is_some_and(|it| matches!(it.txn.body, TxnBody::Error { .. }));
         let (tells_state, label) = (tells_state && !is_refused, label.filter(|_| !is_refused));
         if let Some(label) = label.filter(|_| tells_state) {

@@ -25,7 +25,7 @@ pub struct Members {
 #[derive(Clone, Debug)]
 pub struct Server {
     pub votes: bool,
-    /// Where it listens for clients, if its line says so.
+    /// The address on which the server listens for clients, if its line gives one.
     client: Option<Address>,
     entry: ConfigEntry,
 }
@@ -34,7 +34,8 @@ pub struct Server {
 #[derive(Clone, Debug)]
 pub struct Address(String, u16);
 
-/// True for the keys that must be in the dynamic file when there is one.
+/// Whether this key describes the ensemble's members (`server.`, `group` or `weight`). If there is a dynamic configuration
+/// file, such keys must be in that file.
 pub fn is_of_members(key: &str) -> bool {
     key.starts_with("server.") || is_of_groups(key)
 }

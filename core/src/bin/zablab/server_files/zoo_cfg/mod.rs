@@ -28,7 +28,7 @@ const EXTENDED_ID_MAX: i64 = 254;
 /// A problem that stops a server before it reads its data.
 #[derive(Clone, Debug)]
 pub struct ConfigFault {
-    /// A file, with the line if there is one.
+    /// Where the problem is: a file name, with the line number if there is one.
     pub at: String,
     pub why: String,
     /// Advice on how to fix the problem.
@@ -45,7 +45,8 @@ pub struct ZooCfg {
     pub log_dir: Option<PathBuf>,
     /// The members of the ensemble, or `None` if the dynamic configuration file was not found.
     pub members: Option<Members>,
-    /// The server starts as a member of an ensemble, even if it is the only one.
+    /// Whether the server starts as a member of an ensemble rather than standalone. That is possible even with a single
+    /// voter.
     pub is_member: bool,
     /// Whether the server accepts logs without a snapshot: `snapshot.trust.empty`.
     pub trust_empty: bool,
@@ -124,7 +125,8 @@ pub fn read(path: &Path, release: Profile, multi_address: bool) -> Result<ZooCfg
 }
 
 impl ZooCfg {
-    /// Why a server with this `myid`, or without one, cannot be a member.
+    /// The reason why a server with this `myid` (`None` if it has no such file) cannot join the configured ensemble, or
+    /// `None` if it can.
     pub fn stranger(&self, myid: Option<i64>) -> Option<String> {
         let members = self.members.as_ref().filter(|_| self.is_member)?;
         match myid {
@@ -231,7 +233,8 @@ impl ZooCfg {
             )
         }));
         self.members = Some(Members::read(&lines, multi_address, &mut self.faults));
-        // A reconfiguration that was interrupted leaves its members in this file, and a server reads them, too.
+        // An interrupted reconfiguration leaves its member list in `zoo.cfg.dynamic.next`. A server parses that file too, so
+        // check it for faults.
         let next = self.path.with_added_extension("dynamic.next");
         if next.is_file() {
             let lines = load(&next, &mut self.faults)?;
