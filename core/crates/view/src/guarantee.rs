@@ -15,11 +15,11 @@ pub fn broken_first(invariants: &[InvariantView]) -> Vec<&InvariantView> {
     invariants.iter().filter(is_first).collect()
 }
 
-/// Whether committed writes were at risk and are now all safe again. The checker cannot tell, because a violated property stays
-/// violated for the rest of the run.
+/// Whether committed writes were at risk and are now all safe again. The invariant checker cannot tell, because it reports a
+/// violated property as violated for the rest of the run.
 ///
-/// True only if property `S9` (every later leader and every quorum has each committed write) was violated, and no other property
-/// except `S1` (one leader per epoch). After any other violation the data may still be wrong.
+/// This can only be true if property `S9` (every later leader and every quorum has each committed write) was violated, and
+/// at most `S1` (one leader per epoch) besides. After any other violation the data may still be wrong.
 pub fn is_safe_again(invariants: &[InvariantView], ledger: impl FnOnce() -> LedgerView) -> bool {
     let broken = invariants
         .iter()

@@ -67,5 +67,5 @@ pub use panels::{difference, import, ledger, next_step, status, tree, vault};
 pub use past_decisions::PastDecisions;
 pub use target::Target;
 pub use zablab_store::base::{Lang, Text};
-// Front ends write sentences too, and they do not depend on the crate that defines these macros.
+// Re-exported so that front ends can build bilingual texts without depending on `zablab_store`.
 pub use zablab_store::{say, text};

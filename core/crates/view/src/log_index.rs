@@ -51,9 +51,9 @@ pub struct Tail {
     pub records: Vec<Shelved>,
     /// The unreadable records among and after `records`.
     pub damaged: Vec<(Zxid, Damage)>,
-    /// The zxid in the name of the oldest log file, if older records were left out.
+    /// The zxid in the name of the oldest log file. Only set if the log has records older than those in `records`.
     pub first: Option<Zxid>,
-    /// The first record that was left out because it is newer than the requested limit.
+    /// The first record that is not in `records` because it is newer than the `until` passed to `LogIndex::tail`.
     pub next: Option<Zxid>,
     /// The last record of the log that can be read.
     pub newest: Option<Zxid>,
@@ -81,7 +81,7 @@ pub struct Shelved {
 /// to build.
 #[derive(Clone, Debug)]
 pub(super) struct WholeLog {
-    /// The records of each file, oldest file first, and up to where the file is durable.
+    /// For each log file, oldest first: its records, and the offset up to which it is durable.
     files: Vec<(Arc<Vec<Entry>>, u64)>,
     snapshots: Vec<Snapshot>,
 }
@@ -374,8 +374,8 @@ impl Index {
         });
     }
 
-    /// Guesses the zxid of an unreadable record. The stored zxid is trusted only if it plausibly begins a later epoch. Otherwise
-    /// the next zxid in sequence is used.
+    /// Guesses the zxid of an unreadable record, normally as the zxid after the previous record's. The zxid stored in the
+    /// record may be damaged, so it is used only if it looks like the start of a later epoch.
     fn number(&self, name: &FileName, at: u64) -> Zxid {
         let bytes = self.content.read(at + ZXID_AT..at + ZXID_AT + 8);
         let own = bytes

@@ -21,7 +21,7 @@ use zablab_store::model::Zxid;
 /// The maximum number of records that are still drawn after a truncation has removed them from a log.
 const GHOSTS: usize = 24;
 
-/// How long a truncated record is still drawn, if nothing else happens.
+/// How long a truncated record is still drawn, unless a major event (see `fade`) removes it sooner.
 const LINGERS: Duration = Duration::from_s(1);
 
 /// The recorded decisions of a run.
@@ -40,7 +40,8 @@ struct Loss {
     at: u64,
     server: ServerId,
     bytes: u64,
-    /// The step count at the next command for this server, from which the loss is no longer shown.
+    /// The step count from which the loss is no longer shown. It is set when the user gives the next command for this
+    /// server.
     until: Option<u64>,
 }
 
@@ -61,7 +62,7 @@ pub(super) struct ElectionStep {
     at: u64,
     pub(super) server: ServerId,
     pub(super) decision: Decision,
-    /// False for an observer, which only asks who leads.
+    /// Whether the server takes part in the vote. False for an observer, which only asks who leads.
     pub(super) votes: bool,
     /// The server's vote after this step.
     pub(super) vote: Vote,
@@ -196,8 +197,9 @@ impl PastDecisions {
         }
     }
 
-    /// Stops drawing records that were truncated. They stay at least while their server is synchronizing. After that they go at
-    /// the first step that is `notable` or is at least `LINGERS` after the truncation.
+    /// Decides when truncated records stop being drawn. They stay at least while their server is synchronizing. After that
+    /// they disappear once `LINGERS` has passed since the truncation, or earlier at a `notable` step (one of
+    /// `Weight::Milestone`).
     fn fade(&mut self, at: u64, step: &Step, world: &World, notable: bool) {
         let newest = self.cuts.iter_mut().rev();
         for cut in newest.take_while(|cut| cut.until.is_none()) {
@@ -276,7 +278,8 @@ impl<'a> Recall<'a> {
         newest.find(|plan| plan.leader == leader && plan.learner == learner)
     }
 
-    /// The log bytes that a server lost in a power loss, if it has not been started since.
+    /// The number of log bytes that a server lost in its last power loss. Returns 0 once there has been another command for
+    /// that server, such as a start.
     pub(super) fn lost(&self, server: ServerId) -> u64 {
         let mut losses = self.memory.losses.iter().rev();
         let newest = losses.find(|loss| loss.server == server && loss.at <= self.at);
@@ -300,10 +303,10 @@ impl<'a> Recall<'a> {
     }
 }
 
-/// The zxids removed by truncating a log from `had` back to `to`. Only those in the epoch of `had`
-/// can be known.
+/// The zxids removed by truncating a log that ends at `had` back to `to`. Only those in the epoch of `had` are returned,
+/// because the two zxids do not say where earlier epochs ended.
 fn cut_away(had: Zxid, to: Zxid) -> Vec<Zxid> {
-    // If the cut reaches into an earlier epoch, all writes of the epoch of `had` go. Their counters start at 1.
+    // If the truncation reaches into an earlier epoch, it removes all writes of the epoch of `had`, starting at counter 1.
     let first = match had.epoch() == to.epoch() {
         true => to.counter().saturating_add(1),
         false if had > to => 1,

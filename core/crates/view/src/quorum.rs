@@ -36,7 +36,7 @@ fn half_decides_in(world: &World, list: &Ensemble) -> bool {
     !world.config().switches.on(Switch::StrictQuorum) && list.voters.len().is_multiple_of(2)
 }
 
-/// The number of voters needed to elect a leader and keep it in office.
+/// The number of voters that a server needs in order to be elected and to remain leader.
 pub(super) fn votes_needed_in(world: &World, list: &Ensemble) -> usize {
     list.majority_size() - usize::from(half_decides_in(world, list))
 }
@@ -84,8 +84,9 @@ pub(super) fn followers(world: &World, leader: ServerId) -> BTreeSet<ServerId> {
     voters.filter(follows).map(|host| host.id).gather()
 }
 
-/// Of the active and the pending member list, the one in which `have` lacks more servers for a majority (the active one in a
-/// tie). A majority in this list is a majority in both, so the UI only needs to show the progress in this one.
+/// The member list, active or pending, in which the servers in `have` are furthest from a majority (the active list in a
+/// tie). Once they are a majority of this list they are a majority of both, so the UI only needs to show progress in this
+/// one.
 pub(super) fn weakest<'a>(lists: &'a Membership, have: &[ServerId]) -> &'a Ensemble {
     let lead =
         |list: &&Ensemble| count_in(list, have).cast_signed() - list.majority_size().cast_signed();

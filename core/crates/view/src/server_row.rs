@@ -62,7 +62,7 @@ pub struct ServerRow {
 }
 
 impl ServerRow {
-    /// The number of shown writes that the server has received but not yet added to its log.
+    /// The number of writes in `cells` that the server has received but not yet appended to its log.
     pub fn queued(&self) -> usize {
         let waits = |cell: &&Cell| cell.state == CellState::Proposed && cell.record == InLog::No;
         self.cells.iter().filter(waits).count()
@@ -177,8 +177,8 @@ pub struct Cell {
     pub told: bool,
     /// The state of the transaction's record in this server's log.
     pub record: InLog,
-    /// Whether this server disagrees about this zxid: it has a different write under it (`rival`), or it has applied transactions
-    /// up to it but its tree does not show the write.
+    /// Whether this server disagrees with the write that this column stands for. Either it has a different write with the
+    /// same zxid (`rival`), or it has applied the transactions up to this zxid but its tree does not reflect the write.
     pub other: bool,
     /// This server has a different write with the same zxid.
     pub rival: bool,
@@ -232,7 +232,7 @@ pub struct DiskRow {
     pub replaced: bool,
     /// The name of the file, or `None` if the server has no log yet.
     pub file: Option<String>,
-    /// Bytes of whole records and header that survive a power loss.
+    /// The number of bytes that survive a power loss, counting only the file header and complete records.
     pub durable: u64,
     /// The number of bytes that are written but not fsynced yet.
     pub pending: u64,

@@ -66,7 +66,7 @@ pub enum Caption {
     LinkUp(ServerId, ServerId),
     /// A connection between a leader and a follower or observer was opened.
     Opened(ServerId, ServerId),
-    /// A connection between a leader and a follower or observer was closed.
+    /// A connection between a leader and a follower or observer was closed or broke.
     Closed(ServerId, ServerId),
     /// Part of a SNAP has been transferred.
     Passes {

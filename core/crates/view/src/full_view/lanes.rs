@@ -11,7 +11,7 @@
 use super::frame::{EndView, MessageView};
 use zablab_store::base::{Order, ServerId};
 
-/// Height of a row.
+/// The height of a server's row, in this module's units.
 pub const ROW: u32 = 1_000;
 /// If more lanes than this are needed, all messages of a sender are merged into one bracket.
 const WIDE: usize = 3;
@@ -23,7 +23,7 @@ const SPREAD: u32 = 170;
 pub struct Lanes {
     /// The brackets, ordered from shortest to longest.
     pub brackets: Vec<Bracket>,
-    /// Vertical lanes in use.
+    /// The number of vertical lanes in use.
     pub width: usize,
 }
 
@@ -51,7 +51,7 @@ pub struct Flight {
 }
 
 impl Bracket {
-    /// The highest and the lowest point.
+    /// The heights of the bracket's top and bottom ends.
     pub fn span(&self) -> (u32, u32) {
         let ends = self.enters.iter().copied().chain([self.leaves]);
         let top = ends.clone().min().unwrap_or(self.leaves);
@@ -73,7 +73,7 @@ pub fn lay_out(messages: &[MessageView], rows: &[ServerId]) -> Lanes {
     bundled(messages, rows_of, |_| 0)
 }
 
-/// Lays out with one bracket for each sender and value of `key`.
+/// Lays out the messages so that those with the same sender and the same `key` share a bracket.
 fn bundled(
     messages: &[MessageView],
     rows_of: impl Fn(&MessageView) -> Option<(usize, usize)>,

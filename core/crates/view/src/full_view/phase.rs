@@ -194,8 +194,9 @@ impl Scene<'_> {
             .filter(|row| row.role == Some(Role::Looking));
         let voting = looking.clone().filter(|row| !row.observer);
         looking.clone().next()?;
-        // A server that has finished its election counts as voting for its leader. The exception is a server past discovery whose
-        // leader is LOOKING again: it has not noticed the new election, and has not voted in it.
+        // A server that has finished its election counts as voting for its leader. Exception: if that leader is LOOKING
+        // again and the server is already past the discovery phase, the server has not noticed the new election, so it has
+        // no vote in it.
         let looks = |id: ServerId| looking.clone().any(|row| row.id == id);
         let chosen = |row: &ServerRow| row.phase == Some(Phase::Discovery);
         let vote_of = |row: &ServerRow| {
@@ -209,7 +210,8 @@ impl Scene<'_> {
         let decided = voting
             .clone()
             .find(|row| row.ballot.as_ref().is_some_and(|b| b.decided));
-        // A server with a different member list may have a quorum for a candidate that most servers do not vote for.
+        // `favourite` is the candidate with the most votes. But a server with a different member list may have a quorum for
+        // another candidate, and then that candidate is shown instead.
         let lists = |id: ServerId| quorum::lists_of(self.world, id);
         if let Some(row) = decided.filter(|row| lists(row.id) != lists(favourite)) {
             favourite = vote_of(row).unwrap_or(favourite);
@@ -366,7 +368,8 @@ fn sync_view(planned: &Plan) -> SyncView {
     let (count, last) = (plan.count, Zx::from(plan.zxid));
     let sent = range(*peer, plan.zxid, count);
     let has = Zx::from(*peer);
-    // These texts omit their subject, the server being synchronised, because the page also shows them on that server's label.
+    // These texts leave out the name of the server being synchronised ("gets 1 write"), because the page also shows them on
+    // that server's label.
     let (what, why) = match plan.mode {
         SyncMode::Diff if count == 0 => ("DIFF".to_owned(), text!("gets no write", "无须补收")),
         // `count` is the number of writes that the leader sends. The receiver may lack more, if the leader's log has a gap.
@@ -421,8 +424,8 @@ fn sync_view(planned: &Plan) -> SyncView {
     }
 }
 
-/// Formats the `count` writes after `peer` and up to `last`, like `e1·6–e1·7`. If their zxids are not consecutive within one
-/// epoch, the first is unknown and the result is like `…e2·3`.
+/// Formats the `count` writes after the zxid `peer`, up to and including `last`, like `e1·6–e1·7`. If their zxids are not
+/// consecutive within one epoch, the first zxid cannot be computed, and the result is like `…e2·3`.
 fn range(peer: Zxid, last: Zxid, count: u32) -> String {
     let end = Zx::from(last);
     let plain = peer.epoch() == last.epoch() && last.0 - peer.0 == i64::from(count);

@@ -38,7 +38,7 @@ pub struct Strip {
 pub enum Reach {
     /// The prefix ends before the first column.
     Nothing,
-    /// The prefix ends inside the collapsed range, at this position in thousandths.
+    /// The prefix ends inside the collapsed older columns. The number is how much of them it covers, in thousandths.
     Fold(u32),
     /// The prefix includes all columns up to and including the one with this index.
     Column(usize),
@@ -127,14 +127,14 @@ impl Strip {
     }
 }
 
-/// The first writes of the collapsed columns, when a server has those in a safer state than the later ones, for example committed
-/// and fsynced.
+/// A split of a server's cell for the collapsed older writes. The server has the writes up to `last` in a safer state (for
+/// example committed and fsynced) than the rest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Part {
     pub last: Zx,
-    /// The server's cell for this part.
+    /// The server's cell for the writes up to `last`.
     pub cell: Cell,
-    /// The server's cell for the rest, which is missing or less safe.
+    /// The server's cell for the writes after `last`, which it lacks or has in a less safe state.
     pub rest: Cell,
 }
 
@@ -201,7 +201,7 @@ impl Strip {
     }
 }
 
-/// The position of `zx` in a range, in thousandths. If the range spans epochs, the middle is used.
+/// How much of the collapsed range lies at or before `zx`, in thousandths. If the range spans several epochs, this is 500.
 fn part(fold: Fold, zx: Zx) -> u32 {
     if fold.first.epoch != fold.last.epoch {
         return 500;

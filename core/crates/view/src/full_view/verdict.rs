@@ -42,7 +42,7 @@ pub(crate) fn verdict(world: &World, zxid: Zxid, write: &WriteState) -> WriteVer
     }
 }
 
-/// The text for a write that the leader does not have but some server still shows.
+/// The text for a write that the leader does not have, but that is still in some server's data tree.
 fn stray(world: &World, write: &WriteState) -> Option<Text> {
     let committed = write.fate.was_committed();
     let shows = |it: &&Place| it.state == CellState::Stray || !committed && it.is_served(world);

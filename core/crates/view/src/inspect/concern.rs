@@ -42,7 +42,7 @@ pub fn concerns(step: &Step, target: &Target, world: &World) -> bool {
         Target::Vault => step.outcomes.iter().any(|o| matches!(o, Outcome::Vault(_))),
         Target::Znode(_, path) => matches!(&step.cause, Cause::Command(command)
             if matches!(&**command, Command::Invoke { request, .. } if request.path() == Some(path))),
-        // These targets already know the numbers of their steps, so no search is needed.
+        // For a message, an invariant or a step, the relevant step numbers are already known, so no search is needed.
         Target::Message(_) | Target::Lamp(_) | Target::Step(_) => false,
     }
 }

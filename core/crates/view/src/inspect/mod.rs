@@ -88,7 +88,7 @@ pub struct Reason {
 /// A step that concerned the target.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PastStep {
-    /// The step's number. Its result is visible after `step + 1` steps.
+    /// The step's zero-based index, so its result is visible once `step + 1` steps have run.
     pub step: u64,
     pub at_us: u64,
     pub text: Text,
@@ -124,7 +124,7 @@ pub struct Look<'a> {
 #[derive(Clone, Copy)]
 pub struct Seen<'a> {
     pub step: &'a Step,
-    /// The step that sent the message that arrives in this one.
+    /// If a message arrives in the inspected step, the step that sent it.
     pub sender: Option<u64>,
     /// The previous step of the same server or client.
     pub before: Option<u64>,

@@ -376,8 +376,8 @@ fn what_if(message: u64) -> Offers {
     Offers::new(text!("What if …", "如果……"), all)
 }
 
-/// One "What if" action for each point in this transaction's handling at which the server could lose power, such as after the
-/// fsync. Each replays the run with that crash, scheduled just before the transaction is proposed.
+/// Builds "What if" actions in which the server loses power while handling this transaction, one for each crash point, such
+/// as after the fsync. Each action replays the run and schedules the crash just before the transaction is proposed.
 fn fates(server: ServerId, zx: Zx, look: &Look<'_>) -> Vec<Offers> {
     let Some(seen) = look.write.and_then(|write| write.proposed_in) else {
         return Vec::new();

@@ -28,11 +28,11 @@ pub enum Operation {
 /// One change to the past. The user's later commands are replayed after it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Change {
-    /// The message with this id is lost. Links are FIFO, so its connection breaks.
+    /// The message with this id is lost. As with TCP, a connection cannot skip a message, so its connection breaks.
     Lost(u64),
     /// The message with this id is delayed, and so is everything behind it on its channel.
     Late(u64, Duration),
-    /// The command of this step is left out.
+    /// The user command that was performed in this step is left out.
     Without(u64),
     /// An extra command is performed after a number of steps.
     Done {
@@ -69,7 +69,7 @@ pub struct Offers {
 }
 
 impl Offer {
-    /// An operation that is not destructive.
+    /// Creates an offer that is not marked as destructive.
     pub(super) fn new(id: &str, label: Text, operation: Operation) -> Self {
         Self {
             id: id.to_owned(),

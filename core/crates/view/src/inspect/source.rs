@@ -21,7 +21,7 @@ pub struct Source {
 /// A part of the Zab paper (DSN 2011).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Paper {
-    /// The choice of the prospective leader, which the paper leaves open.
+    /// The "leader oracle": the election of a prospective leader, for which the paper gives no algorithm.
     Oracle,
     /// Phase 1.
     Discovery,

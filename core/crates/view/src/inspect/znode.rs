@@ -14,7 +14,7 @@ use zablab_store::model::request::CreateMode;
 
 const ANY_VERSION: i32 = -1;
 
-/// The path of the next write: `/key1`, or the next number that no client has used.
+/// The path for the next write: `/key1` at first, and then `/keyN` with N one above the highest that any client has used.
 pub(super) fn free_path(world: &World) -> String {
     let asked = world.clients().iter().flat_map(|it| it.history.iter());
     let number = |path: &str| path.strip_prefix("/key")?.parse::<u32>().ok();

@@ -55,7 +55,8 @@ pub(super) struct Facts {
     /// this change.
     pub(super) list_change: Option<(ListChange, Ensemble)>,
     pub(super) changed: Vec<End>,
-    /// Whether a commit's quorum includes ACKs of removed servers, because the write was proposed during the reconfiguration.
+    /// Whether a commit's quorum includes ACKs from servers that have been removed from the member list. That happens for a
+    /// write that was proposed during the reconfiguration.
     pub(super) counts_old_members: bool,
     /// Whether this move was merged from moves of servers with different member lists.
     pub(super) spans_lists: bool,

@@ -14,7 +14,7 @@ use zablab_store::model::Zxid;
 /// If there are more moves than this between two points at which playback stops (such as chapters), less detail is shown, because
 /// a user would not watch them all.
 pub(super) const WAY_MAX: usize = 18;
-/// This many consecutive moves that have all occurred before count as a repetition.
+/// The minimum number of consecutive moves, each like an earlier one, that is treated as a repetition.
 const REPEATS_MIN: usize = 6;
 
 /// Which parts of a run are shown message by message. Any part that is not selected here is merged into a single move.
@@ -30,9 +30,10 @@ pub struct Focus {
     pub recoveries: bool,
     /// Whether to show the setup of a run: clients opening sessions, and servers with empty logs synchronizing.
     pub preparations: bool,
-    /// Read requests of clients. If false, only the answer is shown.
+    /// Whether to show a client's read request on its way to the server. If false, only the answer is shown.
     pub reads: bool,
-    /// Merge only what the fields above exclude. If false, repetitions and long sequences of moves are merged as well.
+    /// If true, only the parts that the fields above deselect are merged. If false, repetitions and long sequences of moves
+    /// are merged as well.
     pub is_strict: bool,
 }
 
@@ -57,8 +58,8 @@ impl Focus {
         is_strict: true,
     };
 
-    /// The next less detailed `Focus` for the moves in `way`, or `None` if there is no detail left to drop. Of several writes
-    /// that are shown in detail, the first keeps its detail longest.
+    /// Returns a `Focus` with one step less detail for the moves in `way`, or `None` if there is no detail left to drop. If
+    /// several writes are shown in detail, all but the first lose their detail first.
     fn narrowed(&self, way: &[Draft]) -> Option<Self> {
         let mut next = self.clone();
         let is_start =
@@ -96,7 +97,7 @@ impl Focus {
     /// Whether the move `way[at]` is shown as it is, merged with its neighbours, or skipped.
     fn treatment(&self, way: &[Draft], at: usize) -> Treatment {
         let (earlier, drafts) = way.split_at(at);
-        // An ACK does not say what kind of write it is for, but the earlier proposal does.
+        // An ACK does not say whether its write only opens or closes a session, so look that up in the earlier proposal.
         let is_of_sessions = |writes: Writes| {
             let mut proposals = earlier
                 .iter()
@@ -122,7 +123,7 @@ impl Focus {
             }
             Topic::Session => self.preparations,
             Topic::Repetition => true,
-            // A client's request has no zxid yet, so take the zxids from the first move from here on that has any.
+            // A client's request has no zxid yet, so take the zxids from this move or the first later move that has any.
             Topic::Write => match (drafts.iter().find_map(|it| it.facts.writes()), &self.writes) {
                 (Some(writes), _) if is_of_sessions(writes) => self.preparations,
                 (Some(writes), Some(shown)) => shown.iter().any(|it| writes.contains(*it)),
@@ -187,8 +188,8 @@ fn joined(groups: Vec<(Treatment, usize)>, way: Vec<Draft>) -> Vec<Draft> {
     moves
 }
 
-/// Finds the runs of consecutive moves that are to be merged under `focus`, as pairs of treatment and length. Clients connect at
-/// any time, so a move that opens a session can merge with neighbours of any topic.
+/// Splits `way` into groups of consecutive moves that `focus` merges, and returns each group's treatment and number of
+/// moves. Clients connect at any time, so a move that opens a session can merge with neighbours of any topic.
 fn grouped(way: &[Draft], focus: &Focus) -> Vec<(Treatment, usize)> {
     let mut groups: Vec<(Treatment, usize)> = Vec::new();
     for at in 0..way.len() {

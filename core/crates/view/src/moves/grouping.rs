@@ -17,8 +17,8 @@ use zablab_sim::world::{Actor, Cause, Command, Outcome, Step, World};
 use zablab_store::base::{ClientId, Duration, Instant, Order, StepId};
 use zablab_store::model::Zxid;
 
-/// How many moves beyond `WAY_MAX` are allowed between two playback stops (such as chapters) in order to show a server's recovery
-/// in several moves. A recovery that does not fit is shown in one.
+/// Showing a server's recovery stage by stage adds moves. It may exceed the limit of `WAY_MAX` moves between two playback
+/// stops (such as chapters) by this many. A recovery that needs more is shown as one move.
 const RECOVERY_ROOM: usize = 6;
 
 /// Builds the moves of a run, one step at a time.
@@ -26,7 +26,8 @@ const RECOVERY_ROOM: usize = 6;
 pub(super) struct Grouping<'a> {
     focus: &'a Focus,
     subjects: Subjects,
-    /// The last point at which playback stops, such as a chapter: the number of steps up to it, and the time of the last of them.
+    /// The latest point at which playback stops, such as a chapter: the number of steps before that point, and the time of
+    /// the step just before it.
     stop: (u64, Option<Instant>),
     /// The time of the last step.
     now: Instant,
@@ -38,7 +39,7 @@ pub(super) struct Grouping<'a> {
     /// Steps that need no sentence of their own, such as sending a message. Each waits here until a move shows one of its
     /// effects, and then joins that move.
     waiting: BTreeMap<Actor, VecDeque<Waiting>>,
-    /// The move of each step that has one.
+    /// For each step that has been assigned to a move, which move that is.
     places: BTreeMap<StepId, Place>,
     /// For each client, the last step in which a server closed its connection.
     closed_by: BTreeMap<ClientId, Origin>,
@@ -362,8 +363,8 @@ impl<'a> Grouping<'a> {
             .for_each(|it| self.drafts[place].facts.add_lists(step, it));
     }
 
-    /// Finds the newest move, at index `earliest` or later, with this subject and write. A move that began much earlier than `at`
-    /// does not qualify, or a delayed message would appear to arrive together with the punctual ones.
+    /// Finds the newest move, at index `earliest` or later, with this subject and write. A move that began much earlier than
+    /// `at` does not qualify, because a delayed message would then seem to arrive together with those that were on time.
     fn like(
         &self,
         (subject, write): (&Subject, Option<Zxid>),
@@ -450,8 +451,9 @@ impl<'a> Grouping<'a> {
     }
 }
 
-/// Computes where in the run playback stands after each move: right after the newest step shown so far. If that is the same for
-/// several moves, only the last of them gets it. The earlier ones stand one step back, and `Position::part` numbers them.
+/// Computes the playback position after each move, which is right after the newest step shown so far. Positions must be
+/// distinct, so if several moves would share one, only the last move gets it. The earlier ones are placed one step before
+/// it, with `Position::part` counting 1, 2, and so on.
 fn positions(drafts: &[Draft]) -> Vec<Position> {
     let mut newest = 0;
     let end = |draft: &Draft| {
@@ -477,8 +479,8 @@ fn positions(drafts: &[Draft]) -> Vec<Position> {
     drafts.iter().enumerate().map(position).collect()
 }
 
-/// The server or client in whose sequence of steps this step must keep its place. A user's command to a client counts as a step
-/// of that client.
+/// The server or client that this step belongs to. Grouping never reorders the steps of one server or client. A user's
+/// command to a client counts as a step of that client.
 pub(crate) fn acts(step: &Step, world: &World) -> Actor {
     let Cause::Command(command) = &step.cause else {
         return step.actor;

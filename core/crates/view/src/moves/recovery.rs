@@ -15,7 +15,8 @@ use zablab_store::model::{Record, Zxid};
 use zablab_store::storage::{Finding, Found, ReadFiles, StopWhy, scan, snapshot};
 use zablab_store::tree::{DataTree, Database};
 
-/// The last this many log records are each shown being replayed on their own, because each has its own row in the picture.
+/// The number of log records at the end of a recovery that are replayed in one move each, because each has its own row in
+/// the picture.
 const SINGLY: usize = 3;
 /// A recovery with more znodes or records than this is not split, to avoid repeating a large
 /// recovery just to draw it.
@@ -60,7 +61,8 @@ pub(crate) fn parts(host: &Host, config: &Config) -> Vec<Part> {
         database: Database::new(),
         parts: Vec::new(),
     };
-    // A fuzzy snapshot that the log cannot repair is loaded first and rejected afterwards.
+    // Recovery may load a fuzzy snapshot and reject it afterwards, if the log lacks the records that would make it
+    // consistent.
     let is_given_up = used.iter().any(is_skip);
     for finding in skipped.iter().chain(used).filter(|it| is_skip(it)) {
         let line = text!("{s} {what}.", "{s} {what}。"; s = host.id, what = skip(finding));
@@ -83,8 +85,8 @@ pub(crate) fn parts(host: &Host, config: &Config) -> Vec<Part> {
         for run in [older].into_iter().chain(newest.chunks(1)) {
             recovery.replay(run);
         }
-        // Only the newest file counts, since a torn record in an older one was dropped by an
-        // earlier recovery. A failed recovery drops nothing.
+        // Show a torn record being dropped only if it is in the newest log file, because an earlier recovery already dropped
+        // any in older files. A failed recovery drops nothing.
         if let Some(Finding::LogEnds(stop)) = used.iter().rfind(|it| is_of_log(it))
             && matches!(stop.why, StopWhy::Torn | StopWhy::NoEndByte)
             && host.is_up()

@@ -30,7 +30,7 @@ pub(super) enum Subject {
     Proposal(ServerId),
     /// The records in this range of zxids become durable.
     Fsync(Zxid, Zxid),
-    /// ACKs reach a leader that still counts them.
+    /// ACKs reach a leader that has not yet committed the write. `LateAck` is for ACKs that arrive after the commit.
     Ack(ServerId),
     /// The leader's own fsync completes a quorum.
     OwnAck(ServerId),
@@ -67,7 +67,7 @@ pub(super) enum Subject {
     EndOfRecovery(Zxid),
     /// The leader ends the session of this client.
     Expiry(ClientId),
-    /// Servers vote for themselves. The reason is set if they have just left a leader.
+    /// Servers start an election by voting for themselves. If they have just left a leader, the field says why.
     Looking(Option<LeaveReason>),
     /// Servers adopt a vote for this candidate, which wins by the criterion `by`.
     Adopted {
@@ -85,7 +85,8 @@ pub(super) enum Subject {
     /// The DIFF, TRUNC or SNAP for this follower or observer, with the writes that follow it. The caption says why the leader
     /// chose that mode.
     CatchUp(ServerId, Caption),
-    /// Proposals that follow an empty DIFF, because they are not committed yet.
+    /// While a server is synchronising, this leader sends it proposals or commits outside of a DIFF, TRUNC or SNAP. An
+    /// example is the uncommitted proposals that follow an empty DIFF.
     History(ServerId),
     NewLeader(ServerId),
     AckNewLeader(ServerId),
@@ -138,10 +139,11 @@ pub(super) struct Subjects {
     /// For each server, whether its latest snapshot is a background one, written while writes continue. Only those get a sentence
     /// when they complete; a snapshot taken during a start or a synchronisation does not.
     walks: BTreeMap<ServerId, bool>,
-    /// The candidate and vote count of each server's last `TooFewVotes` in this round, so that a repetition is not described
-    /// again.
+    /// For each server, the candidate and vote count of its last `TooFewVotes` decision in this election round. A repeat of
+    /// the same decision gets no sentence.
     too_few: BTreeMap<ServerId, (ServerId, usize)>,
-    /// The clients that each server has refused since it became read-only. They keep trying, which is not described again.
+    /// The clients that each server has refused since it became read-only. They keep trying, and the repeated refusals get
+    /// no sentence.
     refused: Vec<(ServerId, ClientId)>,
 }
 
@@ -525,7 +527,8 @@ fn vote(step: &Step, said: &[Caption], is_voter: bool) -> Option<Subject> {
         subject = match decision {
             Decision::QuorumOfVotes { vote } => Some(Subject::QuorumOfVotes(vote.leader)),
             Decision::KeptVote { .. } if is_voter => Some(Subject::KeptVote),
-            // A change of members is handled by `of_members`, so an `ActivatedMembers` here only changes the list's version.
+            // `of_members` handles real changes of membership, so an `ActivatedMembers` here only gives the same member list
+            // a new version.
             Decision::ActivatedMembers { .. }
             | Decision::IgnoredOldRound { .. }
             | Decision::KeptVote { .. }

@@ -147,8 +147,8 @@ fn listed(world: &World) -> Vec<Listed<'_>> {
 }
 
 fn row(world: &World, listed: &Listed<'_>, write: &WriteState) -> LedgerRow {
-    // A restarted server has replayed its whole log into its tree, including uncommitted writes. So being in the tree only counts
-    // if the write was committed, or if the server serves it to clients.
+    // A restarted server has replayed its whole log into its tree, including uncommitted writes. So a write in the tree only
+    // counts as applied if it was committed, or if the server is serving clients from that tree.
     let has_applied = |it: &&Place| {
         it.in_data && it.state != CellState::Stray && write.fate.was_committed()
             || it.is_served(world)
@@ -193,7 +193,7 @@ fn is_deleted(world: &World, record: &Record, applied: &[ServerId]) -> bool {
     let has_none = |server: &ServerId| {
         let peer = world.host(*server).process.as_ref();
         let node = peer.and_then(|peer| peer.db().tree.node(path));
-        // A znode with a later `czxid` was deleted and created again.
+        // If the znode's `czxid` is later than this write, the znode was deleted and then created again.
         node.is_none_or(|node| node.stat.czxid > record.zxid())
     };
     !applied.is_empty() && applied.iter().all(has_none)

@@ -387,7 +387,8 @@ fn cost(toll: &DisasterCost) -> Text {
         (_, Some(rpo)) => text!(
             "RPO: {lost} lost, the last {last}.", "RPO：丢失 {lost}，即最后 {last} 的数据。"; lost = writes(count), last = length(rpo)
         ),
-        // Writes were lost, but no time span can be given for them because zxids were reused.
+        // Some confirmed writes survived, but none with a zxid below the first lost one (for example because zxids were
+        // reused). The RPO's time span then has no starting point.
         (_, None) if toll.left > 0 => {
             text!("RPO: {lost} lost.", "RPO：丢失 {lost}。"; lost = writes(count))
         }

@@ -16,7 +16,7 @@ const CLIENT_LINES: usize = 3;
 const CLIENT: u32 = 20;
 /// The height of a server's lane, which has one track for the server and one for its disk.
 const SERVER: u32 = 36;
-/// The offsets of a server's line and of its disk from the top of its lane.
+/// The vertical offsets of a server's line (`LINE`) and of its disk's line (`DISK`) from the top of the server's lane.
 const LINE: u32 = 12;
 const DISK: u32 = 27;
 /// The margin above and below all lanes.
@@ -110,7 +110,7 @@ pub fn lane_of(lanes: &[Lane], end: EndView) -> Option<&Lane> {
     lanes.find(|lane| lane.who == end || lane.others.contains(&end))
 }
 
-/// The lines for a small view: spread evenly over the height, without disks.
+/// The lanes for a compact diagram: spread evenly over the height, and without the lines for disks.
 pub fn compact(lanes: &[Lane]) -> Vec<Lane> {
     let all = lanes.len().max(1) as u32;
     let closer = |(at, lane): (usize, &Lane)| Lane {

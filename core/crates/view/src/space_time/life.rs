@@ -31,7 +31,7 @@ pub struct Life {
 /// A step of the run that did something for the write, such as proposing or applying it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Station {
-    /// The step's number. Its result is visible after `step + 1` steps.
+    /// The step's zero-based index, so its result is visible once `step + 1` steps have run.
     pub step: u64,
     /// The most advanced thing that the step did for the write.
     pub kind: StationKind,
@@ -98,7 +98,8 @@ impl Life {
         self.station(step.id.0, vec![(kind, text)]);
     }
 
-    /// Adds the step of the proposal or a later one.
+    /// Records what a step did for the write with this zxid. Use it from the step that proposes the write onwards, and `ask`
+    /// before that.
     pub fn add_step(&mut self, step: &Step, zxid: Zxid, world: &World) {
         let mut done: Vec<(StationKind, Text)> = Vec::new();
         let server = match step.actor {

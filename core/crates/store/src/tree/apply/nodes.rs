@@ -19,8 +19,7 @@ pub(super) struct Run<'a> {
     pub(super) changes: &'a mut Vec<NodeChange>,
 }
 
-/// Deletes the ephemerals that a closeSession transaction lists, then any others that the session still owns. `listed` is
-/// `None` for transactions written before ZooKeeper 3.6.
+/// What all kinds of create have in common.
 struct Birth<'a> {
     path: &'a str,
     data: &'a Option<Data>,
@@ -233,8 +232,8 @@ impl Run<'_> {
         self.tree.acl_of(node).cloned()
     }
 
-    /// Deletes the ephemerals that the transaction lists, then any others that the session still
-    /// owns. Logs before 3.6 have no list.
+    /// Deletes the ephemerals that a closeSession transaction lists, then any others that the session still owns. Logs
+    /// written before ZooKeeper 3.6 have no such list.
     pub(super) fn close(&mut self, session: SessionId, listed: Option<&[String]>) {
         if self.rules.close_lists_paths {
             for path in listed.unwrap_or_default() {

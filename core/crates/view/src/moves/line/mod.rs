@@ -43,7 +43,8 @@ impl Names {
         }
     }
 
-    /// Picks the singular or plural English form. The Chinese text is empty.
+    /// Picks the singular or plural English form. The Chinese half of the result is empty, because Chinese has no such
+    /// forms.
     fn pick(&self, one: &str, several: &str) -> Text {
         Text::new(if self.is_plural { several } else { one }, "")
     }

@@ -80,8 +80,8 @@ impl Line<'_> {
         }
     }
 
-    /// The sentence for a hot backup, in which a server streams a snapshot of its tree. The server also saves that snapshot on
-    /// its own disk, which the sentence mentions second.
+    /// The sentence for a hot backup, in which a server streams a snapshot of its tree to the backup and also saves it on
+    /// its own disk.
     pub(super) fn of_stream(&self) -> Option<Text> {
         match &self.facts.first.as_ref()?.cause {
             Cause::Command(command)
