@@ -50,9 +50,9 @@ pub enum Action {
         /// Plays the steps instead of jumping over them.
         watch: bool,
     },
-    /// Jumps to the next chapter, or to the next notable event.
+    /// Jumps to the next chapter, or to the next notable event, such as a new leader, a commit or a crash.
     NextChapter,
-    /// Goes forward or back by one move, that is, one animation of similar steps in the story view (the page's mode for lessons).
+    /// Goes forward or back by one move. A move is a group of similar steps that are shown as one animation.
     Move {
         direction: Direction,
         /// Animates the move if it goes forward.
@@ -74,7 +74,7 @@ pub enum Action {
     ReplayAttempt(crate::task::Attempt),
     /// Returns to the lesson's scripted run from the fork in which the user has been experimenting.
     BackToLesson,
-    /// Sends the write that the lesson is about, and continues to its result.
+    /// Sends the client write that the lesson tracks, or any write if it tracks none, and continues the run to the result.
     SendWrite {
         /// Plays the steps instead of jumping over them.
         watch: bool,
@@ -122,7 +122,7 @@ pub enum Action {
     Interrupt(ClientId),
     /// Starts loading a built-in scenario, which will replace the current run.
     Open(String),
-    /// Starts loading a user's lesson, which will replace the current run.
+    /// Starts loading a lesson from a user's Markdown file. It will replace the current run.
     OpenLesson(Arc<Lesson>),
     /// Starts loading a script, which will replace the current run. An invalid script changes nothing.
     Load(String),
@@ -139,7 +139,8 @@ pub enum Action {
     },
     /// Starts replaying a run that [`crate::Lab::saved`] returned.
     Restore(String),
-    /// Repeats the server's startup recovery on the imported data directories, by the rules of another ZooKeeper release.
+    /// Checks again whether a server could start from each imported data directory, this time by the recovery rules of the
+    /// given ZooKeeper release.
     Judge(Profile),
     /// Starts an ensemble from the imported disks. For each server, the list holds the index of its disk, or `None`.
     UseDisks(Vec<Option<usize>>),
@@ -216,8 +217,8 @@ impl Action {
         )
     }
 
-    /// A command in a client's console starts playback, which pauses when the reply arrives. Returns false if this action cancels
-    /// that pause.
+    /// Whether playback should still pause at a console's reply after this action. Entering a command in a client's console
+    /// starts playback until the reply arrives, and most other actions cancel that automatic pause.
     pub(crate) const fn keeps_console_waiting(&self) -> bool {
         matches!(
             self,

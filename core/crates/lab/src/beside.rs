@@ -50,7 +50,7 @@ pub struct Parting {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct SideBySide {
     other: Option<OtherRun>,
-    /// The corrected version of a lesson about a defect.
+    /// If the lesson shows a ZooKeeper bug, the version of the lesson in which that bug is fixed.
     corrected: Option<Arc<Lesson>>,
     wants_corrected: bool,
 }
@@ -59,7 +59,7 @@ pub(crate) struct SideBySide {
 struct OtherRun {
     origin: Origin,
     names: [Text; 2],
-    /// Created on first use.
+    /// The simulation of the second run. It is created on first use.
     replica: Option<Box<Replica>>,
 }
 
@@ -246,8 +246,8 @@ fn play_by_rules(
     })
 }
 
-/// Maps a position in the `first` run to the step of the `other` run that lies equally long after the last chapter they share.
-/// The result never lies beyond their next shared chapter.
+/// Finds the step of the `other` run that corresponds to a position in the `first` run. Both are the same simulated time
+/// after the last chapter that the runs share. The result never lies beyond their next shared chapter.
 fn same_place(first: &Run, other: &Run, (at, now): (u64, u64)) -> u64 {
     let run = first.branch();
     let other = other.branch();

@@ -24,7 +24,7 @@ const MAX: usize = 32;
 /// The kind of event at which a breakpoint stops the run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Condition {
-    /// The run reaches a milestone, such as a leader, a new epoch or a snapshot.
+    /// The run reaches a milestone, such as the election of a leader, a new epoch or a snapshot.
     Reached(Milestone),
     /// Any transaction is committed.
     AnyCommit,

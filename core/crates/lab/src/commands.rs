@@ -81,8 +81,9 @@ pub(crate) fn free_name(world: &World) -> String {
         .expect("there are more names than clients")
 }
 
-/// Checks commands without changing the world. Returns their script lines, or the reason why the first one is refused. Most
-/// single commands can be checked from the server's state alone. All others are tried on a copy of the world.
+/// Checks whether commands could be performed, without changing the world. Returns their script lines, or the reason for the
+/// first refusal. For a single simple command, such as a crash, the server's state is enough to tell. Anything else is tried
+/// on a copy of the world.
 pub(crate) fn dry_run(world: &World, commands: &[Command]) -> Result<String, Text> {
     let refusal = match commands {
         [Command::Crash { server, .. } | Command::CrashAt { server, .. }]

@@ -172,8 +172,8 @@ terms! {
     "frozen|freezes|freeze", "冻结" => "Frozen: the process stands still but keeps its memory.", "冻结：进程停住不动，但内存还在。";
 }
 
-/// Words that also have an everyday meaning (the first two also mean "order" and "application"). They count as glossary terms
-/// only where an author marks them.
+/// Terms that also have an everyday meaning. For example, 顺序 (sequential) also means "order", and 应用 (apply) also means
+/// "application". They count as glossary terms only where an author marks them.
 const AMBIGUOUS: [&str; 5] = ["顺序", "应用", "临时", "模糊", "unknown"];
 
 impl Term {

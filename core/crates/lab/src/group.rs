@@ -2,7 +2,7 @@
 
 use zablab_store::base::Text;
 
-/// A theme of the gallery.
+/// A section of the gallery (the list of lessons): either a course, or a set of lessons on one theme.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Group {
     /// Lessons for beginners.
@@ -15,7 +15,7 @@ pub enum Group {
     Operations,
     /// Common misconceptions about ZooKeeper, each simulated beside the real behaviour.
     Myths,
-    /// Defects of releases, each beside its correction.
+    /// Bugs of real ZooKeeper releases, each shown beside a run with the bug fixed.
     Museum,
     /// How a write is proposed, committed and acknowledged.
     Commit,

@@ -27,7 +27,7 @@ pub(crate) struct Jobs {
     job: Option<Job>,
 }
 
-/// What a job acts on, and where its script finds lessons and disks.
+/// The player that a job acts on, and the lessons and imported disks that the job's script may need.
 pub(crate) struct JobContext<'a> {
     pub(crate) player: &'a mut Player,
     pub(crate) library: &'a Library,
@@ -43,7 +43,8 @@ enum Job {
         lesson: Option<Arc<Lesson>>,
         link: Option<Arrival>,
     },
-    /// The script of the next branch of a saved run.
+    /// Restores a saved run by running the script of each of its branches in turn. The first field is the script that is
+    /// running now.
     Restore(Box<ScriptRun>, Box<SavedRun>),
     WhatIf(Box<WhatIfReplay>),
     Grow(Growth),
@@ -235,14 +236,14 @@ impl Jobs {
         player.breakpoints.replace(breakpoints);
         let before = player.run.lesson().cloned();
         player.run.restore(state);
-        // The user's answers must be set first, or the run would be cut off at its first question, which would count as
-        // unanswered.
+        // The user's answers must be restored first. Otherwise the first question would count as unanswered, and all steps
+        // after it would be hidden.
         player.read_lesson(before.as_ref(), library);
         player.reader.set_answers(reader.given);
         let lesson = player.run.lesson().cloned();
         player.show_replaced_run(lesson.as_ref(), at, library);
         player.reader.set_chapters_turned(reader.chapters_turned);
-        // The run may have been played beyond the end of its script.
+        // The saved position may lie beyond the end of the script. In that case, simulate the missing steps.
         self.grow((at > len).then(|| Growth::to(at)));
     }
 }

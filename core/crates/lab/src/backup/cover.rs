@@ -26,7 +26,7 @@ pub struct Cover {
 /// The committed writes that no backup covers at the current step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CoverGap {
-    /// The step at which the first transaction beyond all backups is committed.
+    /// The step that commits the first write that is in no backup.
     pub from: u64,
     /// The current step.
     pub to: u64,

@@ -101,11 +101,11 @@ pub struct TrialOutcome {
 /// How a trial restore changed the data tree that clients can read.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TreeChange {
-    /// The last transaction in each tree.
+    /// The zxid of the last transaction in the tree before the restore, and in the tree after it.
     pub zxids: [Zx; 2],
     /// The paths that differ, in ascending order.
     pub rows: Vec<DifferenceRow>,
-    /// The number of rows that were left out.
+    /// The number of further differing paths, which are left out of `rows`.
     pub more: u64,
 }
 
@@ -135,7 +135,7 @@ pub struct DrillView {
     pub plan: Plan,
     /// The plan as lines of a script.
     pub lines: Vec<String>,
-    /// The finished trials. The first one is the plan without a variation.
+    /// The results of the finished trials. The first trial follows the plan without any extra failure.
     pub done: Vec<TrialOutcome>,
     /// The total number of trials.
     pub all: usize,
@@ -168,7 +168,7 @@ struct Drill {
     view: DrillView,
     before: Before,
     parts: Vec<PlanStep>,
-    /// The variation of each trial, in order.
+    /// The extra failure (a crash or a late start) of each trial, in the order in which the trials run.
     variations: Vec<Variation>,
     now: Option<Trial>,
     kept: Vec<Arc<BranchState>>,
@@ -191,7 +191,7 @@ struct Trial {
     variation: Variation,
     branch: BranchState,
     parts: VecDeque<PlanStep>,
-    /// When the current `Settle` step started.
+    /// The simulated time at which the current wait for the servers to serve (a `Settle` step) began.
     waits: Option<Instant>,
     /// The time since which all running servers have been serving.
     serves: Option<Instant>,

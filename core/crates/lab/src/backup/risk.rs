@@ -25,7 +25,8 @@ use crate::screen::Screen;
 /// One risk of a restore plan.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Risk {
-    /// One of `minority`, `majority`, `declared`, `mix`, `empty` and `ahead`.
+    /// The kind of risk: `minority`, `majority`, `declared`, `mix`, `empty` or `ahead`. The module documentation explains
+    /// each.
     pub kind: &'static str,
     pub text: Text,
 }
@@ -139,7 +140,7 @@ impl RiskContext<'_> {
         seen.filter(|(_, zxid)| *zxid > point).collect()
     }
 
-    /// Whether a server with an empty disk may start with an empty tree.
+    /// Whether a server with an empty disk is allowed to start, with an empty data tree (the `db_autocreate` setting).
     fn creates_empty(&self) -> bool {
         let now = self.run.world();
         now.is_some_and(|world| world.config().db_autocreate)

@@ -311,7 +311,8 @@ impl ConsoleControl<'_> {
         }
     }
 
-    /// Creates a client and shows its console. `old`, the client that used the console before, closes its session.
+    /// Creates a client and shows its console. If the console is taken over from another client (`old`), that client's
+    /// session is closed.
     pub(crate) fn connect(
         &mut self,
         server: ServerId,

@@ -62,7 +62,7 @@ pub(super) struct Terminal {
     ahead: VecDeque<String>,
     state: ClientState,
     events: usize,
-    /// Authentication has failed, which makes the real client unusable.
+    /// Whether authentication has failed. ZooKeeper's real client is unusable after that.
     proof_refused: bool,
 }
 

@@ -16,7 +16,8 @@ use crate::notice::NoticeKind;
 use crate::player::Player;
 use crate::run::BranchState;
 
-/// Performs commands, and goes on to the next event that a client or the ensemble notices.
+/// Performs commands, and continues the run to their first visible result: a client gets a reply or loses its connection, a
+/// server starts serving, or a quorum is lost or regained.
 pub(crate) fn try_out(player: &mut Player, commands: Vec<Command>, watch: bool) {
     player.clock.end_tour();
     let before = player.position();
@@ -47,7 +48,8 @@ pub(crate) fn act(player: &mut Player, operation: &Operation, watch: bool) {
     }
 }
 
-/// Shows an edit that was made at position `from`, and the steps after it until no server or write changes its state any more.
+/// Shows the effects of an edit that was made at position `from`. The run continues until no server or write changes its
+/// state any more.
 pub(crate) fn play_out(player: &mut Player, from: Position, watch: bool) {
     // The story view (the page's mode for lessons) hides that runs can fork, so the notice about a new branch is dropped.
     if player.reader.is_story()

@@ -20,9 +20,10 @@ pub(super) fn pass(player: &mut Player, time_us: u64) -> bool {
     is_over
 }
 
-/// Handles a press of the "Continue" button between two chapters. It skips the rest of the current animation, or else the reading
-/// pause after it, or else shows the next group of steps. Returns false if there is nothing to skip, because the picture has come
-/// to rest at a chapter or another stopping point.
+/// Handles a press of the "Continue" button between two chapters. If an animation is running, it is skipped to its end.
+/// During the pause for reading a caption, that pause ends. Otherwise the next group of steps is shown.
+///
+/// Returns false if there is nothing to skip, because the picture has stopped at a chapter or another stopping point.
 pub(super) fn hurry(player: &mut Player, watch: bool) -> bool {
     let (is_playing, is_on_the_way) = (player.clock.is_playing(), player.place().is_on_the_way);
     let Some(staging) = player.staging_mut() else {
@@ -128,7 +129,8 @@ fn begin_move(player: &mut Player, at: usize, watch: bool, way_end: Option<usize
     // A reader who sends many writes should not have to wait for the same captions each time, so repeated ones get no reading
     // time.
     let skims = player.is_interactive();
-    // In an exercise, the last caption stays on screen anyway, so the user may act again before its reading time is over.
+    // In an exercise, automatic playback ends without a pause for reading the last caption. That caption stays on screen
+    // anyway, and the user can act again at once.
     let way_end = way_end.filter(|end| *end != at || !player.reader.is_in_task(&player.run));
     let Some(staging) = player.staging_mut() else {
         return;

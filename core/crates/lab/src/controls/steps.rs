@@ -21,7 +21,8 @@ const SEARCH_MAX: u64 = 10_000;
 #[derive(Clone, Debug)]
 pub(crate) struct Growth {
     to: u64,
-    /// If set, the job ends as soon as this search finds a step. If it finds none, the run is reset to the saved branch.
+    /// A search that ends the job early when it finds a step to stop at, and a copy of the branch from before the search.
+    /// The copy is put back if the search finds nothing.
     search: Option<(StopSearch, Arc<BranchState>)>,
 }
 
@@ -125,8 +126,8 @@ pub(crate) fn by_unit(player: &mut Player, unit: Unit, direction: Direction) -> 
     let (branch, since) = (player.run.branch(), player.run.at());
     if direction == Direction::Back {
         let mut stop = branch.previous_stop(unit, since);
-        // In a fork made by the user, stepping forward from the last chapter goes by notable events instead of by chapters.
-        // Stepping back does the same.
+        // In a fork made by the user, there may be no chapter ahead. Stepping forward by chapter then falls back to notable
+        // events (such as a commit or a crash), so stepping back stops at those events too.
         let is_own = branch.parent.is_some() && since > branch.from;
         if unit == Unit::Beat && is_own && branch.next_stop(unit, since).is_none() {
             stop = stop
@@ -139,7 +140,7 @@ pub(crate) fn by_unit(player: &mut Player, unit: Unit, direction: Direction) -> 
     if unit != Unit::Beat || branch.next_stop(unit, since).is_some() {
         return StopSearch::Stop { unit, since }.start(player);
     }
-    // After the last chapter, stepping goes to the end of the script, and from there by notable events.
+    // No chapter is left, so go to the end of the branch. From there, step by notable events, such as a commit or a crash.
     let hit = player.breakpoints.next_hit(branch, since);
     if hit.is_some() || !player.run.is_at_head() {
         player.jump(hit.unwrap_or(u64::MAX));

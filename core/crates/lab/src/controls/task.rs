@@ -112,7 +112,7 @@ pub(crate) fn update(player: &mut Player) {
         return;
     };
     player.reader.enter_task(lesson);
-    // The shortcuts for chapters must not go back to before the start of the exercise.
+    // A jump to an earlier chapter must not leave the exercise, so the position is clamped to the exercise's start.
     if player.run.at() < start {
         player.jump(start);
     }

@@ -35,7 +35,7 @@ pub(super) struct ListedLesson {
 #[derive(Default)]
 struct Item {
     line: u32,
-    /// The number of the list that contains the item.
+    /// Identifies the list that contains the item. The lists of a file are numbered from 1.
     list: usize,
     /// The target of the item's first link to a lesson.
     link: Option<Link>,

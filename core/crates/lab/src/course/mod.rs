@@ -63,7 +63,7 @@ pub struct Part {
 pub enum Target {
     /// A path relative to the unit's folder.
     File(String),
-    /// An id, as in `?s=leader-dies`.
+    /// The id of a built-in lesson, such as `leader-dies` in the link `?s=leader-dies`.
     BuiltIn(String),
 }
 

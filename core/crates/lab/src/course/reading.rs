@@ -178,8 +178,8 @@ impl<S: Source> Loader<'_, S> {
                 "{path} 本身是一个单元。请直接列出其中的课程。"; path = paths[0]
             ));
         }
-        // A translated list of lessons may be opened without its original. Its links lead to translated lessons, which have no
-        // scripts, so the original lesson is loaded too.
+        // The user may have opened the translation of a unit on its own. Its links lead to translations of lessons, which
+        // contain no script, so the original lesson file is loaded too.
         let has_no_script =
             |_: &String| Introduction::read(&lesson).is_some_and(|it| !it.has_script);
         if let Some(original) = original_name(&paths[0]).filter(has_no_script) {
@@ -279,7 +279,7 @@ impl<S: Source> Loader<'_, S> {
     }
 }
 
-/// Returns the author's text in both languages, with `usual` in place of an empty one.
+/// Combines the author's English and Chinese text. Where one is empty, the default text `usual` is used for that language.
 fn or_else([en, zh]: [&String; 2], usual: &Text) -> Text {
     let pick = |own: &str, lang| if own.is_empty() { usual.get(lang) } else { own }.to_owned();
     Text::new(pick(en, Lang::En), pick(zh, Lang::Zh))

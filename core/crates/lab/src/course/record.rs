@@ -16,7 +16,8 @@ pub struct Record(Vec<LessonRecord>);
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct LessonRecord {
     key: String,
-    /// Whether the first answer was right. A skipped question counts as wrong, because the reader then sees the answer.
+    /// For each question, whether the first answer was right, or `None` if it is unanswered. A skipped question counts as
+    /// wrong, because the reader then sees the answer.
     results: Vec<Option<bool>>,
     is_finished: bool,
 }

@@ -147,7 +147,7 @@ pub(crate) fn loaded(branch: &BranchState) -> impl Iterator<Item = (ServerId, &A
     })
 }
 
-/// Rewrites the program's `load` lines to the paths in the archive.
+/// Returns the program with the directory of each `load` line replaced by that disk's path in the archive.
 fn placed(program: &Program, places: &BTreeMap<String, String>) -> Program {
     Program::of(program.actions().cloned().map(|mut action| {
         if let Action::Load { dir, .. } = &mut action {

@@ -29,7 +29,7 @@ use crate::run::Run;
 
 /// The maximum number of bytes of a file that are parsed in one call.
 const BYTES_PASSED: u64 = 1 << 20;
-/// The maximum number of bytes that are recovered in one call.
+/// The maximum number of bytes that the recovery code processes in one call.
 const BYTES_RECOVERED: u64 = 96 << 10;
 /// The largest disk, in bytes, whose recovery is predicted during playback. The prediction is repeated at every step, which would
 /// be too slow for a larger disk.

@@ -28,7 +28,7 @@ impl TrueFact {
     }
 }
 
-/// The facts that the editor suggests for the line of the cursor.
+/// The facts (true statements about the run) that the editor suggests for the line that the cursor is on.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Facts {
     /// The chapter at which the facts hold. It is set only if the cursor is on an answer to a question, and that answer's
@@ -77,7 +77,7 @@ impl List<'_> {
         }
     }
 
-    /// Suggests a fact once, with the list of all servers on which it holds.
+    /// Tests `fact` on each server, and adds one suggestion that lists all servers on which it holds.
     fn offer_where(&mut self, fact: impl Fn(On) -> Fact, words: impl Fn(Text) -> Text) {
         let scene = self.replay.scene();
         let holds = |server: &ServerId| {

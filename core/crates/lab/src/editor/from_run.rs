@@ -193,7 +193,8 @@ fn with_relative_waits(program: &Program) -> Vec<Written> {
     for action in program.actions() {
         let before = matches!(action, Action::At { .. }).then(|| runner.clone());
         if runner.play(action.clone(), &mut ()).is_err() {
-            // The action loads a disk, which this runner does not have.
+            // Playing fails if the action loads an imported disk, which this runner does not have. The script is then left
+            // unchanged.
             return program.actions().map(printed).collect();
         }
         let Some(before) = before else {

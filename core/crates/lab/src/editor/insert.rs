@@ -134,8 +134,8 @@ impl Draft {
         let section = self
             .lines
             .section(stop.or_else(|| self.stops().next_back())?.line);
-        // Nothing can be inserted if the chapter has an error, because the failing line and those after it would come between
-        // this moment and the new text.
+        // Nothing can be inserted if the chapter has an error. The new text would go after the failing line, which the run
+        // never gets past.
         let is_whole = self.ends_before.is_none_or(|it| it >= section.end);
         let written = self
             .written_stop(&section)
@@ -200,9 +200,9 @@ impl Draft {
                 .collect()
         };
         let words = format!("{prose}\n{question}");
-        // The commands after an explicit `beat` (the line at which a chapter pauses) move into the new chapter, below a new
-        // `beat`. Otherwise the chapter would pause after them, which breaks an `expect` that holds only at the very end of the
-        // run.
+        // An author can write a `beat` line (the point at which a chapter pauses) in the middle of a chapter's script. The
+        // commands after that line move into the new chapter, and go below the new chapter's own `beat`. They may include an
+        // `expect` that holds only at the very end of the run, so no pause may follow them.
         let behind_stop = |stop: u32, before: String, after: String| {
             let is_free = |id: &String| self.stops().all(|it| it.id != id);
             let id = (1..)

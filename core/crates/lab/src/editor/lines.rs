@@ -193,7 +193,7 @@ impl Lines {
         let offset = |line: u32| -> u32 { (1..line).map(|it| units(self.text(it)) + 1).sum() };
         let end_of_text = offset(self.all().end) - 1;
         let (start, end) = (offset(lines.start), offset(lines.end));
-        // The last line has no line break after it.
+        // The last line does not end in a line break, so text that is appended after it must start with one.
         let text = match start > end_of_text {
             true => format!("\n{text}"),
             false => text.to_owned(),

@@ -42,7 +42,8 @@ impl Moment {
         }
     }
 
-    /// Returns the position in the lesson that `story` shows, or `None` if the user has left the lesson's scripted run.
+    /// Returns the position in the lesson that the page shows, given its state in `story`. Returns `None` if the user has
+    /// left the lesson's scripted run.
     pub(crate) fn of(story: StoryView, step: u64) -> Option<Self> {
         let story = Some(story).filter(|it| !it.own)?;
         let chapter = story.chapters.get(story.number.wrapping_sub(1));
@@ -56,8 +57,9 @@ impl Moment {
     }
 }
 
-/// A point at which the lesson pauses, that is, a `beat` of the script. The parser generates one for each chapter and one more
-/// for each additional question, with the line number of the heading. An author may also write a chapter's `beat` explicitly.
+/// A point at which the lesson pauses, that is, a `beat` line of the script. The parser generates one for each chapter, and
+/// one for each question after the chapter's first. These get the line number of their heading. An author may also write a
+/// chapter's `beat` explicitly.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Stop<'a> {
     pub(super) id: &'a str,
@@ -101,8 +103,8 @@ impl Draft {
         }
     }
 
-    /// Returns the pauses of one chapter: at its end and at each of its questions. `section` is the chapter's range of lines in
-    /// the Markdown file. A `beat` line that the author wrote into the script is not counted as a pause.
+    /// Returns the pauses of one chapter: at its end and at each of its questions. `section` is the chapter's range of lines
+    /// in the Markdown file. A `beat` line (a named moment of the script) counts only if its name is the id of a chapter.
     pub(super) fn stops_of(&self, section: Range<u32>) -> impl Iterator<Item = Stop<'_>> {
         let lesson = self.playable().map(Arc::as_ref);
         let is_of_heading =
@@ -138,7 +140,8 @@ impl Draft {
                 let on_the_way = steps.filter(|it| Some(it.end) != stop.step);
                 on_the_way.map_or(Moment::Chapter(id), |it| Moment::Step(it.end))
             }
-            // If the question has an `explained-at` setting, its reply appears at a later chapter and cannot be previewed here.
+            // A question's `explained-at` setting postpones the feedback on its answers to a later chapter, so that feedback
+            // cannot be previewed here.
             LineRole::Reply
                 if let Some(question) = lines.question(line)
                     && question

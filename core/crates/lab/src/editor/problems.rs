@@ -12,7 +12,8 @@ pub(super) struct CheckResult {
     pub(super) problems: Vec<(usize, Problem)>,
 }
 
-/// Returns the numbers of the lines on which the check depends, and the part of each line that affects the result.
+/// Returns the numbers of the lines that affect the check of the `expect` assertions, and the relevant part of each line. If
+/// those parts are unchanged, the check need not be repeated.
 pub(super) fn judged(lines: &Lines) -> (Vec<u32>, Vec<String>) {
     let essence = |line: u32| {
         let text = lines.text(line);

@@ -51,7 +51,7 @@ fn apply(text: &str, edit: &Edit) -> (String, String) {
         .into()
 }
 
-/// When each step of a run happened, and the digest of its last world.
+/// Returns the time of each step of a run, the time at which the run ends, and the hash of its final state.
 fn events(lab: &Lab) -> (Vec<Instant>, Instant, String) {
     let mut lab = Lab::new(lab.run().branch().whole().script().as_str()).expect("it runs");
     lab.dispatch(Action::Seek(u64::MAX));

@@ -62,7 +62,7 @@ impl Library {
         Arc::clone(&self.cards)
     }
 
-    /// The lesson that a mistyped or cut-off id most likely means.
+    /// Returns the lesson that the user most likely meant by a mistyped or truncated id.
     pub fn nearest(&self, typed: &str) -> Option<Card> {
         let typed = typed.to_ascii_lowercase();
         let typed = typed.trim_matches(|it: char| !it.is_ascii_alphanumeric());

@@ -26,7 +26,7 @@ pub struct Card {
     pub group: Group,
     /// The estimated reading time.
     pub minutes: u32,
-    /// Marks a scenario that demonstrates the defect of a ZooKeeper release, or its correction.
+    /// Says whether the scenario shows a bug of a ZooKeeper release, or the fix for one.
     pub badge: Badge,
     has_write: bool,
     is_listed: bool,
@@ -116,7 +116,8 @@ pub fn sandbox(voters: u8, observers: u8, profile: &str) -> String {
     )
 }
 
-/// The next lesson in the same group, or else the first one of the next course.
+/// Returns the listed lesson that follows this one in its group. After the last lesson of a course, that is the first lesson
+/// of the next course.
 pub(crate) fn lesson_after<'a>(cards: &'a [Card], id: &str) -> Option<&'a Card> {
     let mut rest = cards.iter().skip_while(|it| it.id != id);
     let group = rest.next()?.group;

@@ -15,7 +15,7 @@ pub struct Scenario {
     /// The id by which links name the lesson.
     pub id: &'static str,
     has_write: bool,
-    /// The lesson and its translation.
+    /// The Markdown of the lesson and of its Chinese translation.
     pub(crate) texts: [&'static str; 2],
 }
 

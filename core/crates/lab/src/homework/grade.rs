@@ -27,7 +27,7 @@ pub struct QuestionResult {
 }
 
 impl QuestionResult {
-    /// The letter of the answer, `?` if it was skipped, and `-` if there is none.
+    /// Returns the letter of the chosen answer, `?` if the question was skipped, or `-` if it was never reached.
     pub fn sign(self) -> char {
         sign(self.given)
     }
@@ -42,7 +42,7 @@ impl QuestionResult {
 /// What the replay of a student's actions has shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TaskResult {
-    /// The goal was reached with this many faults.
+    /// The goal was reached. The number says how many faults, such as crashes, the student injected.
     Solved(u32),
     /// The goal was not reached, or the actions broke the task's rules.
     NotSolved,

@@ -40,7 +40,8 @@ pub struct HandIn {
     pub(super) answers: Vec<Option<Given>>,
     pub(super) practice: Vec<Option<Given>>,
     pub(super) claims_solved: bool,
-    /// The actions are kept unparsed, so that the answers count even if the actions are damaged.
+    /// The script lines of the student's attempt at the exercise. They are kept unparsed, so that the answers can still be
+    /// graded if these lines are damaged.
     pub(super) actions: String,
 }
 
@@ -121,7 +122,7 @@ impl fmt::Display for HandIn {
     }
 }
 
-/// An answer as it is written in a hand-in.
+/// Returns the character that represents an answer in a hand-in file: its letter, `?` if skipped, or `-` if not reached.
 pub(super) fn sign(given: Option<Given>) -> char {
     match given {
         Some(Given::Answer(at)) => char::from(b'A' + at.min(25) as u8),

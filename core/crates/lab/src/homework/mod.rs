@@ -142,7 +142,8 @@ impl Homework {
         student::hash(words.chain(answers.map(|it| if it.right { "x" } else { "" }))) as u32
     }
 
-    /// Whether a hand-in was made for this homework. The version or the title must match, so a lesson can be corrected later.
+    /// Whether a hand-in was made for this homework. It is enough that either the version or the title matches, so that a
+    /// teacher can still fix the lesson after handing it out.
     pub fn is_meant_by(&self, hand_in: &HandIn) -> bool {
         hand_in.version == self.version() || hand_in.title == self.title()
     }
@@ -167,7 +168,7 @@ fn questions(lesson: &Lesson) -> &[Question] {
     lesson.guide.as_ref().map_or(&[], |it| &it.questions)
 }
 
-/// Parses files that were rewritten from a valid lesson, and returns only the first error if that fails.
+/// Parses a lesson's files after they were rewritten for homework. If that fails, only the first error is returned.
 fn read(files: LessonFiles) -> Result<Lesson, Text> {
     Lesson::read(files).map_err(|problems| {
         let first = problems.into_iter().find(|it| it.is_error);

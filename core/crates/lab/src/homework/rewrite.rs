@@ -210,7 +210,8 @@ impl Rewriter<'_> {
         }
     }
 
-    /// Renumbers the part of `item` before the first of `ends`, if it is a server id.
+    /// Renumbers the server id at the start of `item`, which extends to the first character that is in `ends`. If that part
+    /// is not a server id, `item` is returned unchanged.
     fn item(&self, item: &str, ends: &[char]) -> String {
         let (first, rest) = item.split_at(item.find(ends).unwrap_or(item.len()));
         match *first.as_bytes() {

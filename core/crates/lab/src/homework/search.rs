@@ -20,9 +20,10 @@ use crate::lesson::Lesson;
 /// The maximum number of server numberings to try. A handed-in file names its numbering and seed, and grading from the lesson
 /// file repeats the search. So changing this limit or the next two could make old files impossible to grade.
 const NUMBERINGS_MAX: usize = 24;
-/// The maximum number of seeds to try for a numbering, which may have failed only because of random delays.
+/// The maximum number of seeds to try for each numbering. A failure may be due just to the random delays, so another seed
+/// can succeed.
 const SEEDS_MAX: u64 = 8;
-/// No further run starts after this many steps, because the search blocks the page.
+/// The search gives up once its runs have taken this many steps in total, because the page is frozen while it runs.
 const STEPS_MAX: u64 = 60_000;
 
 /// The valid and the rejected numberings of a lesson.
@@ -114,8 +115,10 @@ pub(super) fn lesson_in(lesson: &Lesson, variant: &Variant) -> Result<Lesson, Te
     read(rewrite::renumbered(lesson.files(), &config, variant))
 }
 
-/// Returns numberings other than the author's, in a fixed pseudo-random order. The highest id wins the first election, so the
-/// original leader must get an id high enough to form a majority together with the lower ids.
+/// Returns renumberings of the servers, other than the author's numbering, in a fixed pseudo-random order.
+///
+/// The original leader must still win the first election, which goes to the highest running id. Servers with higher ids can
+/// be started late, but the rest must be a majority. So the leader's new id must be above half the number of voters.
 fn numberings(voters: u8) -> Vec<Vec<u8>> {
     let (mut dice, mut all) = (Dice::new(voters.into(), Subject::Generator), Vec::new());
     for _ in 0..50 * NUMBERINGS_MAX {
@@ -236,8 +239,8 @@ impl<'a> VariantSearch<'a> {
     }
 }
 
-/// The state of each server, in the order of the original ids. It covers what a chapter's text may state without checking it in
-/// an `expect` line.
+/// The state of each server, in the order of the original ids. It is compared between a variant and the original, because a
+/// chapter's text may describe this state without an `expect` line that checks it.
 #[derive(PartialEq, Eq)]
 struct EnsembleState(Vec<ServerState>);
 

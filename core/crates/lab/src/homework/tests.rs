@@ -39,7 +39,8 @@ fn begin(homework: &Homework, name: &str, kept: &str) -> Assignment {
     Assignment::begin(homework, student(name), kept).expect("the variant can be read")
 }
 
-/// The hand-in of a student who answers everything rightly and does what the example's solution does.
+/// Returns the hand-in of a student who answers every question correctly, and solves the task like the example lesson's
+/// solution.
 fn perfect(homework: &Homework, name: &str) -> HandIn {
     let work = begin(homework, name, "");
     let right = |lesson: &Arc<Lesson>| {

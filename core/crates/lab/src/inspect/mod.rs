@@ -55,7 +55,8 @@ struct InspectCache {
     next: Option<u64>,
     trace: Option<MessageTrace>,
     step: Option<Step>,
-    /// Cached dry runs of commands at earlier steps.
+    /// The cached results of trying a command at an earlier step: the step, the command, and its script line or the reason
+    /// why it was refused.
     trials: Vec<(u64, Command, Result<String, Text>)>,
 }
 
@@ -284,7 +285,7 @@ impl InspectInput<'_> {
         });
     }
 
-    /// Converts these step numbers to lines of a history, in ascending order.
+    /// Returns the entries that the inspector's history shows for these step numbers, in ascending order.
     fn past_steps(&self, numbers: &[u64]) -> Vec<PastStep> {
         let timeline = &self.run.branch().timeline;
         let mut wanted = numbers.to_vec();

@@ -30,7 +30,7 @@ const SLICE: u64 = 2_000;
 const KEPT: usize = 64;
 /// The maximum number of tiles (fixed-width sections of the diagram) that one query returns.
 const WINDOW: u64 = 12;
-/// How many steps back and ahead are searched for causes and effects.
+/// How many steps before and after a given step are searched for its causes and effects.
 const REACH: u64 = 20_000;
 /// For how many steps after its proposal a write is traced.
 const LIFE: u64 = 1_200;
@@ -155,7 +155,8 @@ fn now(branch: &BranchState, shown: u64, us: Option<u64>) -> Now {
     let waits = index.step_at_cell(cells).and_then(|step| index.get(step));
     let at = match last {
         Some(last) if last.loud => cells * 2 - 1,
-        // The last step is not drawn, so the marker goes between two drawn steps, or into an idle period that is collapsed.
+        // The most recent step has no column in the diagram, so the marker goes between two columns, or into a collapsed
+        // idle period.
         _ if cells > 0 => cells * 2 + u64::from(waits.is_some_and(|next| next.folded)),
         _ => 0,
     };
@@ -168,7 +169,8 @@ fn now(branch: &BranchState, shown: u64, us: Option<u64>) -> Now {
     }
 }
 
-/// Extends the arrows of messages that are still in flight at the end of the visible part of the diagram to where they arrive.
+/// `open` holds the arrows of messages that are still in flight where the visible part of the diagram ends. Returns them
+/// extended to their arrival, if that is found soon after.
 fn reach(open: &[Arrow], index: &StepIndex) -> Vec<Arrow> {
     let beyond = open.first().map_or(0, |arrow| arrow.ends / 2);
     let later: Vec<(u64, Option<u64>, Option<EndView>)> = (beyond..beyond + BEYOND)

@@ -232,8 +232,8 @@ impl Lab {
         controls::set_story(&mut self.player, asks);
     }
 
-    /// Sets whether the animated picture of the ensemble is also shown outside the story view (the page's mode for lessons). If
-    /// it is, playback there also animates similar steps together instead of one by one.
+    /// Sets whether the animated picture of the ensemble is shown in all views, and not only in the story view (the page's
+    /// mode for lessons). Wherever it is shown, playback animates similar steps together instead of one by one.
     pub fn show_stage(&mut self, shown: bool) {
         controls::show_stage(&mut self.player, shown);
     }
@@ -258,7 +258,8 @@ impl Lab {
         self.player.jump(self.player.run.at());
     }
 
-    /// Like [`Action::OpenLesson`], but also applies the position and the run in a URL fragment, if it has any.
+    /// Opens a lesson like [`Action::OpenLesson`]. If the URL fragment holds a position or a changed run, they are applied
+    /// too.
     ///
     /// # Errors
     /// If the run cannot be read. The lesson then opens as its author wrote it.
@@ -312,7 +313,7 @@ impl Lab {
         self.upload(id).leave_out(path)
     }
 
-    /// Starts a file. Returns false if the import has ended.
+    /// Starts a new file in the import. Returns false if the import has ended.
     pub fn import_file(&mut self, id: ImportId, path: &str, len: u64) -> bool {
         self.upload(id).piece(Piece::File { path, len })
     }
@@ -322,7 +323,7 @@ impl Lab {
         self.upload(id).bytes(offset, bytes)
     }
 
-    /// Starts an archive. Returns false if the import has ended.
+    /// Starts a new archive in the import. Returns false if the import has ended.
     pub fn import_archive(&mut self, id: ImportId, name: &str) -> bool {
         self.upload(id).begin_archive(name)
     }

@@ -103,7 +103,7 @@ impl Lab {
         self.player.screen.script_line(&self.player.run)
     }
 
-    /// The violated properties, each with the steps that prove the violation.
+    /// The protocol properties that the run has violated, each with the steps that prove the violation.
     pub fn breaches(&self) -> Arc<[Breach]> {
         self.player.screen.breaches(&self.player.run)
     }
@@ -233,14 +233,14 @@ impl Lab {
         story::title(&self.player)
     }
 
-    /// Whether the lesson belongs to a built-in course or was loaded from a teacher's file. The page then shows the author's
-    /// Markdown text of each chapter in every view.
+    /// Whether the lesson belongs to a built-in course or was loaded from a teacher's file. For such a lesson, every view of
+    /// the page shows the text that the author wrote for each chapter.
     pub fn is_course_or_teachers(&self) -> bool {
         story::is_course_or_teachers(&self.player)
     }
 
-    /// For a lesson without questions, its `start` chapter as `beat:NAME`. The page opens there if the URL has selected a view
-    /// but no position.
+    /// Returns the chapter in the lesson's `start` setting, in the form `beat:NAME`, if the lesson has no questions. The
+    /// page opens there if the URL selects a view but no position.
     pub fn start_without_questions(&self) -> Option<String> {
         self.lesson().filter(|it| it.guide.is_none())?.start.clone()
     }
@@ -510,7 +510,7 @@ impl Lab {
         panels::vault(&self.player.run, self.player.screen.logs_mut())
     }
 
-    /// What a plan for a restore puts at risk.
+    /// The risks of carrying out a restore plan now, such as acknowledged writes that would be lost.
     pub fn risks(&mut self, plan: &Plan) -> Vec<Risk> {
         risk::risks(&self.player.run, &mut self.player.screen, plan)
     }
@@ -539,8 +539,9 @@ impl Lab {
         links::fragment_from_beginning(&self.player)
     }
 
-    /// The names of a link's starting position and of all later chapters, including chapters that are hidden until a question is
-    /// answered. The link starts at the beginning of the run if `is_beginning` is set, and otherwise at the current position.
+    /// Returns the names of the positions that someone who opens a link would pass through: the start, and then all later
+    /// chapters, even those hidden behind an unanswered question. The link starts at the beginning of the run if
+    /// `is_beginning` is set, and otherwise at the current position.
     pub fn moments_from(&self, is_beginning: bool) -> Vec<String> {
         links::moments_from(&self.player, &self.library, is_beginning)
     }
@@ -570,7 +571,7 @@ impl Lab {
         editor::Moment::of(self.story_view(), self.player.run.at())
     }
 
-    /// The picture and the text at the current position, for a figure.
+    /// The current picture and its text, to be exported as a figure.
     pub fn present_moment(&self) -> Moment {
         Storyboard::of(self).present()
     }

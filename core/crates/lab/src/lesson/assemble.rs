@@ -386,7 +386,8 @@ impl Assembly {
     }
 }
 
-/// Adds a full stop to an answer that has none. In a small embedded view, the reply follows the answer on the same line.
+/// Adds a full stop to an answer that has none, because a small embedded view prints the feedback right after the answer, on
+/// the same line.
 fn as_sentence(answer: Text) -> Text {
     answer.map(|it| match it.chars().last() {
         Some(last) if is_chinese(last) && last.is_alphabetic() => format!("{it}。"),

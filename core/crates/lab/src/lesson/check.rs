@@ -29,7 +29,7 @@ pub(super) struct AnswerClaims {
 /// The result of checking a lesson.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Checked {
-    /// The problems of the run and the parser's warnings, in the order of their lines.
+    /// The problems found by running the lesson, and the parser's warnings, sorted by line.
     pub problems: Vec<Problem>,
     /// Whether the script ran to its end with its own seed, and all checks of the lesson passed.
     pub holds: bool,
@@ -114,7 +114,7 @@ fn check(source: &LessonSource, other_seeds: u64, mut steps: u64, problems: &mut
         if run.is_cut_short {
             return true;
         }
-        // What fails later in the same run usually follows from the first failure.
+        // Only the first failure of a run is counted, because later ones usually follow from it.
         if let Some((line, what)) = run.claims.into_iter().chain(run.stop).min_by_key(|it| it.0) {
             unlucky.entry(line).or_insert((0, seed, what)).0 += 1;
         }

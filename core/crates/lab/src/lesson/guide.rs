@@ -24,9 +24,9 @@ pub(crate) struct Guide {
     pub(crate) znodes: Vec<(String, Text)>,
     /// The display names of values that clients read.
     pub(crate) values: Vec<(String, Text)>,
-    /// A label for what clients read. The default is the name of the znode.
+    /// The label that the picture shows for the value that clients read. The default is the name of the znode.
     pub(crate) read: Option<Text>,
-    /// What the reader may try at the end.
+    /// The text of the challenge, which invites the reader to experiment at the end of the lesson.
     pub(crate) challenge: Option<Text>,
     /// The chapter at which the challenge (the reader's own experiment) starts. The default is the first one.
     pub(crate) from: Option<String>,
@@ -49,7 +49,8 @@ pub(crate) struct Write {
     /// The chapter after which the lesson tracks this write instead of the previous one. If it is empty and this is not the first
     /// write, the write is shown but never tracked.
     pub(crate) after: String,
-    /// The write is narrated together with the previous one.
+    /// Whether this write is tracked together with the previous one in the list, so that both are highlighted during the
+    /// same steps.
     pub(crate) with: bool,
 }
 
@@ -64,12 +65,13 @@ pub struct Question {
     /// The id of the chapter at which the run reveals the right answer and the feedback is shown. Empty means right after
     /// answering.
     pub then: String,
-    /// Hides which servers have the write until the question is answered, because that would reveal the answer.
+    /// Whether the picture hides which servers have the write until the question is answered. Showing them could reveal the
+    /// answer.
     pub quiet: bool,
     /// The possible answers, of which exactly one is right.
     pub answers: Vec<Choice>,
-    /// Whether the summary in `head` merely repeats the right answer. If so, the feedback for a wrong answer is shown above the
-    /// summary, because below it the feedback would seem to explain the right answer.
+    /// Whether `head` is just the text of the right answer, because the author wrote no summary. If so, the feedback for a
+    /// wrong answer is shown above `head`. Below it, the feedback would seem to explain the right answer.
     pub head_is_answer: bool,
     /// A one-line summary of the correct outcome, shown whichever answer was chosen.
     pub head: Text,

@@ -5,7 +5,7 @@ use pulldown_cmark::{CodeBlockKind, Event, Options, Parser, Tag};
 use super::problem::Problems;
 use super::prose::{Element, Node, plain};
 
-/// Formatting that is nested deeper is flattened, so that no file can overflow the stack.
+/// The maximum nesting depth of formatting. Anything deeper is flattened, so that no file can overflow the stack.
 const DEPTH_MAX: usize = 12;
 
 pub(super) enum Block {
@@ -34,13 +34,13 @@ struct OpenElement<'a> {
     tag: Tag<'a>,
     line: u32,
     nodes: Vec<Node>,
-    /// For an item, whether its box is ticked.
+    /// For a list item with a checkbox, whether the box is checked.
     tick: Option<bool>,
-    /// For a list, the line and the tick of each item.
+    /// For a list, the line number of each item, and whether its checkbox is checked (`None` if it has none).
     items: Vec<(u32, Option<bool>)>,
 }
 
-/// The blocks of a text whose lines end in `\n`.
+/// Parses a text whose lines end in `\n` into blocks, each with its line number.
 pub(super) fn blocks(text: &str, problems: &mut Problems) -> Vec<(u32, Block)> {
     let ends: Vec<usize> = text.match_indices('\n').map(|(at, _)| at).collect();
     let line_of = |offset| ends.partition_point(|end| *end < offset) as u32 + 1;
@@ -91,7 +91,7 @@ pub(super) fn blocks(text: &str, problems: &mut Problems) -> Vec<(u32, Block)> {
     blocks
 }
 
-/// Is it a Chinese character, or one of the full-width signs that go with them?
+/// Whether this is a Chinese character or a full-width punctuation mark.
 pub(super) const fn is_chinese(sign: char) -> bool {
     matches!(sign, '\u{3000}'..='\u{9fff}' | '\u{ff00}'..='\u{ffef}')
 }

@@ -94,7 +94,8 @@ pub struct Beat {
     pub goes_by_moves: bool,
     /// The label of the main button at this chapter. Empty means "Continue".
     pub next: Text,
-    /// What to highlight: names for [`zablab_view::Target::named`], separated by spaces.
+    /// The objects that the picture highlights, such as servers or backups. Their names are separated by spaces, and are
+    /// parsed by [`zablab_view::Target::named`].
     pub spotlight: String,
 }
 
@@ -107,7 +108,8 @@ pub(crate) struct OtherRules {
     pub(crate) names: [Text; 2],
 }
 
-/// What a lesson keeps of its files, to be shared and checked.
+/// The source files of a lesson and what was extracted from them. They are kept so that the lesson can be shared and
+/// checked.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 struct LessonSource {
     files: LessonFiles,
@@ -182,7 +184,7 @@ impl Lesson {
         &self.source.warnings
     }
 
-    /// The line of the Markdown file on which a line of [`Self::script`] stands.
+    /// Returns the line number in the Markdown file that corresponds to a line of [`Self::script`].
     pub fn line_in_file(&self, line: u32) -> u32 {
         self.source.script.line_in_file(line)
     }

@@ -89,7 +89,8 @@ impl Outline {
         "\n".repeat(end + 2) + &lines[end + 2..].join("\n")
     }
 
-    /// Adds a Markdown block. For a heading below level 2, `asks` says whether answers follow it, which makes it a question.
+    /// Adds a Markdown block to the outline. If the block is a `###` or deeper heading, `asks` says whether answers follow
+    /// it, which makes it a question.
     fn add(&mut self, (line, block): (u32, Block), asks: bool, problems: &mut Problems) {
         let is_top = self.sections.is_empty();
         let section = self.sections.last_mut().unwrap_or(&mut self.top);
@@ -174,8 +175,8 @@ impl Section {
         let is_next_to_answer = question.explanation.is_empty();
         match (question.answers.last_mut(), node) {
             (None, node) => self.prose.push(node),
-            // A block quote with an answer's feedback lies outside the Markdown list if the author did not indent it. It still
-            // belongs to the last answer.
+            // The feedback for an answer is a block quote below it. If the author did not indent the quote, Markdown puts it
+            // outside the list of answers, but it still belongs to the last answer.
             (Some(answer), Node::Element(Element::Quote, reply))
                 if answer.reply.is_empty() && is_next_to_answer =>
             {

@@ -12,7 +12,7 @@ pub(super) struct Script {
 }
 
 impl Script {
-    /// Adds the lines of a block whose fence is on line `fence`.
+    /// Adds the lines of a Markdown code block. `fence` is the line number of its opening fence.
     pub(super) fn add_block(&mut self, fence: u32, text: &str) {
         let lines = text.lines().map(str::to_owned);
         self.lines.extend((fence + 1..).zip(lines));

@@ -97,7 +97,7 @@ pub(super) struct Setting {
 pub(super) struct Settings(Vec<Setting>);
 
 impl Settings {
-    /// Adds the lines of a block whose fence is on line `fence`.
+    /// Parses the settings in a Markdown code block. `fence` is the line number of its opening fence.
     pub(super) fn read(
         &mut self,
         text: &str,

@@ -19,11 +19,12 @@ use super::task::rules::Allowed;
 use super::task::{Goal, Task, words};
 use crate::tools::Tool;
 
-/// The maximum number of hints and goals that fit on the page. Any further goals are merged into the last one.
+/// The maximum numbers of hints and of goals, chosen so that they fit on the page. Further hints are dropped, and further
+/// goals are merged into the last goal.
 const HINTS_MAX: usize = 8;
 const GOALS_MAX: usize = 6;
-/// The maximum number of requests that a client's menu takes from the lesson's script. They are used if the author has listed
-/// none for that client in an `offer` setting.
+/// If the author has listed no requests for a client (no `offer` setting), its menu takes them from the lesson's script.
+/// This is the maximum number of requests taken.
 const REQUESTS_MAX: usize = 4;
 
 /// The lines of the Markdown file at which problems with a task's goal and solution are reported.
@@ -94,8 +95,8 @@ impl Assembly {
             solution: pair.0.solution.text(),
             ..Task::default()
         };
-        // If the script cannot be parsed, its errors are reported elsewhere. Give up here, or each line of the task would repeat
-        // them.
+        // Give up if the lesson's script cannot be parsed. Its errors are reported elsewhere, and would otherwise be
+        // reported again for each line of the task.
         let own_actions = task.read_actions(&rest).ok()?;
         task.goals = self.read_goals(pair, keys, &task)?;
         task.faults_max = read_budget(keys, &mut self.problems);
@@ -178,7 +179,8 @@ impl Assembly {
     }
 }
 
-/// The page shows the word "Task" in its own language, so `Task: lose a write` becomes `Lose a write`.
+/// Removes a leading "Task" from a heading, because the page adds that word in its own language. `Task: lose a write`
+/// becomes `Lose a write`.
 fn without_task_word(heading: &str) -> String {
     let split = heading.split_once([':', '：']);
     let split =

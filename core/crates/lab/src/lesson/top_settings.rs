@@ -30,7 +30,7 @@ impl Assembly {
         self.lesson.start = self
             .chapter_in(settings, "start")
             .map(|id| format!("beat:{id}"));
-        // Only the list of lessons uses this setting. It is read here just to report an invalid value.
+        // The `listed` setting matters only to the list of lessons. It is read here just to report an invalid value.
         settings.is_on("listed", &mut self.problems);
         self.lesson.is_bare = settings.is_on("bare", &mut self.problems);
         self.lesson.corrected = settings.get("corrected").map(|it| it.value.clone());

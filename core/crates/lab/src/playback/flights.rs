@@ -76,8 +76,8 @@ pub(super) fn journeys(frame: &Frame) -> impl Iterator<Item = Journey> {
     })
 }
 
-/// The path of one message, as a linear function of the playback clock. Changing its arrival time shifts `leaves_us`, which can
-/// become negative.
+/// The position of one message, as a linear function of the playback clock. When the arrival time changes, `leaves_us` is
+/// recomputed so that the message does not jump, and may become negative.
 #[derive(Clone, Copy, Debug)]
 struct Line {
     sent_us: u64,

@@ -37,16 +37,17 @@ use self::flights::{Flight, Flights, Journey, journeys};
 pub(crate) use self::clock::Clock;
 pub use self::speed::Speed;
 
-/// The duration of a message's flight, and of the longest silence.
+/// How long a message is in flight on the playback clock. An idle period is also shown for at most this long.
 pub const FLIGHT_US: u64 = 600_000;
 /// The time from a write to the end of its fsync.
 const FSYNC_US: u64 = 400_000;
 /// The time between two unrelated steps. It shrinks when many messages are in flight, so that a large group takes no longer
 /// than a small one.
 const STAGGER_US: u64 = 80_000;
-/// The most time from the first to the last arrival in a group of messages.
+/// The time over which the arrivals of many simultaneous messages are spread. Divided by about the number of messages in
+/// flight, it caps the time between two steps.
 const GROUP_US: u64 = 600_000;
-/// The time before a step of background traffic.
+/// The delay before a step of background traffic, such as a heartbeat, is shown.
 const BACKGROUND_US: u64 = 20_000;
 /// The transfer time of one piece of a backup.
 const PIECE_US: u64 = 300_000;
@@ -82,7 +83,8 @@ impl Playback {
     /// Starts playback from the given world. `seen` returns how far each message in flight has already been drawn, in
     /// thousandths, so that it continues from there without a jump.
     fn start(world: &World, frame: &Frame, seen: impl Fn(Journey) -> u32) -> Self {
-        // The clock starts above zero, so that messages in flight can have left in the past.
+        // The clock starts above zero, so that messages which are already in flight can get an earlier departure time
+        // without underflow.
         let now_us = FLIGHT_US;
         let mut flights = Flights::default();
         for journey in journeys(frame) {

@@ -135,7 +135,8 @@ impl Player {
         let (run, reader, at) = (&self.run, &self.reader, self.position());
         let chapters = run.branch().timeline.recording().beats.iter();
         let mut ahead = chapters.filter(|it| run.shown() == 0 && Position::after(it.at_step) >= at);
-        // The next chapter's question counts too, so that the animations which lead to it do not reveal the answer.
+        // An unanswered question at the next chapter already counts as open here, so that the animations which lead up to it
+        // do not reveal the answer.
         let open = ahead.next().and_then(|it| reader.open_question(&it.name));
         let explained = self
             .place()

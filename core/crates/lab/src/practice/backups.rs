@@ -31,7 +31,8 @@ const SETS_OF_THREE: [Set; 5] = [
 ];
 const SETS_OF_FOUR: [Set; 5] = [&["B1"], &["B3"], &["B4"], &["B1", "B2"], &["B3", "B4"]];
 
-/// The zxid of the write that sets `/x` to `value`. It is offset by one, because the client's session is the first transaction.
+/// The zxid of the write that sets `/x` to `value`. Its counter is `value + 1`, because the first transaction creates the
+/// client's session.
 const fn zxid_of(value: u64) -> Zxid {
     Zxid::new(Epoch(1), value as u32 + 1)
 }
@@ -45,7 +46,8 @@ pub(super) fn question(level: u8, dice: &mut Dice) -> CaseQuestion {
     let loses_one = level == 3 && dice.chance(2, 5);
     let (mut setup, moments) = setup(backups, dice);
     let value = *dice.pick(match level {
-        // If B2 and B3 have the same parent, ask for a write that only B3 has. Otherwise two answers would be right.
+        // If the backups B2 and B3 are both increments of the same parent, ask for a write that only B3 has. Otherwise two
+        // answers would be right.
         3 if backups == FORK && !loses_one => &moments[2..3],
         3 => &moments[1..3],
         _ => &moments[..],
@@ -119,8 +121,8 @@ pub(super) fn question(level: u8, dice: &mut Dice) -> CaseQuestion {
     }
 }
 
-/// Returns the script, and the values of `/x` to ask about. First comes one value per backup, which that backup can restore. The
-/// values that no backup can restore follow.
+/// Returns the script that makes the backups, and the values of `/x` that a question may ask to restore. The list starts
+/// with one restorable value per backup, followed by values that no backup can restore.
 fn setup(backups: &[Backup], dice: &mut Dice) -> (ScriptBuilder, Vec<u64>) {
     let mut script = Ensemble::new(dice, 3, "").script;
     script.line("a create /x \"1\"");
@@ -147,8 +149,8 @@ fn setup(backups: &[Backup], dice: &mut Dice) -> (ScriptBuilder, Vec<u64>) {
         }
         script.line(format!("until backup {name} whole"));
     }
-    // Two more writes after the last backup. The first may be asked about as a moment that no backup can restore, and the second
-    // keeps that moment from being the current state.
+    // Write two more values after the last backup. A question may ask for the first, which no backup can restore. The second
+    // ensures that the first is not simply the current state.
     for it in [value + 1, value + 2] {
         script.line(format!("a set /x \"{it}\""));
     }

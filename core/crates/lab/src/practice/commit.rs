@@ -92,7 +92,7 @@ fn setup(level: u8, dice: &mut Dice) -> (ScriptBuilder, ServerId) {
         let fault = match level {
             _ if server == leader => slow,
             1 => *dice.pick(&[slow, "crash # power", &cut]),
-            // The harder levels hide the network links along with the counters, so a cut link would be invisible.
+            // The harder levels do not draw the network links, so they never cut one: the student could not see it.
             _ => *dice.pick(&[slow, slow, "crash # power"]),
         };
         script.each(fault, &[server]);

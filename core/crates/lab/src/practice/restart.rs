@@ -26,7 +26,7 @@ struct RestartPlan {
     damage: Option<Damage>,
 }
 
-/// The zxid of the n-th write. It is offset by one, because the client's session is the first transaction.
+/// The zxid of the n-th write. Its counter is n + 1, because the first transaction creates the client's session.
 const fn zxid_of(writes: usize) -> Zxid {
     Zxid::new(Epoch(1), writes as u32 + 1)
 }
@@ -56,7 +56,7 @@ pub(super) fn question(level: u8, dice: &mut Dice) -> CaseQuestion {
     };
     outcome.each(crash, &[server]);
     outcome.each("restart #", &[server]);
-    // No message of another server arrives within this time.
+    // The wait of 1 ms is too short for a message from another server to arrive, so only the server's own recovery counts.
     trial.judge(&outcome, "run 1ms", &mut answers);
     // End the lesson's script as soon as the recovery is done, before the server looks for a leader.
     let right = answers.iter().filter(|it| it.is_right);

@@ -72,7 +72,8 @@ fn setup(level: u8, dice: &mut Dice) -> (ScriptBuilder, ServerId, ServerId) {
     let few = dice.between(1, COMMIT_LOG - 1);
     let many = dice.between(SNAP_COUNT + 3, SNAP_COUNT + 5);
     let tail = dice.between(1, 2);
-    // Each history says whether the server was the leader, how many writes it logged alone, and how many it missed afterwards.
+    // Each tuple is a possible past of the rejoining server: whether it was the leader, how many writes only it has logged,
+    // and how many writes it missed afterwards.
     let histories = [
         (false, 0, few),
         (false, 0, many),

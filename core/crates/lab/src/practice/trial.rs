@@ -11,7 +11,7 @@ use zablab_sim::protocol::{Decision, Effect};
 use zablab_sim::world::{Actor, Outcome, Step, World};
 use zablab_store::base::{Dice, ServerId};
 
-/// Lines of the script language.
+/// Builds a script line by line.
 #[derive(Clone, Default)]
 pub(super) struct ScriptBuilder(String);
 
@@ -39,7 +39,8 @@ pub(super) fn ids(servers: &[ServerId]) -> String {
     ids.join(",")
 }
 
-/// An ensemble in its first epoch, with client `a` at its leader. All delays are fixed, so that no answer depends on luck.
+/// The starting point of a practice question: an ensemble in its first epoch, with client `a` connected to the leader. All
+/// delays are fixed, so that no answer depends on luck.
 pub(super) struct Ensemble {
     pub(super) script: ScriptBuilder,
     pub(super) voters: Vec<ServerId>,

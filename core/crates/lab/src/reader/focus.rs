@@ -54,9 +54,9 @@ impl Reader {
         Some(writes.filter_map(asked).collect())
     }
 
-    /// Returns the zxids that the most recent chapter highlights, the most important one last. Between two chapters, it switches
-    /// to the next chapter's zxids as soon as the last of those exists. The result is empty if the user has left the lesson's
-    /// scripted run.
+    /// Returns the zxids that the most recent chapter highlights, the most important one last. Between two chapters, the
+    /// next chapter's zxids take over as soon as the run has produced the last of them. The result is empty if the user has
+    /// left the lesson's scripted run.
     fn pointed_at(&self, run: &Run, steps: u64) -> Vec<Zxid> {
         let Some(main) = run.branches().first().filter(|_| run.shown() == 0) else {
             return Vec::new();

@@ -32,7 +32,7 @@ pub(super) struct Judging {
 }
 
 impl Clone for Judging {
-    /// A clone restarts the disk that is in progress.
+    /// The partial work on the current disk is not cloned, so the clone starts that disk again.
     fn clone(&self) -> Self {
         Self {
             goal: self.goal.clone(),
@@ -144,7 +144,8 @@ impl Judging {
         false
     }
 
-    /// Starts the next piece of work. Hashing comes first, and only disks that will be shown are recovered.
+    /// Starts hashing or recovering the next disk. All disks are hashed first. Recovery is run only if its verdicts will be
+    /// shown to the user.
     fn begin(&mut self) -> Option<Now> {
         if let Some(disk) = self.raw.front() {
             let work = Digesting::new(&disk.name, disk.files.clone());

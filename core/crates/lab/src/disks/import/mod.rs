@@ -49,7 +49,7 @@ pub enum Unread {
 pub struct ImportView {
     /// The release whose recovery rules were applied.
     pub profile: Profile,
-    /// The disks, in order of their numbers and names.
+    /// The disks, sorted by the server id in their `myid` file and then by name.
     pub disks: Vec<DiskView>,
     /// Notes on which files were left out and which directories were joined.
     pub notes: Vec<Text>,
@@ -73,12 +73,12 @@ pub(crate) struct Imports {
 /// What the imported files are for.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 enum Purpose {
-    /// The disks are shown in the panel.
+    /// The user wants to look at the disks in the import panel.
     #[default]
     Show,
-    /// The disks are loaded by this script.
+    /// The disks came with this script, which will be run and loads them.
     Run(String),
-    /// The disks belong to this saved run.
+    /// The disks are needed to restore this saved run.
     Restore(String),
 }
 

@@ -14,9 +14,9 @@ use zablab_store::base::{Mix, Order, Text};
 use zablab_store::storage::recovery::INITIALIZE;
 use zablab_store::storage::{Content, MyId};
 
-/// The limit on the total content of all files, not counting trailing zeros.
+/// The limit on the total size of all files in bytes, not counting the zeros at the end of each file.
 pub(super) const CONTENT_MAX: u64 = 64 << 20;
-/// The limit on the total length of all files.
+/// The limit on the total size of all files in bytes, including the zeros at the end of each file.
 const APPARENT_MAX: u64 = 1 << 30;
 /// The maximum number of files that are read.
 const FILES_MAX: usize = 1_000;
@@ -24,7 +24,8 @@ const FILES_MAX: usize = 1_000;
 const NAME_MAX: usize = 80;
 /// The maximum number of servers in an ensemble.
 const DISKS_MAX: usize = 9;
-/// The maximum number of bytes that are read of a script. It is one more than a script may have, so that the parser reports an oversized one.
+/// At most this many bytes of a script are read. It is one more than the size limit of a script, so that the parser can tell
+/// that a script is too large.
 const SCRIPT_MAX: u64 = 65_537;
 /// The maximum number of file names that a note lists.
 const LISTED: usize = 3;
@@ -38,7 +39,7 @@ pub(super) enum Refused {
     Limit(Text),
     /// None of the files is a ZooKeeper data file. The string lists some of their names.
     Nothing(String),
-    /// An archive cannot be read.
+    /// An archive cannot be read. The fields are its name and the reason.
     Archive(String, Text),
     /// A file could not be read.
     Unread(String, Unread),

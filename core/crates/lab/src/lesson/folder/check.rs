@@ -23,7 +23,7 @@ use zablab_sim::world::config::Config;
 use zablab_view::Lang;
 use zablab_view::followed::Follow;
 
-/// The valid values of the TOML key `free.N.fate`.
+/// The valid values of `fate` in a numbered `free` table of the TOML file, such as `free.1.fate`.
 const FATES: [&str; 5] = ["lost", "answered", "unanswered", "stuck", "open"];
 
 /// Checks a lesson folder, given the contents of its `scenario.zab` and `scenario.toml`, and returns all mistakes.
@@ -174,7 +174,8 @@ impl Check {
             let missing = ('a'..).nth(question.answers.len()).unwrap_or_default();
             if written.count() > question.answers.len() {
                 let said = |lang| entries.get(&format!("{key}.{missing}.{lang}")).is_some();
-                // A missing language has already been reported.
+                // An answer that lacks only one of its two languages has already been reported, so report only one that
+                // lacks both.
                 if !said("en") && !said("zh") {
                     self.key(&format!("{key}.{missing}"), "missing: answers are a, b, c");
                 }
@@ -400,7 +401,8 @@ fn beats(program: &Program) -> Vec<&str> {
 
 /// Checks the syntax of assertions, given one per line, such as `expect role 3 down`.
 fn read_claims(lines: &str, servers: usize) -> Result<(), String> {
-    // A script must create a client before it refers to it.
+    // The parser rejects a client that the script has not created, so add a `client` line for each one that the assertions
+    // name.
     let words: Vec<&str> = lines.split_whitespace().collect();
     let named = words
         .windows(2)

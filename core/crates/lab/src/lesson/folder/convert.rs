@@ -92,7 +92,8 @@ impl Writer<'_> {
         glossary::plain(&Text::same(words.join(" "))).en
     }
 
-    /// Returns a value that is not translated. It is written only to the English file, which has the script.
+    /// Returns the value of a key that needs no translation. It is empty for the Chinese file, because such values belong
+    /// only in the English file, with the script.
     fn value(&self, key: &str) -> String {
         let value = self.entries.get(key).filter(|_| self.lang == Lang::En);
         value.unwrap_or_default().to_owned()
@@ -102,7 +103,7 @@ impl Writer<'_> {
         if self.value(key) == "true" { "yes" } else { "" }.to_owned()
     }
 
-    /// The names that follow `table.` in any key.
+    /// Returns the names of the subtables of `table`. For example, the key `people.b.en` yields `b` for the table `people`.
     fn names_in(&self, table: &str) -> BTreeSet<&str> {
         let keys = self.entries.keys();
         keys.filter_map(|key| key.strip_prefix(table)?.strip_prefix('.')?.rsplit_once('.'))

@@ -75,7 +75,8 @@ pub(crate) fn actions(timeline: &Timeline, steps: Range<u64>) -> Vec<Action> {
         if recorded.at_step > done {
             actions.push(Action::Step(recorded.at_step - done));
         }
-        // A script can advance the clock between two events, which a student cannot do. Such a command needs an explicit `at`.
+        // If time passed between the previous step and this command, an `at` line is needed to reproduce that. This happens
+        // only in scripts, because a student cannot advance the clock between two steps.
         let before = recorded.at_step.checked_sub(1);
         let before = before.and_then(|it| timeline.index(it));
         if before.is_none_or(|it| it.at < recorded.at) {

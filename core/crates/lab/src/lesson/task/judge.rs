@@ -67,7 +67,7 @@ pub(crate) struct JudgedRun {
 struct GoalWatcher {
     task: Arc<Task>,
     book: Book,
-    /// `None` until the task starts, because goals are not checked before that.
+    /// Which goals held at each step. It is `None` until the task starts, because goals are not checked before that.
     history: Option<GoalHistory>,
 }
 
@@ -134,8 +134,8 @@ impl Judge {
         if let Progress::Failed(error) = first.advance(u64::MAX) {
             return Err(error.problem.text());
         }
-        // A student's attempt starts at the time of the last step before the exercise, but the script may have advanced the clock
-        // beyond that. The recorded commands end at the right time, so they are replayed instead of the script.
+        // The script may have advanced the clock beyond its last step, but a student's attempt starts at the time of that
+        // step. So replay the recorded commands, which end exactly there, instead of the script.
         let program = recorded(first.timeline());
         options.steps_max = first.timeline().len() + ATTEMPT_STEPS_MAX;
         let ensemble = Program::of([Action::Ensemble(program.config())]);
