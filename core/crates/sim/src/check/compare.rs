@@ -8,7 +8,8 @@
 use super::breach_detail::Difference;
 use zablab_store::tree::{DataTree, Database, Znode, is_local};
 
-/// Returns the path of the first znode that differs and how it differs, or `None` if the databases are equal.
+/// Compares `actual` with the expected database, `right`. Returns the path of the first znode that differs and how it
+/// differs, or `None` if they are equal.
 pub(super) fn difference(actual: &Database, right: &Database) -> Option<(String, Difference)> {
     if actual.sessions != right.sessions {
         return Some(("/".to_owned(), Difference::Sessions));

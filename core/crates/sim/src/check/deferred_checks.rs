@@ -79,8 +79,9 @@ impl Monitor {
         }
     }
 
-    /// Checks a database that was loaded from disk. If the load followed a log truncation and later packets have already changed
-    /// the database, the comparison is postponed until the server serves.
+    /// Checks a database that was loaded from disk. `cut_to` is the zxid to which the log was truncated just before, if it
+    /// was. If the database no longer ends at that zxid, because later packets have changed it, the comparison is postponed
+    /// until the server serves.
     fn loaded<S: Observable>(&mut self, server: ServerId, world: &S, cut_to: Option<Zxid>) {
         let Some(database) = world.database(server) else {
             return;

@@ -31,12 +31,12 @@ pub struct DisasterCost {
 }
 
 impl DisasterCost {
-    /// The time from the last kept write to the last lost one.
+    /// The data loss (RPO): the time from the last write that survived to the last one that was lost.
     pub fn rpo(&self) -> Option<Duration> {
         self.gap.map(|(kept, lost)| lost.since(kept))
     }
 
-    /// From the last confirmed write before the recovery to the first after it.
+    /// The downtime (RTO): the time from the last confirmed write before the recovery to the first one after it.
     pub fn rto(&self) -> Option<Duration> {
         Some(self.first_after?.since(self.last_before?))
     }

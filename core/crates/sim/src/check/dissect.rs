@@ -80,8 +80,8 @@ impl Monitor {
         }
     }
 
-    /// Handles a command that damages a disk. A restore through ZooKeeper's AdminServer writes to the disk only later, and is
-    /// checked then.
+    /// Handles a user command. If it damages or replaces a server's files, that disk is read again at the end of the step.
+    /// The exception is a restore through ZooKeeper's AdminServer, which writes to the disk only later and is checked then.
     fn commanded(&mut self, command: &Command, step: &Step, deferred: &mut DeferredChecks) {
         self.has_loaded |= matches!(command, Command::Load { .. });
         let Some(server) = self.findings.assumptions.note(step) else {
@@ -224,7 +224,8 @@ impl Monitor {
             order::committed(ghost, findings, server, status.current, zxid);
             durability::on_enough_disks(ghost, findings, zxid);
             self.replay.keep_up(&self.ghost.committed);
-            // A newer leader has already started without this write, so there were two disjoint quorums.
+            // If a newer leader has already started without this write, the write is lost: the quorum that committed it and
+            // the quorum of the new leader did not overlap.
             if let Some((epoch, leader)) = self.overruled(zxid, step.id.0) {
                 let what = BreachDetail::LostAtElection {
                     leader,
@@ -273,16 +274,17 @@ impl Monitor {
                 self.restores.forget(server);
                 let leader = step.after.or(step.before).and_then(|s| s.leader);
                 self.ghost.replace_history(server, leader, *zxid);
-                // With different member lists, two leaders can have the same epoch. The snapshot's epoch then does not tell which
-                // transactions the tree lacks, so copy the known gap from the leader that sent it.
+                // If servers have different member lists, two leaders can have the same epoch. The snapshot's epoch then
+                // does not tell whose history it holds, and so which transactions it lacks. Take that range (`hole`) from
+                // the leader that sent the snapshot.
                 if let Some(leader) = leader.filter(|_| self.findings.assumptions.lists_differ()) {
                     self.ghost.model_mut(server).hole = self.ghost.model(leader).hole;
                 }
                 self.ghost.model_mut(server).applied = *zxid;
                 self.ghost.model_mut(server).unproven = true;
             }
-            // A follower or observer reloads its own older files if it loses its leader before it has written a received SNAP to
-            // disk.
+            // A follower or observer that loses its leader before it has written a received SNAP to disk falls back to its
+            // older files. The model still describes the SNAP then, so read the disk again.
             Decision::Recovered { .. } | Decision::FreshDisk { .. } => {
                 let model = self.ghost.model(server);
                 if model.base < model.replaced {

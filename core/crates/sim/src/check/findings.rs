@@ -78,8 +78,8 @@ impl Findings {
         self.verdicts.keep(violation);
     }
 
-    /// If `what` says that a server serves a wrong state, and that server has already violated property S14 (the tree matches the
-    /// history), returns the cause of that earlier violation.
+    /// If `what` says that a server serves a wrong state, and that server has already violated property S14 (the tree
+    /// matches the history), returns the broken assumption that explains the S14 violation, since it explains this one too.
     fn told_by_the_tree(&self, what: &BreachDetail) -> Option<BrokenAssumption> {
         let BreachDetail::ServesOtherState { server, .. } = what else {
             return None;

@@ -36,22 +36,22 @@ pub(super) struct LedgerEntry {
     given_way: Option<Arc<Record>>,
     /// The step in which this zxid was first seen.
     pub seen: StepId,
-    /// The leader that proposed it; `None` for one that was only ever found on a disk.
+    /// The leader that proposed the transaction, or `None` if the transaction was only ever found on a disk.
     pub proposer: Option<ServerId>,
-    /// The previous proposal of that leader in the same epoch.
+    /// The zxid that the same leader proposed just before this one, in the same epoch.
     pub after: Option<Zxid>,
-    /// True if it was on a disk at that server's first start, and so predates the run.
+    /// True if the transaction was already on a server's disk when that server first started, and so predates the run.
     pub inherited: bool,
     /// Other transactions with the same zxid, in the order in which they were seen. If there are any, the zxid is
     /// ambiguous.
     pub rivals: Vec<Rival>,
     pub logged: ServerSet,
     pub durable: ServerSet,
-    /// Acknowledgements that reached the leader.
+    /// The servers whose ACK of this transaction has reached the leader.
     pub acked: ServerSet,
-    /// Index in the committed sequence.
+    /// The transaction's index in the committed sequence, or `None` if it is not committed.
     pub place: Option<usize>,
-    /// The step that committed or first delivered it.
+    /// The step in which the transaction was committed, or first applied by a serving server.
     pub committed: StepId,
     /// The step in which a client was told that it succeeded.
     pub confirmed: Option<StepId>,
@@ -90,11 +90,12 @@ pub(super) struct ServerModel {
     pub kept: usize,
     /// Like `kept`, but counting only durable records.
     pub solid: usize,
-    /// True while it delivers transactions, as leader or follower in the broadcast phase.
+    /// True while the server is in the broadcast phase, in which it delivers (applies) committed transactions.
     pub serving: bool,
-    /// True once it has delivered a different sequence than the others. Its order is then no longer checked.
+    /// True once the server has applied a different sequence of transactions than the others. Its order is then no longer
+    /// checked.
     pub diverged: bool,
-    /// How much of the committed sequence it has delivered, while it serves.
+    /// The number of transactions of the committed sequence that the server has applied. Valid while it serves.
     pub place: usize,
     /// Last zxid applied to its tree.
     pub applied: Zxid,
@@ -104,7 +105,8 @@ pub(super) struct ServerModel {
     pub committing: Zxid,
     /// The highest zxid whose effects may be in the server's fuzzy snapshots.
     pub fuzzy_to: Zxid,
-    /// A SNAP replaced its history up to this zxid, so older records in its log are obsolete.
+    /// The last zxid of the SNAP (the leader's whole tree) that replaced the server's history. Older records in its log are
+    /// obsolete.
     pub replaced: Zxid,
     /// The uncommitted transactions in the SNAP that set `replaced`.
     pub received: Vec<Zxid>,
@@ -144,7 +146,7 @@ pub(super) struct EstablishedLeader {
     pub without: Arc<[Zxid]>,
 }
 
-/// Two transactions have the same zxid. `seen` is the step in which the first appeared.
+/// The error for a second, different transaction with the same zxid. `seen` is the step in which the first one appeared.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Conflict {
     pub seen: StepId,
@@ -154,7 +156,7 @@ pub(super) struct Conflict {
 pub(super) struct Ghost {
     /// The member list that is in force.
     pub members: Arc<Members>,
-    /// The active list of each machine.
+    /// The member list that each machine currently has as its active one.
     lists: Arc<[Arc<Members>]>,
     pub ledger: RedBlackTreeMapSync<Zxid, LedgerEntry>,
     pub committed: VectorSync<Arc<Record>>,
@@ -163,8 +165,8 @@ pub(super) struct Ghost {
     /// imported data directory. Then it is the last zxid in that directory.
     pub origin: Zxid,
     pub established: RedBlackTreeMapSync<Epoch, EstablishedLeader>,
-    /// The position in the sequence of committed transactions at which a restore from a backup last dropped all sessions. The
-    /// digests in transactions before that position no longer describe the tree.
+    /// The position in the committed sequence at which a restore from a backup last dropped all sessions. That changes the
+    /// tree, so the digests in earlier transactions no longer describe it.
     pub sessions_ended: usize,
     models: Vec<ServerModel>,
 }
@@ -213,8 +215,8 @@ impl Ghost {
         self.ledger.get(&zxid)
     }
 
-    /// Returns the entry for a transaction's zxid, creating it if needed. A different transaction under the same zxid is a
-    /// conflict.
+    /// Returns the ledger entry for the zxid of `record`, creating it if needed. Fails with a `Conflict` if a different
+    /// transaction already has that zxid.
     pub(super) fn sight(
         &mut self,
         record: &Arc<Record>,
@@ -427,8 +429,9 @@ impl Ghost {
         model.solid = 0;
     }
 
-    /// The committed sequence after several servers were restored from a backup up to `end`. It is the history that leads to
-    /// `end`, plus the confirmed writes that are not in `named`, the list of losses that the restore declared.
+    /// The new committed sequence after several servers were restored from a backup that ends at zxid `end`. It holds the
+    /// history up to `end`. It also keeps every confirmed write that is not in `named`, the writes that the restore declared
+    /// lost, because losing any other is still a violation.
     pub(super) fn sequence_to(&self, end: Zxid, named: &[Zxid]) -> Vec<Arc<Record>> {
         let promised = |zxid: &Zxid, entry: &LedgerEntry| {
             entry.place.is_some() && entry.confirmed.is_some() && !named.contains(zxid)
@@ -471,8 +474,8 @@ impl Ghost {
         }
     }
 
-    /// After a restart, forgets a restore through ZooKeeper's AdminServer if the restored snapshot never reached the server's
-    /// disk.
+    /// Forgets a restore through ZooKeeper's AdminServer if the restored tree never reached the server's disk. Called when
+    /// the server reloads its files, which discards such a tree.
     pub(super) fn forget_undoing_without_trace(&mut self, server: ServerId) {
         let model = self.model_mut(server);
         model.undone = model.undone.filter(|(_, at)| *at <= model.base);

@@ -20,9 +20,11 @@ impl Monitor {
         }
     }
 
-    /// Records a broken assumption if the quorum that this leader has found need not overlap that of the previous leader.
+    /// Records a broken assumption if a quorum of this leader's member list and a quorum of the previous leader's list can
+    /// be disjoint.
     ///
-    /// This must not wait until the leader is established, because synchronisation already overwrites its followers' histories.
+    /// This must not wait until the leader is established, because synchronisation already overwrites its followers'
+    /// histories.
     pub(super) fn compare_lists(&mut self, leader: ServerId) {
         let ghost = &self.ghost;
         let own = ghost.list_of(leader);
@@ -57,7 +59,8 @@ impl Monitor {
     }
 }
 
-/// Whether a list cannot have come from a reconfiguration, given the newest list that one has activated.
+/// True if `list` must have been edited by hand: it has no version, or a higher version than `newest`, the latest list that
+/// a reconfiguration has activated.
 fn is_by_hand(list: &Members, newest: &Members) -> bool {
     list.version == Zxid::ZERO || list.version > newest.version
 }

@@ -43,7 +43,7 @@ pub struct Monitor {
     pub(super) unjudged: Option<Unjudged>,
 }
 
-/// What is known of a transaction.
+/// What the monitor knows about a transaction.
 #[derive(Clone, Copy, Debug)]
 pub struct Known<'a> {
     pub record: &'a Arc<Record>,
@@ -107,7 +107,7 @@ impl Monitor {
         self.verdicts().invariants()
     }
 
-    /// Every property by name.
+    /// The name and the verdict of every property.
     pub fn properties(&self) -> Vec<(&'static str, Verdict)> {
         self.verdicts().properties()
     }
@@ -127,7 +127,8 @@ impl Monitor {
         self.ghost.end_of(self.ghost.committed.len())
     }
 
-    /// True when that transaction is committed: in this run, or before it on disks that were loaded.
+    /// True if the transaction `zxid` is committed, either in this run or before it, in the data files that the run started
+    /// from.
     pub fn is_committed(&self, zxid: Zxid) -> bool {
         let inherited = zxid <= self.ghost.origin;
         let entry = self.ghost.entry(zxid);
@@ -152,7 +153,7 @@ impl Monitor {
         })
     }
 
-    /// What is known of a transaction.
+    /// What the monitor knows about the transaction `zxid`, or `None` if it has never seen that zxid.
     pub fn transaction(&self, zxid: Zxid) -> Option<Known<'_>> {
         let entry = self.ghost.entry(zxid)?;
         Some(Known {

@@ -20,7 +20,8 @@ pub(super) trait Observable {
     fn survey(&self, server: ServerId) -> Survey;
     /// The numbers in `acceptedEpoch` and `currentEpoch`.
     fn epochs(&self, server: ServerId) -> [Option<Epoch>; 2];
-    /// The member lists beside the server's `zoo.cfg`, or `None` if they are still those of the run's configuration.
+    /// The member lists in the files next to the server's `zoo.cfg`, or `None` if the server still has the list that the run
+    /// began with.
     fn member_files(&self, _server: ServerId) -> Option<&Membership> {
         None
     }

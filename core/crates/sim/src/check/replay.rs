@@ -28,7 +28,7 @@ pub(super) struct Replay {
     /// The database after `places` transactions of the sequence.
     head: Database,
     places: usize,
-    /// The database after every multiple of [`MARK_EVERY`].
+    /// The checkpoints: a copy of the database after every [`MARK_EVERY`] transactions.
     marks: VectorSync<Arc<Database>>,
     /// The positions at which a restore from a backup replaced the rest of the sequence.
     turns: VectorSync<Turn>,
@@ -94,7 +94,8 @@ impl Replay {
         self.places = places;
     }
 
-    /// The initial database, as it was before any restore to position 0.
+    /// The database before the first transaction of the committed sequence. If a restore went back to that point and changed
+    /// the database, this is still the original one.
     pub(super) fn origin(&self) -> Database {
         let turned = self.before_turn(0);
         turned.unwrap_or_else(|| Database::clone(&self.marks[0]))

@@ -15,7 +15,7 @@ use zablab_store::tree::Database;
 /// What a disk holds.
 #[derive(Clone, Debug)]
 pub(super) struct Survey {
-    /// Recovery accepts the disk.
+    /// True if a server could start from this disk, because recovery accepts it.
     pub startable: bool,
     /// Zxid of the snapshot that recovery chooses.
     pub base: Zxid,

@@ -18,10 +18,11 @@ macro_rules! properties {
         pub enum Property { $(#[doc = $doc] $variant,)* }
 
         impl Property {
-            /// Every property, in the order of the reports.
+            /// Every property, in the order in which reports list them.
             pub const ALL: &'static [Self] = &[$(Self::$variant,)*];
 
-            /// The short name, such as `S3`, for scripts and JSON. Sentences use the long name, because `S3` also names a server.
+            /// The short name, such as `S3`, for scripts and JSON. Messages to the user use the long name, because `S3`
+            /// could be mistaken for server 3.
             pub const fn name(self) -> &'static str {
                 match self { $(Self::$variant => stringify!($variant),)* }
             }
@@ -135,7 +136,7 @@ pub struct Violation {
     pub property: Property,
     /// The step that broke it.
     pub at: StepId,
-    /// The steps to look at, in order; the last one is `at`.
+    /// The steps that contributed to the violation, in order. The last one is `at`.
     pub witness: Vec<StepId>,
     pub what: BreachDetail,
     /// The assumption, such as a working fsync, that did not hold in this run and so explains the violation. `None` means that
@@ -207,7 +208,7 @@ impl Verdicts {
         })
     }
 
-    /// Every property by name.
+    /// The name and the verdict of every property.
     pub fn properties(&self) -> Vec<(&'static str, Verdict)> {
         Property::ALL
             .iter()
@@ -255,7 +256,7 @@ impl Verdicts {
         self.applicable &= !(1 << property as u32);
     }
 
-    /// Replaces the assumption that a breach names.
+    /// Replaces the broken assumption that is recorded as the cause of the property's violation.
     pub(super) fn explain(&mut self, property: Property, assumption: Option<BrokenAssumption>) {
         let mut broken = self.broken.to_vec();
         if let Some(violation) = &mut broken[property as usize] {

@@ -17,7 +17,8 @@ use crate::world::Actor;
 pub struct Cone {
     /// The step whose past or future this is.
     pub of: u64,
-    /// For each actor, the last step of the past or the first step of the future.
+    /// The cone's boundary for each actor: in a causal past, that actor's last step in the cone, and in a causal future, its
+    /// first.
     pub edge: BTreeMap<Actor, u64>,
 }
 
@@ -33,7 +34,7 @@ impl Cone {
     }
 }
 
-/// Everything that led to `step`, looking back no further than `since`.
+/// The causal past of `step`: all steps that led to it, going back no further than step `since`.
 pub fn past(index: &StepIndex, step: u64, since: u64) -> Cone {
     let mut edge = BTreeMap::new();
     if let Some(brief) = index.get(step) {

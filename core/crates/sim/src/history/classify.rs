@@ -21,7 +21,7 @@ use crate::world::{
     Actor, Cause, Command, Message, Outcome, Payload, RecipeState, Step, VaultEvent,
 };
 
-/// How much something matters, from least to most.
+/// The importance of an event, from lowest to highest.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Weight {
     /// Routine activity that also happens in an idle ensemble, such as a ping.
@@ -79,7 +79,7 @@ pub enum Milestone {
 pub struct Class {
     pub topic: Topic,
     pub weight: Weight,
-    /// The kind of breakpoint that it triggers.
+    /// The kind of breakpoint that this cause or outcome triggers, if any.
     pub milestone: Option<Milestone>,
 }
 
@@ -283,7 +283,7 @@ pub const fn recipe(state: RecipeState) -> Weight {
     }
 }
 
-/// The class of a step's cause by itself.
+/// The class of a step's cause, without regard to the step's outcomes.
 fn cause(step: &Step) -> Class {
     use Topic::{Client, Disk, Election, Fault};
     use Weight::{Background, Event};

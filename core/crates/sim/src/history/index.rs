@@ -49,7 +49,7 @@ pub struct StepBrief {
     pub kind: StepKind,
     /// Whether a server went down in this step.
     pub died: bool,
-    /// A transaction was committed, or a client received a reply or a notification.
+    /// True if a transaction was committed in this step, or a client received a reply or a notification.
     pub milestone: bool,
     /// If a message arrived in this step, the step that sent it.
     pub sender: Option<u64>,
@@ -82,7 +82,8 @@ const ACTOR_WORLD: u16 = 1 << 15;
 #[derive(Clone, Debug, Default)]
 pub struct StepIndex {
     full: Vec<Arc<[Packed]>>,
-    /// For each full chunk, the sum of `Packed::cells` over all steps up to the end of that chunk.
+    /// For each full chunk, the running total of cells (slots on the time axis of the space-time diagram) up to the end of
+    /// that chunk.
     cells: Vec<u64>,
     open: Vec<Packed>,
     senders: Ordered<u64, u32>,

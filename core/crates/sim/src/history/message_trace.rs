@@ -20,14 +20,15 @@ pub struct MessageTrace {
     pub message: Arc<Message>,
     /// The step that sent it.
     pub sent: u64,
-    /// Distinguishes messages that one step sent with the same endpoints, type and zxid. The first of them is 1.
+    /// Tells apart messages that one step sent with the same sender, receiver, type and zxid. They are numbered from 1 in
+    /// sending order.
     pub nth: u32,
-    /// The step in which it ended, and how. `None` while it is in flight or waiting at a frozen
-    /// process.
+    /// The step in which the message was delivered, dropped or lost, and which of these happened. `None` while it is in
+    /// flight or waiting at a frozen process.
     pub end: Option<(u64, Arrival)>,
 }
 
-/// How a message ends.
+/// What finally happened to a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Arrival {
     Delivered,
@@ -105,7 +106,8 @@ impl Timeline {
     }
 }
 
-/// True if the step sent a later message. Numbers only increase, so the search can stop there.
+/// True if the step sent a message with a higher number than `number`. Messages are numbered in sending order, so the search
+/// for the step that sent `number` can stop there.
 fn is_beyond(step: &Step, number: u64) -> bool {
     let later = |o: &Outcome| matches!(o, Outcome::Sent(m) if m.id > number);
     step.outcomes.iter().any(later)

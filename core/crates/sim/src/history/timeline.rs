@@ -30,7 +30,7 @@ pub enum Keep {
     NoHistory,
 }
 
-/// A run with its past.
+/// A simulation run that can be advanced, and viewed at any earlier step.
 #[derive(Clone, Debug)]
 pub struct Timeline {
     recording: Recording,
@@ -123,9 +123,9 @@ impl Timeline {
 
     /// Sets whether the timeline searches for the cause of a property violation as soon as it occurs.
     ///
-    /// The search replays the run under other configurations. A script suits that better than a recording, because it waits for
-    /// conditions instead of fixed instants. So a caller that has the run's script turns this off and calls
-    /// [`Self::find_causes`].
+    /// The search replays the run under other configurations, in which the timing can differ. A recording gives each command
+    /// at a fixed time, but a script waits for conditions and so adapts. A caller that has the run's script therefore turns
+    /// this off and calls [`Self::find_causes`] itself.
     pub fn set_finds_causes(&mut self, itself: bool) {
         self.finds_causes = itself;
     }
@@ -194,13 +194,13 @@ impl Timeline {
         Ok(self.add_step(step))
     }
 
-    /// Gives the present moment a name.
+    /// Adds a named marker (a beat) to the recording at the current step.
     pub fn beat(&mut self, name: &str) {
         let beat = self.named(name);
         self.recording.beats.push(beat);
     }
 
-    /// Writes a remark at the present moment.
+    /// Adds a user's note to the recording at the current step.
     pub fn note(&mut self, text: &str) {
         let note = self.named(text);
         self.recording.notes.push(note);
@@ -385,7 +385,7 @@ impl Timeline {
             .unwrap_or(start)
     }
 
-    /// Runs one step of the past again.
+    /// Advances `world`, a past state of this run, by one step, and returns that step.
     pub(super) fn rerun(&self, world: &mut World) -> Option<Step> {
         let next = self.recording.commands_before(world.steps());
         match self.recording.commands.get(next) {

@@ -10,8 +10,8 @@ use zablab_store::base::{Duration, Instant};
 /// detected.
 const GOES_ON: Duration = Duration::from_s(10);
 
-/// Replays a run that ended at `end`, performing each command at its recorded time. As long as the replay matches the original
-/// run, each command also gets its recorded step number.
+/// Replays a run that ended at `end`, performing each command at its recorded time. Among events at the same time, a command
+/// is placed by its recorded step number, which reproduces the original order as long as the two runs match.
 pub(super) fn play(recording: &Recording, end: Instant, trial: &mut Trial) {
     let config = trial.config(&recording.config);
     let mut replay = Replay {
@@ -25,7 +25,8 @@ pub(super) fn play(recording: &Recording, end: Instant, trial: &mut Trial) {
     }
 }
 
-/// A replay in progress. Its methods return `None` when the trial can stop.
+/// A replay in progress. Its methods return `None` to stop it early, once the property under test is broken or the step
+/// limit is reached.
 struct Replay<'a> {
     world: World,
     monitor: Monitor,

@@ -18,7 +18,7 @@ pub const OBSERVERS_MAX: u8 = 4;
 /// Largest number of machines in a run, members and spare ones together.
 pub const MACHINES_MAX: u8 = VOTERS_MAX + OBSERVERS_MAX;
 
-/// A data centre: machines that lose power, or their link to the outside, together.
+/// A data centre: a group of machines that can all lose power, or be cut off from the other machines, at once.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Site {
     pub name: String,
@@ -47,11 +47,12 @@ impl Range {
 pub struct Config {
     /// The member list with which the run begins. Each server has its own copy, which may change later.
     pub ensemble: Ensemble,
-    /// The number of further machines. They are numbered after the members, and take no part until they are added.
+    /// The number of spare machines. Their ids follow those of the members, and they do nothing until a command adds them.
     pub spare: u8,
     /// The data centres. A machine is in at most one.
     pub sites: Vec<Site>,
-    /// ZooKeeper's `reconfigEnabled`: clients may change the member list, and servers pass it on.
+    /// ZooKeeper's `reconfigEnabled`: clients may change the member list, and servers send their list along with votes and
+    /// NEWLEADER.
     pub reconfig: bool,
     /// ZooKeeper's `readonlymode.enabled`: a server that finds no leader serves reads.
     pub read_only: bool,
@@ -72,15 +73,16 @@ pub struct Config {
     pub init_limit: u32,
     /// ZooKeeper's `syncLimit`, in ticks.
     pub sync_limit: u32,
-    /// ZooKeeper's `snapCount`, in transactions.
+    /// ZooKeeper's `snapCount`: a server takes a snapshot after it has logged between half this many and this many
+    /// transactions.
     pub snap_count: u32,
-    /// ZooKeeper's `commitLogCount`, in transactions.
+    /// ZooKeeper's `commitLogCount`: how many committed transactions a server keeps in memory.
     pub commit_log: u32,
-    /// ZooKeeper's `preAllocSize`, in bytes.
+    /// ZooKeeper's `preAllocSize`: the size in bytes by which a log file is preallocated.
     pub pre_alloc: u64,
-    /// ZooKeeper's `forceSync`: fsync before ack.
+    /// ZooKeeper's `forceSync`: whether a server fsyncs a transaction before it acknowledges it.
     pub force_sync: bool,
-    /// ZooKeeper's `zookeeper.db.autocreate`.
+    /// ZooKeeper's `zookeeper.db.autocreate`: whether an empty disk counts as a valid empty database.
     pub db_autocreate: bool,
     /// Accept logs without a snapshot. ZooKeeper: `zookeeper.snapshot.trust.empty`.
     pub trust_empty: bool,
@@ -170,7 +172,7 @@ impl Config {
             && list.observers.len() <= usize::from(OBSERVERS_MAX)
     }
 
-    /// The site that a machine stands in, if any.
+    /// The data centre that a machine belongs to, if any.
     pub fn site_of(&self, id: ServerId) -> Option<&Site> {
         self.sites.iter().find(|site| site.servers.contains(&id))
     }
@@ -197,7 +199,7 @@ impl Config {
         }
     }
 
-    /// How transactions act on the tree.
+    /// How the tree behaves in the cases where ZooKeeper releases differ, given this run's release and switches.
     pub fn tree_rules(&self) -> TreeRules {
         TreeRules {
             reattach_child: self.switches.on(Switch::ReattachChild),

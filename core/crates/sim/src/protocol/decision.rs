@@ -63,9 +63,11 @@ pub enum Decision {
         leader: ServerId,
     },
     // --- discovery ---
-    /// As leader: a quorum has announced its acceptedEpoch, so the new epoch is fixed.
+    /// As leader: a quorum has reported its acceptedEpoch values, so the leader chooses the new epoch, one above the
+    /// highest.
     ProposedEpoch { epoch: Epoch },
-    /// As learner: the new epoch is higher than any it accepted.
+    /// As learner (follower or observer): accepts the leader's new epoch, because it is higher than any that it accepted
+    /// before.
     AcceptedEpoch { epoch: Epoch },
     /// As learner: it had already accepted this epoch, so it follows but does not count towards the epoch's
     /// quorum.
@@ -77,8 +79,8 @@ pub enum Decision {
         /// The server's own `acceptedEpoch`.
         accepted: Epoch,
     },
-    /// As leader: a follower has a longer history, so it is disconnected and does not count towards the
-    /// quorum.
+    /// As leader: a follower's history is ahead of the leader's, so the follower is disconnected and does not count towards
+    /// the quorum.
     FollowerAhead {
         follower: ServerId,
         /// The follower's `currentEpoch`.
@@ -102,14 +104,15 @@ pub enum Decision {
         /// The last zxid that is kept.
         to: Zxid,
     },
-    /// As learner: truncating the log would leave too little to load, so it reconnects and asks for a SNAP.
+    /// As learner: after the truncation that the leader asks for, its files could no longer rebuild the tree. So it
+    /// reconnects and asks for a SNAP instead.
     NeedsSnap,
     /// As learner: the whole tree was received.
     LoadedSnap {
         /// Last zxid in it.
         zxid: Zxid,
     },
-    /// As learner: the history is durable and the epoch written; NEWLEADER is acknowledged.
+    /// As learner: acknowledges NEWLEADER, after making the leader's history durable and writing the new epoch to disk.
     AckedNewLeader { epoch: Epoch },
     /// As leader: a quorum acknowledged NEWLEADER; all of its history is now committed.
     Established {
@@ -117,7 +120,7 @@ pub enum Decision {
         /// Last zxid of the history.
         history: Zxid,
     },
-    /// As learner: up to date, serves clients.
+    /// As learner: it has caught up with the leader, and begins to serve clients.
     Serving,
     // --- broadcast ---
     /// As leader: the acks, its own included, form a quorum.
@@ -128,9 +131,9 @@ pub enum Decision {
     },
     /// As leader: an ack arrived for a proposal that is already committed.
     LateAck { from: ServerId, zxid: Zxid },
-    /// A request that fails still becomes a transaction.
+    /// A write request failed. It still gets a zxid, and is logged as an error transaction.
     FailedRequest { zxid: Zxid, error: ErrorCode },
-    /// As learner: a write goes to the leader.
+    /// As learner: forwards a client's write to the leader.
     ForwardedWrite {
         session: SessionId,
         /// The client's request number.
@@ -164,7 +167,7 @@ pub enum Decision {
     // --- read-only mode ---
     /// The server has found no leader for a while, and begins to serve reads from its own tree.
     ServesReadOnly,
-    /// In read-only mode: a client gets no session.
+    /// In read-only mode: the server refuses to give a client a session.
     RefusedReadOnly {
         client: ClientId,
         why: ReadOnlyRefusal,
@@ -182,7 +185,7 @@ pub enum Decision {
         /// This server's last zxid.
         have: Zxid,
     },
-    /// As leader: a session was silent too long; closing it is a transaction.
+    /// As leader: a session has timed out, so the leader proposes a transaction that closes it.
     ExpiredSession { session: SessionId },
     /// A reconnecting client's session was checked.
     SessionRevalidated {
@@ -204,7 +207,8 @@ pub enum Decision {
     },
     /// The disk is empty.
     FreshDisk {
-        /// Whether it is trusted as a new server's disk. If not, the server's vote does not count.
+        /// Whether the server accepts the empty disk as that of a new server. If not, it may have lost its data, so its vote
+        /// does not count.
         trusted: bool,
     },
     SnapshotBegun {
@@ -218,7 +222,7 @@ pub enum Decision {
     SnapshotDone {
         /// The zxid in the snapshot's file name.
         zxid: Zxid,
-        /// Last zxid applied when it ended.
+        /// The last zxid that had been applied when the snapshot ended.
         fuzzy_to: Zxid,
     },
     /// A snapshot is due, but one is already running.
@@ -254,13 +258,14 @@ pub enum LeaveReason {
     InitLimit,
     /// As leader: a voter has already accepted a higher epoch than this leader's.
     HigherPromise,
-    /// The offered epoch is too old.
+    /// The leader's epoch is lower than one that the learner has already accepted.
     OldEpoch,
-    /// The counter of the epoch is used up.
+    /// The counter part of the zxid has reached its maximum, so a new epoch is needed.
     CounterUsedUp,
     /// The disk refused a write.
     DiskError,
-    /// A truncation would leave too little to load, so it reconnects and asks for a SNAP.
+    /// After the truncation that the leader asks for, the learner's files could no longer rebuild the tree. So it reconnects
+    /// and asks for a SNAP instead.
     NeedsTree,
     /// A COMMIT arrived for a proposal that the learner no longer holds.
     UnknownCommit,

@@ -12,7 +12,7 @@ use zablab_store::storage::epochs::EpochRefusal;
 use zablab_store::storage::{FileOp, Refusal, SyncTarget};
 use zablab_store::tree::Database;
 
-/// What happens to a server.
+/// An event that the world passes to a server's state machine.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Input {
     /// The process starts with empty memory and its existing disk.
@@ -35,7 +35,7 @@ pub enum Input {
     Synced(WriteId),
     /// A write was refused by the disk: no space left.
     DiskFailed,
-    /// A client opened a connection and introduced itself, or sent a request on it.
+    /// A packet arrived from a client: either the connect request that opens a connection, or a later request.
     Client {
         client: ClientId,
         conn: ConnId,
@@ -136,7 +136,7 @@ pub enum Effect {
         /// The file operations that write the record.
         ops: Vec<FileOp>,
     },
-    /// Any other change of a file.
+    /// Changes a file in any way other than a log append.
     Write(FileOp),
     /// Writes the member lists to the files beside `zoo.cfg`. The server blocks on this write, so it is durable at once.
     SaveMembers(Membership),
@@ -191,7 +191,7 @@ pub enum Timer {
     SnapshotWalk,
     /// Leader: look for unused containers and expired TTL nodes.
     Reaper,
-    /// Leader: a bucket of sessions expires.
+    /// Leader: expire the sessions whose timeout has passed. Expiry times are rounded up to whole ticks (buckets).
     SessionBucket,
     /// Leaderless protocols: apply the next write that is due, or gossip to a neighbour.
     Turn,

@@ -177,8 +177,8 @@ const IN_NO_RELEASE: &[Switch] = &[
     Switch::RefuseGap,
 ];
 
-/// The bug fixes that 3.8.0 lacks in addition to `IN_NO_RELEASE`. They put a learner's disk writes in a safe order, and make the
-/// learner wait for these writes before it votes.
+/// The bug fixes that 3.8.0 lacks, besides those in `IN_NO_RELEASE`. These fixes put a learner's disk writes in a safe
+/// order, and make the learner finish them before it votes.
 const LACKING_3_8_0: [Switch; 4] = [
     Switch::EpochAfterLog,
     Switch::FsyncBeforeNewleaderAck,
@@ -221,8 +221,9 @@ impl Profile {
         self == Self::Zablab
     }
 
-    /// Whether `zoo.cfg.dynamic.next` survives a start. A release reads the file and deletes it, so a second restart makes the
-    /// server forget a change that it may have acknowledged. ZooKeeper: `QuorumPeer.setQuorumVerifier`.
+    /// Whether `zoo.cfg.dynamic.next`, the file with the pending member list, is kept when the server starts. Real releases
+    /// read the file and delete it, so a second restart makes the server forget a change that it may have acknowledged.
+    /// ZooKeeper: `QuorumPeer.setQuorumVerifier`.
     pub fn keeps_pending_file(self) -> bool {
         self == Self::Zablab
     }
@@ -235,9 +236,11 @@ impl Profile {
         self == Self::Zablab
     }
 
-    /// Whether a looking server answers a worse vote of its own round when it gets that vote a second time. Real releases do not.
-    /// A server that missed the better vote then learns it only when another server resends, and its own repeats keep restarting
-    /// the others' timers. If the quorum needs that server, the election can take minutes.
+    /// Whether a looking server replies with its own vote when another server repeats a worse vote of the same round.
+    ///
+    /// Real releases do not reply. A server that missed the better vote must then wait until someone resends it. But servers
+    /// resend only after a period of silence, and its own repeated votes keep restarting their timers. If the quorum needs
+    /// that server, the election can take minutes.
     pub fn answers_repeated_vote(self) -> bool {
         self == Self::Zablab
     }

@@ -266,7 +266,8 @@ impl Body<'_> {
         })
     }
 
-    /// Before 3.9 the server does not read the path from the body, so it rejects the request.
+    /// Decodes a `deleteContainer`. Before 3.9, ZooKeeper does not read its path from the body. The path is then left empty,
+    /// so that the server rejects the request.
     fn delete_container(&mut self) -> Result<Request, Fault> {
         if !self.rules.decodes_before_zxid {
             let path = String::new();

@@ -36,7 +36,8 @@ use zablab_store::model::{ErrorCode, Reply, Request, WatchEvent, Zxid};
 const RECONNECT_WITHIN: Duration = Duration::from_s(1);
 /// The retry delay of a client that has never had a session.
 const KNOCK_AFTER: Duration = Duration::from_ms(100);
-/// How long the requests of a new client wait for its first session, since a script starts servers and clients together.
+/// How long a new client's requests wait for its first session before they can fail. A script starts servers and clients
+/// together, so the ensemble needs time to elect a leader.
 const FIRST_SESSION_WITHIN: Duration = Duration::from_s(2);
 /// The extra delay before retrying the server that the client was last connected to. ZooKeeper: the `spinDelay` of
 /// `StaticHostProvider.next`.
@@ -95,7 +96,7 @@ pub enum RequestOutcome {
         at: Instant,
         server: ServerId,
     },
-    /// The connection broke first, or none could be made. ZooKeeper: `CONNECTIONLOSS`.
+    /// The connection broke before the reply arrived, or no connection could be made. ZooKeeper: `CONNECTIONLOSS`.
     Unknown { at: Instant },
     /// The request was never sent, because the session had expired. ZooKeeper: `SESSIONEXPIRED`.
     Expired { at: Instant },
@@ -145,9 +146,9 @@ pub enum Obstacle {
     NotServing,
     /// The server is in read-only mode, and does not take this client.
     ReadOnly,
-    /// The server is behind what the client has seen.
+    /// The server's last zxid is lower than one that the client has already seen.
     Behind,
-    /// No process listens there.
+    /// The server's process is not running.
     Down,
     /// No answer came in time, or the connection broke.
     NoAnswer,

@@ -93,8 +93,8 @@ pub enum Command {
         /// The member list in its `zoo.cfg`. `None` means the ensemble's current members plus the machine itself.
         list: Option<Ensemble>,
     },
-    /// An operator replaces a stopped server's member list by hand. A list without a version stands for an edited `zoo.cfg`. A
-    /// list with a version stands for a copied `zoo.cfg.dynamic` file.
+    /// An operator replaces a stopped server's member list by hand. A list without a version simulates editing `zoo.cfg`,
+    /// and a list with a version simulates copying in a `zoo.cfg.dynamic` file.
     EditMembers {
         server: ServerId,
         members: Arc<Members>,
@@ -311,11 +311,11 @@ pub enum CrashPoint {
     AfterWrite,
     /// After the fsync, before the acknowledgement is sent.
     AfterFsync,
-    /// After the leader received the acknowledgement.
+    /// After the leader has received this server's acknowledgement.
     AfterAck,
-    /// Before the commit is carried out.
+    /// Just before the server commits the transaction.
     BeforeCommit,
-    /// After the commit is carried out.
+    /// Just after the server has committed the transaction.
     AfterCommit,
     /// In the middle of a snapshot.
     DuringSnapshot,
@@ -378,7 +378,7 @@ pub struct PacketMatch {
     pub word: String,
     /// Matches only packets that carry this zxid.
     pub zxid: Option<Zxid>,
-    /// Which of the matching packets is meant, counting from 1. The earlier ones pass.
+    /// The fault hits the `nth` matching packet, counting from 1. Earlier matches are not affected.
     pub nth: u32,
 }
 

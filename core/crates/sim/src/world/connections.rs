@@ -626,7 +626,8 @@ impl World {
         }
     }
 
-    /// Resets the client's broken connection to a server whose power is back.
+    /// Sends the client a TCP reset for its broken connection to `server`, whose power is back, so that the client notices
+    /// the break.
     fn reset_line(&mut self, id: ClientId, server: ServerId) {
         if let Some(line) = self.client(id).line
             && line.server == server

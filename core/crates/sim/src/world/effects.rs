@@ -289,7 +289,7 @@ impl World {
     }
 }
 
-/// Removes from `unsynced` and returns the records whose file is synced by an fsync of `target`.
+/// Removes from `unsynced` the records that an fsync of `target` makes durable, and returns them.
 fn take_covered(
     unsynced: &mut Queue<(FileName, Arc<Record>)>,
     target: &SyncTarget,

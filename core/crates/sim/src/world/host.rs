@@ -29,7 +29,7 @@ pub struct Host {
     pub id: ServerId,
     pub disk: Disk,
     pub member_files: MemberFiles,
-    /// True until the machine is added. A spare machine cannot start, and the views leave it out.
+    /// True for a spare machine that has not been added to the run yet. It cannot start, and the UI does not show it.
     pub is_spare: bool,
     /// The process. It is `None` while the server is down, so that no volatile state can survive.
     pub process: Option<Peer>,
@@ -56,8 +56,8 @@ pub struct Host {
 }
 
 impl Host {
-    /// Whether the server knew this zxid to be committed when it last served. Also true if that is unknown, as for an
-    /// imported disk.
+    /// Whether the server knew this zxid to be committed when it last served. Also true if there is no record of what it
+    /// knew, as for an imported disk.
     pub fn knew(&self, zxid: Zxid) -> bool {
         self.knew_committed.is_none_or(|known| zxid <= known)
     }

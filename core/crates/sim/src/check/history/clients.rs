@@ -62,7 +62,7 @@ fn real_time(histories: &Histories, faults: &mut Vec<Contradiction>) {
     }
 }
 
-/// What a session was told so far.
+/// The last reply that a session has received, and the last reply to one of its writes.
 #[derive(Clone, Copy, Default)]
 struct Told<'a> {
     last: Option<Answered<'a>>,

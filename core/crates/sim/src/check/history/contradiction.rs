@@ -26,13 +26,13 @@ pub enum Kind {
     WriteOrder,
     /// A session's replies did not arrive in request order.
     ReplyOrder,
-    /// A session was answered from an earlier state than before.
+    /// A reply reflects an older state (a lower zxid) than an earlier reply in the same session.
     WentBack,
-    /// A session was answered from a state without its own write.
+    /// A reply reflects a state that lacks an earlier write of the same session.
     OwnWriteUnseen,
     /// A read after a sync misses a write that was confirmed before the sync was sent.
     StaleAfterSync,
-    /// Two writes have one zxid.
+    /// Two different writes were answered with the same zxid.
     SameZxid,
     /// A write's reply differs from what the reference model of the tree gives at that zxid.
     WrongResult,
@@ -42,7 +42,7 @@ pub enum Kind {
     Lost,
     /// A node that should exist was not read back at the end of the run.
     NotReadBack,
-    /// A write was answered and is not in the committed order.
+    /// A client got a reply to a write, but that write is not among the committed transactions.
     Uncommitted,
     /// The zxid in a write's reply belongs to another request in the committed order.
     Misplaced,

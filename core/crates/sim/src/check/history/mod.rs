@@ -64,7 +64,8 @@ pub struct Story {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Histories {
     pub stories: Vec<Story>,
-    /// The committed order, for transactions that no reply reports. `None` assumes that there were none.
+    /// The order of the committed transactions. It is needed for those that appear in no reply, such as session expirations.
+    /// With `None`, the checks assume that there were no such transactions.
     pub order: Option<Order>,
 }
 
@@ -80,8 +81,8 @@ struct Answered<'a> {
 }
 
 impl Histories {
-    /// Collects the histories of all clients in `world`. `last` is a name prefix: the clients that have it are expected to read
-    /// every node back at the end of the run.
+    /// Collects the histories of all clients in `world`. Clients whose name starts with `last` are expected to read every
+    /// node back at the end of the run.
     pub fn of(world: &World, order: Option<Order>, last: &str) -> Self {
         let mut histories = Self::told_in(world, order);
         for story in &mut histories.stories {
@@ -90,7 +91,7 @@ impl Histories {
         histories
     }
 
-    /// The histories of a world in which no client has to read everything back.
+    /// Like `of`, but no client is expected to read every node back at the end of the run.
     pub fn told_in(world: &World, order: Option<Order>) -> Self {
         let stories = world.clients().iter().map(|client| Story {
             name: client.name.clone(),
@@ -165,7 +166,7 @@ impl<'a> Answered<'a> {
         self.story.named(self.entry)
     }
 
-    /// The highest zxid in the reply.
+    /// The zxid in the reply's header or, for a write, the zxid of its transaction, whichever is higher.
     fn zxid(&self) -> Zxid {
         self.reply.zxid.max(self.txn.unwrap_or_default())
     }

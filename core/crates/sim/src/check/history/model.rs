@@ -90,7 +90,8 @@ impl Model {
         self.nodes.keys().map(String::as_str).filter(|p| *p != "/")
     }
 
-    /// The last transaction that touched a node or, if it is gone, its parent.
+    /// The zxid of the last change to the node at `path` or to its list of children. If the node does not exist, the zxid of
+    /// the last change to its parent's list of children.
     pub fn last_touch(&self, path: &str) -> Option<Zxid> {
         let node = self.nodes.get(path).map(|n| n.set.max(n.touched));
         node.or_else(|| self.nodes.get(split(path).0).map(|n| n.touched))

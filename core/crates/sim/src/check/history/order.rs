@@ -25,7 +25,7 @@ pub struct OrderedWrite {
     pub closes: bool,
     /// True if the transaction creates a session.
     pub opens: bool,
-    /// The path, if it deletes a container or a TTL node.
+    /// If the transaction deletes a container or a TTL node, the path of that node.
     pub reaps: Option<String>,
     /// The error, if the request failed.
     pub error: Option<ErrorCode>,
@@ -92,7 +92,7 @@ impl Order {
         self.last = peers.map(|p| p.db().last_zxid).max().unwrap_or_default();
     }
 
-    /// What is committed, in order.
+    /// The committed transactions, by zxid.
     pub fn committed(&self) -> BTreeMap<Zxid, &OrderedWrite> {
         let mut all = BTreeMap::new();
         let mut end = self.last;

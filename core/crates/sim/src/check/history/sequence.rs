@@ -184,8 +184,9 @@ impl Sequence<'_> {
         }
     }
 
-    /// Applies a write whose result was `code`, and compares it with the model. A NOTEMPTY is also accepted if
-    /// the leader may still have counted the children of a closing session.
+    /// Applies a write to the model, and reports a contradiction unless `fits` accepts the model's answer. `code` is the
+    /// result that the write really had. A NOTEMPTY is also accepted if the node's last children were removed by a session
+    /// close, because the leader may still have counted them.
     fn carry_out(
         &mut self,
         (session, zxid): (SessionId, Zxid),
@@ -194,7 +195,8 @@ impl Sequence<'_> {
         fits: impl Fn(&Answer) -> bool,
         (kind, named, told): Found<'_>,
     ) {
-        // Release 3.8.0 accepts a check outside a multi, but it changes nothing.
+        // Skip results that the model cannot produce. Also skip a `check` request outside a multi: ZooKeeper 3.8.0 accepts
+        // it, but it changes nothing.
         if !is_modelled(code) || matches!(request, Request::Check { .. }) {
             return;
         }
@@ -318,7 +320,7 @@ fn is_of_servers(request: &Request) -> bool {
     }
 }
 
-/// The overall error code of an answer, comparable to the recorded one.
+/// The overall error code of the model's answer, for comparison with the error code in a committed transaction.
 fn outcome((code, body): &Answer) -> ErrorCode {
     let reply = Reply {
         zxid: Zxid::ZERO,

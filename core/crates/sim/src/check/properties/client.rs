@@ -127,7 +127,8 @@ fn compare(findings: &mut Findings, client: ClientId, entry: u32, told: &Told<'_
     }
 }
 
-/// True when an answer does not contradict an earlier write of the session.
+/// True if the reply `told` reflects the session's earlier write with zxid `write`. `path` is the node whose data that write
+/// set, if any.
 fn shows(told: &Told<'_>, write: Zxid, path: Option<&str>) -> bool {
     let same_node = path.is_some() && told.request.path() == path;
     let stale = same_node && stat_of(&told.reply.body).is_some_and(|s| s.mzxid < write);

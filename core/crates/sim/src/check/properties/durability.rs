@@ -18,9 +18,11 @@ use crate::check::verdict::Property;
 use zablab_store::base::{Order, ServerId, StepId};
 use zablab_store::model::{Epoch, Zxid};
 
-/// Checks that a newly established leader holds everything committed before its epoch (property S9). The rest of its history
-/// becomes committed now. A paused leader may process the acks of its epoch after a later epoch has begun, so it need not hold
-/// what later epochs committed.
+/// Checks that a newly established leader holds everything committed before its epoch (property S9), and marks the
+/// uncommitted rest of its history as committed.
+///
+/// It need not hold what later epochs committed. Such epochs can exist, because a paused leader may process its ACKs, and so
+/// become established, after a newer leader has begun.
 pub(in crate::check) fn established(
     ghost: &mut Ghost,
     findings: &mut Findings,

@@ -15,16 +15,17 @@ use zablab_store::base::{ServerId, StepId};
 use zablab_store::model::{Epoch, Zxid};
 use zablab_store::storage::epochs::EpochFile;
 
-/// What is known of the epochs of one server.
+/// What the monitor knows about the epochs of one server.
 #[derive(Clone, Copy, Debug)]
 struct Known {
     /// The server's in-memory acceptedEpoch and currentEpoch, each with the step that set it. The server acts on these values,
     /// and updates them only after the file is durable.
     acted: [(Epoch, StepId); 2],
-    /// What the files hold.
+    /// The values in the server's acceptedEpoch and currentEpoch files.
     files: [Option<Epoch>; 2],
-    /// The server's in-memory epochs from before its last restart, kept until it votes again. Until then it has told nobody the
-    /// epochs that it read from disk at the restart, so a power loss may still undo those.
+    /// The server's in-memory epochs from before its last restart, kept until it votes again. Until that vote, no other
+    /// server knows the epochs that it read from disk at the restart, so it is no violation if a power loss takes it back to
+    /// these older ones.
     before_start: Option<[Epoch; 2]>,
 }
 
@@ -50,7 +51,8 @@ impl Leadership {
         }
     }
 
-    /// A server becomes the established leader of `epoch`.
+    /// Records that a server has become the established leader of `epoch`, and checks that the epoch had no leader before
+    /// (property S1).
     pub(in crate::check) fn established(
         ghost: &mut Ghost,
         findings: &mut Findings,
@@ -90,7 +92,8 @@ impl Leadership {
         }
     }
 
-    /// A server votes or takes a role, and so acts on the epochs that it read at its start.
+    /// Records that a server has voted or taken a role. The epochs that it read from disk at its start now count as acted
+    /// on, and must never decrease.
     pub(in crate::check) fn votes(&mut self, server: ServerId) {
         self.known[usize::from(server.0) - 1].before_start = None;
     }

@@ -20,12 +20,16 @@ use crate::world::{DownReason, Host, RequestOutcome, World};
 use zablab_store::base::{Duration, Gather, ServerId, SessionId, StepId};
 use zablab_store::model::{TxnBody, Zxid};
 
-/// How often a server may leave an established leader during the fault-free (calm) period.
+/// How many times a follower or observer may leave an established leader for a new election during the fault-free (calm)
+/// period.
 const FLAPS_MAX: u32 = 3;
 
-/// The length of the fault-free period after which liveness is checked. It allows for an election at the maximum back-off, an
-/// initLimit each for discovery, synchronisation and the start of broadcast, one write, and the expiry of the longest session
-/// including rounding and one failover.
+/// The length of the fault-free period after which liveness is checked. It is the sum of the time allowed for:
+///
+/// - an election at the maximum back-off,
+/// - discovery, synchronisation and the start of broadcast, with one initLimit each,
+/// - one write,
+/// - the expiry of the longest session, including rounding and one failover.
 pub fn calm(config: &Config) -> Duration {
     let election = Duration::from_s(61);
     let phases = config.tick.times(u64::from(config.init_limit) * 3);

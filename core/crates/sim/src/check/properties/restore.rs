@@ -257,7 +257,8 @@ impl Monitor {
         found: Option<&Database>,
     ) -> (usize, Database, usize) {
         let place_of = |end: Zxid| sequence.partition_point(|record| record.zxid() <= end);
-        // Find the latest restore that dropped the sessions at or before `same`. This need not be the most recent restore.
+        // Find the last position, up to `same`, at which a restore dropped all sessions. (`same` is the length of the common
+        // prefix of the old and the new committed sequence.) That restore need not be the most recent one.
         let ends = self
             .restores
             .sessionless

@@ -28,7 +28,8 @@ pub(in crate::check) fn recovered(
     server: ServerId,
     database: &Database,
 ) {
-    // Until there is a leader, it is unknown which of the loaded histories is the right one.
+    // Until the first leader is established, it is unknown which server's history is the right one, so there is nothing to
+    // compare with.
     if findings.is_broken(Property::S14) || ghost.established.is_empty() {
         return;
     }
@@ -79,8 +80,8 @@ pub(in crate::check) fn serving(
     }
 }
 
-/// When a server begins to serve, compares its tree digest with the last digest in the committed transactions that it has applied
-/// (property S15). Returns true if they differ.
+/// When a server begins to serve, compares the digest of its tree with the expected one (property S15). That is the digest
+/// in the last committed transaction that the server has applied and that carries one. Returns true if they differ.
 pub(in crate::check) fn digest_when_serving(
     ghost: &Ghost,
     findings: &mut Findings,

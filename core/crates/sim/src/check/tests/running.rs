@@ -153,7 +153,8 @@ fn a_confirmed_write_dies_with_the_power_when_nobody_waits_for_fsync() {
                 kind: CrashKind::Power,
             });
         }
-        // Unsynced bytes may survive by chance.
+        // Unsynced bytes may survive the power loss by chance, so the property can hold even if ACKs do not wait for the
+        // fsync.
         let verdict = run.monitor.verdicts().of(Property::S9);
         let holds = verdict.as_bool() == Some(true);
         assert!(holds || !fsync_first, "seed {seed}");

@@ -34,7 +34,7 @@ pub(super) struct Figure {
     status: Option<Status>,
 }
 
-/// An answer kept for [`Observable::told`].
+/// A reply that a client has received. It is stored so that [`Observable::told`] can return it.
 #[derive(Clone, Debug)]
 struct Answer {
     session: SessionId,
@@ -118,7 +118,7 @@ impl Stage {
         stage
     }
 
-    /// Server 1 established in epoch 1, the others following.
+    /// A harness in which server 1 is the established leader of epoch 1, and the other two follow it.
     pub(super) fn broadcasting() -> Self {
         let mut stage = Self::new();
         stage.begin_epoch(S1, 1);
@@ -258,7 +258,7 @@ impl Stage {
         self.step(server, cause, Vec::new(), after);
     }
 
-    /// An acknowledgement is sent, then it arrives.
+    /// Emits two steps: `from` sends an ACK of `zxid`, and `to` receives it.
     pub(super) fn ack(&mut self, from: ServerId, to: ServerId, zxid: Zxid) {
         let message = Arc::new(Message {
             id: self.steps,
@@ -287,7 +287,7 @@ impl Stage {
         self.effect(server, Effect::Apply(record.clone()));
     }
 
-    /// The power of a server fails: what is not durable is gone.
+    /// Cuts a server's power, so that it loses everything that is not durable.
     pub(super) fn power_loss(&mut self, server: ServerId) {
         self.figure(server).log.retain(|(_, durable)| *durable);
         let died = Outcome::Died {
@@ -359,7 +359,7 @@ impl Stage {
         self.monitor.close(&set);
     }
 
-    // --- questions ---
+    // --- queries and assertions ---
 
     /// The properties that are broken.
     pub(super) fn broken(&self) -> Vec<Property> {

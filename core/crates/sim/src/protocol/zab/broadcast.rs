@@ -65,11 +65,12 @@ pub struct Leading {
     pub last_committed: Zxid,
     /// Validates requests against the tree and the outstanding proposals.
     pub prep: Prep,
-    /// Toggles every half tick. If true, the next half tick completes a whole one.
+    /// True if the next half-tick timer completes a whole tick. It toggles every half tick.
     pub odd: bool,
     /// Sessions and when they expire.
     pub sessions: BTreeMap<SessionId, Tracked>,
-    /// SYNC requests that wait for a commit.
+    /// The SYNC requests that are waiting, keyed by the zxid whose commit they wait for. Each is stored as the server that
+    /// asked, the session and the client's request number.
     pub pending_syncs: BTreeMap<Zxid, Vec<(ServerId, SessionId, i32)>>,
 }
 
@@ -318,7 +319,8 @@ impl Peer {
                 .unacked
                 .front()
                 .is_some_and(|(_, sent)| cx.now.since(*sent) > sync_limit);
-            // Silence is measured by the clock, which kept running while this process was paused.
+            // The timeout is checked against the clock, so time that this leader spent paused also counts as the learner's
+            // silence.
             let patience = match learner.synced {
                 true => sync_limit,
                 false => init_limit,
@@ -494,7 +496,8 @@ impl Peer {
         }
     }
 
-    /// INFORM: an observer commits and logs, and never acknowledges.
+    /// Handles INFORM, with which an observer receives a committed transaction. The observer logs and applies it, and sends
+    /// no ACK.
     pub(super) fn on_inform(&mut self, cx: &mut Cx<'_>, record: Arc<Record>) {
         self.log(cx, Arc::clone(&record), false);
         self.commit_record(cx, &record);

@@ -33,8 +33,9 @@ impl Peer {
         participant: bool,
     ) {
         let forgets = self.config.switches.on(Switch::ForgetAcks);
-        // A higher epoch was proposed by a voter, so yielding to voters frees the observers too. After a reconfiguration,
-        // however, the server that proposed it may itself be an observer, or gone.
+        // A learner that has accepted a higher epoch than this leader's is locked out until the leader steps down. Normally
+        // it is enough to step down for voters: a voter proposed that epoch, so the observers get back in along with it.
+        // After a reconfiguration, however, that server may be an observer or gone, so observers must count too.
         let may_be_locked_out = participant || self.config.reconfig;
         let yields = may_be_locked_out && self.config.switches.on(Switch::YieldToPromise);
         let counts_until = cx.now + self.init_limit() + self.sync_limit();
@@ -120,8 +121,10 @@ impl Peer {
         let count_all = !self.config.switches.on(Switch::ObserversDoNotCount);
         let will_vote =
             self.config.profile.discovers_with_pending_list() && self.membership.will_vote(from);
-        // A joiner cannot be elected, so turning it away for a longer log could block its quorum for ever. Its extra records
-        // are not committed: until it has activated the new list, they needed an old quorum too, and this leader would have them.
+        // A joiner is a server that votes only in the pending member list. It is not rejected for being ahead of this
+        // leader: it cannot be elected itself, so the pending list might then never have a quorum. Dropping its extra
+        // records is safe. Until it has activated the new list, committing them also needed a quorum of the old list, and
+        // then this leader would have them.
         let is_joiner = will_vote && !self.ensemble().is_voter(from);
         let check = self.config.switches.on(Switch::AckEpochCheck) && !is_joiner;
         let Part::Leading(leading) = &mut self.part else {

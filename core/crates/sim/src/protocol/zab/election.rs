@@ -30,7 +30,8 @@ use zablab_store::model::{Ensemble, Epoch, Zxid};
 const FINALIZE_WAIT: Duration = Duration::from_ms(200);
 /// The longest wait before votes are repeated. ZooKeeper: `maxNotificationInterval`.
 const NOTIFY_MAX: Duration = Duration::from_s(60);
-/// If a server waits longer than this before it repeats its vote, it also answers a server that has missed that vote.
+/// Once the interval between resends of its vote has grown beyond this, a server replies at once to another server that has
+/// missed that vote. See `has_missed_better_vote`.
 const RARE_RESEND: Duration = Duration::from_s(10);
 
 /// What a server votes for.
@@ -89,7 +90,7 @@ impl Criterion {
     }
 }
 
-/// A notification as it was received.
+/// An election notification from another server: its vote, round and role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Heard {
     pub vote: Vote,
@@ -245,9 +246,10 @@ impl Peer {
 
     /// Handles a notification: replies if the sender needs it, and counts the vote if this server is looking.
     ///
-    /// A sender that votes in none of this server's member lists, such as an observer, is answered only while it is LOOKING.
-    /// Otherwise the two would exchange notifications forever, because an observer itself answers a LOOKING voter. The reply
-    /// names the last elected leader even during a new election, so the sender may first try to connect to a dead one.
+    /// A sender that is not a voter in any of this server's member lists, such as an observer, gets a reply only if the
+    /// sender is LOOKING. Otherwise the two would exchange notifications forever, because an observer itself answers a
+    /// LOOKING voter. The reply names the last elected leader even during a new election, so the sender may first try to
+    /// connect to a dead leader.
     pub(super) fn on_notification(&mut self, cx: &mut Cx<'_>, from: ServerId, heard: Heard) {
         if !self.membership.counts(from) {
             if heard.state == Role::Looking && !self.has_answered_stranger(from) {
@@ -359,8 +361,8 @@ impl Peer {
 
     /// True if `from` repeats a vote that is worse than this server's, and this server would not resend its own soon.
     ///
-    /// This applies only where `reconfig` is enabled. There a quorum often needs every voter of a short list, and scripts without
-    /// it must keep playing as they did.
+    /// This applies only if `reconfig` is enabled, where a member list is often so short that a quorum needs every voter.
+    /// Other runs are left alone, so that saved scripts replay unchanged.
     fn has_missed_better_vote(&self, from: ServerId, heard: Heard) -> bool {
         let Some(election) = &self.election else {
             return false;
@@ -470,9 +472,11 @@ impl Peer {
         }
     }
 
-    /// True if a quorum of `votes` names the leader of `heard`, and that leader confirms it. For servers that already
-    /// follow or lead, zxid and round are not compared (ZOOKEEPER-1732, 1805). The epoch is compared only across
-    /// rounds, because a leader that is not established yet replies with the previous epoch.
+    /// True if a quorum of `votes` names the same leader as `heard`, and that leader confirms that it leads.
+    ///
+    /// For servers that already follow or lead, zxid and round are not compared (ZOOKEEPER-1732, 1805), but `agrees` must
+    /// accept the vote. The caller uses it to compare epochs when `votes` may come from different rounds. Within one round
+    /// it does not compare them, because a leader that is not established yet still replies with the previous epoch.
     fn leads_by(
         &self,
         votes: &BTreeMap<ServerId, Heard>,

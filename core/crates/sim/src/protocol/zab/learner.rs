@@ -108,7 +108,8 @@ pub struct Learning {
     pub busy: bool,
     /// Packets that have arrived but are not handled yet.
     pub stalled: Queue<Packet>,
-    /// The connection closed after the stalled packets arrived.
+    /// True if the connection has closed while the learner was busy. It notices only after it has handled the packets in
+    /// `stalled`.
     pub closed: bool,
     /// Zxid of the last proposal of the synchronisation.
     pub last_received: Option<Zxid>,
@@ -126,7 +127,7 @@ pub struct Learning {
     pub pending: Queue<Arc<Record>>,
     /// The last zxid that it knows to be committed.
     pub last_committed: Zxid,
-    /// The sessions that were active since the last reply to a PING.
+    /// The sessions that were active since the last reply to a PING, each with its timeout in milliseconds.
     pub touched: Vec<(SessionId, i32)>,
 }
 
@@ -252,10 +253,11 @@ impl Peer {
         self.start_job(cx, steps, Then::Truncated(zxid));
     }
 
-    /// Whether the disk still yields the tree at `zxid` once the snapshots in `newer` are deleted.
+    /// Whether the tree at `zxid` can still be recovered from the disk after the snapshots in `newer` are deleted.
     ///
-    /// An older snapshot is not enough. If the server crashed after it had stored a SNAP but before it had deleted its older files,
-    /// then the transactions between those files and the SNAP are in no log.
+    /// It is not enough that an older snapshot remains, because the log may not continue from it. If the server crashed
+    /// after it had stored a SNAP but before it had deleted its older files, the transactions between those files and the
+    /// SNAP are in no log.
     fn can_rebuild(&self, disk: &Disk, zxid: Zxid, newer: &[FileOp]) -> bool {
         let tmp_counts = self.config.recover_options().tmp_counts;
         let mut snapshots = purge::whole_snapshots(disk, tmp_counts).into_iter();
@@ -270,9 +272,9 @@ impl Peer {
         newer.is_empty() || kept == zxid || is_logged()
     }
 
-    /// Requests a SNAP instead of truncating, because the truncation would leave too little to load. Nothing is deleted until
-    /// the leader's tree is safely stored, since this disk may be part of the quorum that holds a committed write. The server
-    /// reconnects and reports an empty history, which forces a SNAP.
+    /// Requests a SNAP instead of truncating, because the files that would remain could not rebuild the tree. The server
+    /// reconnects and reports an empty history, which forces a SNAP. Nothing is deleted until the leader's tree is safely
+    /// stored, since this disk may be part of the quorum that holds a committed write.
     fn ask_for_snap(&mut self, cx: &mut Cx<'_>) {
         cx.out.decide(Decision::NeedsSnap);
         self.needs_snap = true;
@@ -286,7 +288,8 @@ impl Peer {
     pub(super) fn reload_truncated(&mut self, cx: &mut Cx<'_>, zxid: Zxid) {
         cx.out.decide(Decision::Truncated { to: zxid });
         if let Part::Learning(learning) = &mut self.part {
-            // The truncated records came from this server's own log, and were never confirmed as committed.
+            // `last_committed` started at the end of this server's own log. The truncated records were never confirmed as
+            // committed, so move it back.
             learning.last_committed = learning.last_committed.min(zxid);
         }
         if self.load(cx) {
@@ -318,8 +321,9 @@ impl Peer {
         }
     }
 
-    /// Since 3.9.4 each proposal of a synchronisation must follow the one before it, or belong to a later epoch
-    /// (ZOOKEEPER-4925). The first one is not compared with anything.
+    /// True if the learner must reject `record` because it leaves a gap. Since 3.9.4, each proposal during synchronisation
+    /// must directly follow the previous one, or belong to a later epoch (ZOOKEEPER-4925). The first proposal is not
+    /// checked.
     fn refuses_gap(&self, record: &Record) -> bool {
         let Part::Learning(learning) = &self.part else {
             return false;
@@ -460,7 +464,7 @@ impl Peer {
         let not_logged: Vec<Arc<Record>> = learning.not_logged.drain_all().collect();
         let committed: Vec<Zxid> = learning.committed.drain_all().collect();
         self.vote.peer_epoch = epoch;
-        // This repeats the ACK of NEWLEADER, and the leader does not count it again.
+        // A learner answers UPTODATE with the same ACK as for NEWLEADER. The leader does not count it a second time.
         let zxid = Zxid::new(epoch, 0);
         cx.out.send(learning.leader, Packet::Ack { zxid });
         self.number_sessions(cx);

@@ -82,7 +82,7 @@ pub enum Packet {
         /// Last zxid to keep.
         zxid: Zxid,
     },
-    /// The learner must take the whole tree.
+    /// The learner must replace its whole tree with the one in this packet.
     Snap {
         /// Last zxid in the tree.
         zxid: Zxid,
@@ -152,7 +152,7 @@ pub enum Packet {
 }
 
 impl Packet {
-    /// True for the election channel.
+    /// True if the packet is sent on the election channel instead of the quorum connection.
     pub const fn is_election(&self) -> bool {
         matches!(self, Self::Notification { .. })
     }

@@ -25,7 +25,7 @@ use zablab_store::storage::Disk;
 use zablab_store::storage::report::Report;
 use zablab_store::tree::{Database, TreeRules, is_poison};
 
-/// How long a learner waits between attempts to reach the leader, and how often it tries.
+/// How long a learner waits between attempts to reach the leader. It makes up to `RECONNECT_TRIES` attempts.
 const RECONNECT_AFTER: Duration = Duration::from_ms(100);
 const RECONNECT_TRIES: u32 = 5;
 /// The longest pause of an observer before it looks for a leader. ZooKeeper: `observer.election.DelayMs`.
@@ -45,7 +45,7 @@ pub struct Cx<'a> {
 /// A server's role, with the state that belongs to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Part {
-    /// Looks for a leader, or gets ready to.
+    /// The server is in an election, or is about to start one.
     Looking,
     Leading(Box<Leading>),
     /// It is a follower or an observer.
@@ -74,7 +74,8 @@ pub struct Peer {
     pub(super) walk: Option<Walk>,
     pub(super) round: u64,
     pub(super) vote: Vote,
-    /// Its vote when the current election began: its previous leader, or itself in the first election.
+    /// The vote that the server held when the current election began. It names the previous leader, or the server itself in
+    /// its first election.
     pub(super) last_vote: Vote,
     pub(super) election: Option<Election>,
     /// The newest notifications that arrived before the election began, during start-up or an observer's delay.
@@ -84,7 +85,7 @@ pub struct Peer {
     pub(super) leaving: Option<Role>,
     /// True if the server must ask its leader for a SNAP, because a TRUNC would have left it without a snapshot to load.
     pub(super) needs_snap: bool,
-    /// Discard the in-memory state and reload from disk once the pending writes finish.
+    /// True if the server must discard its in-memory state and reload from disk once the pending writes finish.
     reload: bool,
     /// True if the server reloaded its database after a disk error, and has not found a leader since.
     reloaded: bool,
@@ -193,7 +194,7 @@ impl Peer {
         &self.pipeline
     }
 
-    /// The snapshot that is being written.
+    /// The fuzzy snapshot that is currently being written, if any.
     pub fn walk(&self) -> Option<&Walk> {
         self.walk.as_ref()
     }

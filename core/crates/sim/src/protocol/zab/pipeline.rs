@@ -36,7 +36,7 @@ pub struct Pipeline {
     pub(super) durable: Zxid,
     since_roll: u32,
     roll_at: u32,
-    /// The server left its leader without waiting for the queue to drain.
+    /// True if the server left its leader without waiting for the queue to drain.
     abandoned: bool,
 }
 

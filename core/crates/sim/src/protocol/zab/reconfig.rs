@@ -28,7 +28,7 @@ use crate::protocol::membership::Membership;
 use zablab_store::base::ServerId;
 use zablab_store::model::{Ensemble, Epoch, ErrorCode, Members, Record, Request, TxnBody, Zxid};
 
-/// The fewest voters that a reconfiguration may leave, with ZooKeeper's default `standaloneEnabled=true`.
+/// A reconfiguration must keep at least this many voters, as in ZooKeeper with its default `standaloneEnabled=true`.
 const VOTERS_MIN: usize = 2;
 
 // --- every role ---
@@ -152,9 +152,9 @@ impl Peer {
         }
     }
 
-    /// Proposes a first version number for the member list from `zoo.cfg`, which starts at version zero. The learners acknowledge
-    /// it together with NEWLEADER. A server that is waiting to be added also has a list of version zero, and the ensemble's list
-    /// must take precedence over that one (ZOOKEEPER-1783).
+    /// Proposes a first version number for the member list from `zoo.cfg`, which starts at version zero. The learners
+    /// acknowledge it together with NEWLEADER. This is needed because a server that is waiting to be added has its own list
+    /// of version zero, and the ensemble's list must count as newer (ZOOKEEPER-1783).
     pub(super) fn propose_first_version(&mut self, cx: &mut Cx<'_>, epoch: Epoch) {
         let Membership { active, pending } = &self.membership;
         if self.config.reconfig && active.version == Zxid::ZERO && pending.is_none() {

@@ -187,7 +187,8 @@ impl Peer {
         self.start_job(cx, steps, Then::NewLeaderStep);
     }
 
-    /// True after a TRUNC with no later transactions, when the truncated log ends at the tree's last zxid.
+    /// True if the learner was synchronised by TRUNC and its log ends at the tree's last zxid. That is the case when no
+    /// transactions followed the TRUNC.
     fn log_reaches_the_tree(&self) -> bool {
         self.is_cutting() && self.pipeline.logged == self.db.last_zxid
     }
@@ -196,7 +197,7 @@ impl Peer {
         matches!(&self.part, Part::Learning(l) if l.mode == Some(SyncMode::Trunc))
     }
 
-    /// The name and the steps of a snapshot written in one go.
+    /// The file name and the disk steps of a snapshot that is written all at once, and so is not fuzzy.
     pub(super) fn whole_snapshot(&self, policy: SnapshotPolicy) -> (FileName, Vec<DiskStep>) {
         let (mut writer, mut ops) = SnapshotWriter::begin(&self.db, policy);
         ops.extend(writer.step(&self.db, usize::MAX).0);

@@ -50,13 +50,14 @@ pub enum SyncReason {
     Equal,
     /// The learner has no usable history.
     Nothing,
-    /// The learner's last zxid is in the committed log.
+    /// The learner's last zxid is within the leader's in-memory log of committed transactions.
     InCommittedLog {
         /// Oldest zxid of the committed log.
         min: Zxid,
         max: Zxid,
     },
-    /// The learner's last zxid is older than the committed log, and the log on disk has the rest.
+    /// The learner's last zxid is older than the leader's in-memory log of committed transactions, and the leader's log on
+    /// disk has the transactions in between.
     InDiskLog {
         /// Oldest zxid of the committed log.
         min: Zxid,
@@ -66,17 +67,19 @@ pub enum SyncReason {
         /// Newest zxid of the leader.
         max: Zxid,
     },
-    /// The learner's last transaction is not in the leader's log, which continues in the same epoch at that point.
+    /// The leader's log lacks the learner's last zxid, but the next higher zxid in it is from the same epoch. The learner
+    /// gets a TRUNC.
     UnknownTail {
         /// The last zxid that both have.
         prev: Zxid,
     },
-    /// The learner's last transactions are not in the leader's log, which continues in a different epoch at that point.
+    /// The leader's log lacks the learner's last zxid, and the next higher zxid in it is from a later epoch. The learner
+    /// gets a SNAP.
     OtherEpoch {
         /// The first zxid in the leader's log that is higher than the learner's last zxid.
         entry: Zxid,
     },
-    /// The learner's last zxid begins an epoch that the leader knows nothing of.
+    /// The learner's last zxid is the start of an epoch (counter 0) that is later than anything in the leader's log.
     UnknownEpoch {
         /// Newest zxid of the leader.
         max: Zxid,
@@ -90,7 +93,8 @@ pub enum SyncReason {
     },
 }
 
-/// Why the log on disk cannot bring a learner up to the committed log.
+/// Why the leader's log on disk cannot supply the transactions between a learner's last zxid and the leader's in-memory log
+/// of committed transactions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum NoDiskLog {
     /// It starts after the learner's last zxid, because older files were purged or never existed.
@@ -98,7 +102,7 @@ pub enum NoDiskLog {
     /// There is too much log to send, so a SNAP is preferred. The limit is a third of the newest snapshot's size. The log file
     /// that holds the learner's last zxid is not counted, only the later files.
     TooLong,
-    /// It does not reach the committed log, or cannot be read.
+    /// The log on disk ends before the in-memory log begins, or cannot be read.
     Broken,
 }
 
@@ -155,8 +159,8 @@ pub fn plan(
     }
     match disk_log() {
         Ok(mut records) if records.iter().any(|r| r.zxid() == min) => {
-            // Use the disk's records up to and including `min`. Memory may not have the record `min`: the committed log is empty if
-            // the leader started from a snapshot that includes its last write.
+            // Take the records up to and including `min` from the disk, and the rest from memory. `min` itself may not be in
+            // memory: the in-memory log is empty if the leader started from a snapshot that includes its last write.
             records.retain(|r| r.zxid() <= min);
             records.extend(committed.iter().skip(1).cloned());
             walk(peer, &records, last, max, SyncReason::InDiskLog { min })

@@ -7,8 +7,8 @@ use zablab_store::model::Epoch;
 /// A fault of one server or of its disk, or the repair of one.
 #[derive(Debug)]
 pub struct Fault {
-    /// The fault's script command without the server id, such as `wipe`, or `disk tear` for `disk 2 tear`. An exercise in a
-    /// lesson names the faults that a student may use in the same way, in its `allow` list.
+    /// The fault's script command without the server id, such as `wipe`, or `disk tear` for `disk 2 tear`. An exercise uses
+    /// the same names in its `allow` list, which says which faults a student may inject.
     pub name: &'static str,
     pub syntax: Syntax,
     pub class: CommandClass,
@@ -47,7 +47,8 @@ impl Fault {
         self.name.strip_prefix("disk ")
     }
 
-    /// Builds its command, or returns `None` if the syntax asks for another kind of argument.
+    /// Builds the command that applies this fault to `server`. Returns `None` if `argument` is not of the kind that the
+    /// fault takes.
     pub fn command(&self, server: ServerId, argument: Argument<'_>) -> Option<Command> {
         Some(match (self.syntax, argument) {
             (Syntax::Plain(build), Argument::None) => build(server),
@@ -182,7 +183,7 @@ pub struct MenuEntry {
     /// The id of the menu entry, unique among the entries for one server or file. The page puts it in a `data-` attribute.
     pub id: &'static str,
     pub label: fn(Argument<'_>) -> Text,
-    /// A second line of text that explains the consequence, if the label does not.
+    /// Builds a second line of text that explains the fault's consequence. The text is empty if the label is enough.
     pub effect: fn() -> Text,
     /// Whether it destroys something that no repair brings back.
     pub is_destructive: bool,

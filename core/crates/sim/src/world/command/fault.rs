@@ -187,10 +187,11 @@ pub static FAULTS: &[Fault] = &[
     },
 ];
 
-/// A `match` on a `&Command` that already has the arms for all commands with a row in `FAULTS`.
+/// Expands to a `match` on a `&Command`, and generates the arms for all commands that have a row in `FAULTS`.
 ///
-/// The first arm, `Declared => function,` names the function that gets such a command as a `FaultCommand`. The other arms
-/// are ordinary. No wildcard is needed, so a new command compiles only when it has a row or an arm in every such match.
+/// The caller's first arm must be `Declared => function,`. Each generated arm calls that function with the command as a
+/// `FaultCommand`. The remaining arms are ordinary ones. No wildcard is needed, so a new command compiles only when it has a
+/// row, or an arm in every such match.
 #[macro_export]
 macro_rules! match_command {
     (match $command:ident { Declared => $function:expr, $($other_arms:tt)* }) => {{

@@ -78,7 +78,7 @@ pub struct Network {
     cuts: BTreeSet<(End, End)>,
     /// The events that were sent in a cut direction and wait for retransmission, oldest first.
     pub held: Queue<Held>,
-    /// Pairs that could not open an election channel, because one direction was cut.
+    /// The pairs of servers that could not open an election channel, because one direction of their link was cut.
     without_votes: BTreeSet<(ServerId, ServerId)>,
     slow: BTreeMap<(End, End), Duration>,
     arrivals: Vec<((u8, u8, bool), Instant)>,
@@ -136,7 +136,7 @@ impl Network {
         }
     }
 
-    /// Whether votes pass from one server to another.
+    /// Whether election notifications can currently get from `from` to `to`.
     pub fn carries_votes(&self, from: ServerId, to: ServerId) -> bool {
         !self.is_cut_from(End::Server(from), End::Server(to))
             && !self.without_votes.contains(&(from.min(to), from.max(to)))

@@ -33,7 +33,7 @@ impl Peer {
         }
     }
 
-    /// Closes all connections of read-only mode, when the election is over.
+    /// Leaves read-only mode when the election is over, and closes the client connections that were opened in that mode.
     pub(in crate::protocol::zab) fn end_read_only(&mut self, cx: &mut Cx<'_>) {
         if self.config.read_only {
             cx.out.push(Effect::Disarm(Timer::ReadOnly));

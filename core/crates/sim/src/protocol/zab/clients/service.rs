@@ -170,7 +170,7 @@ impl Peer {
 
     /// Answers the reads at the head of a connection's queue.
     ///
-    /// On the leader a sync counts as a read, because the leader cannot be behind.
+    /// On the leader a sync is answered like a read, because the leader has nobody to catch up with.
     pub(in crate::protocol::zab) fn answer_reads(&mut self, cx: &mut Cx<'_>, client: ClientId) {
         let asks_leader = matches!(self.part, Part::Learning(_));
         loop {
@@ -330,7 +330,8 @@ impl Peer {
         let to = (client, connection.conn);
         let bare_check = asked.is_some_and(|a| matches!(*a.request, Request::Check { .. }));
         if bare_check && applied.error == ErrorCode::Ok {
-            // A real server fails while building the reply to a check, so none is sent.
+            // A real server fails while it builds the reply to a `check` request outside a multi, so no reply is sent here
+            // either.
             self.answer_reads(cx, client);
             return;
         }

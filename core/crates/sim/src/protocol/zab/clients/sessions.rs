@@ -25,7 +25,7 @@ pub struct Tracked {
     pub timeout_ms: i32,
     /// When it expires, rounded up to a whole tick.
     pub expires: Instant,
-    /// A closeSession has been proposed.
+    /// True once the leader has proposed a closeSession for this session.
     pub closing: bool,
     /// The server that its client is connected to; not known after a change of leader.
     pub owner: Option<ServerId>,

@@ -22,7 +22,7 @@ use zablab_store::model::{Request, Zxid};
 
 pub use by_timestamp::Stamped;
 
-/// What a server without a leader remembers of the others.
+/// The extra state that a server keeps in a leaderless protocol.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Leaderless {
     /// The connected neighbours, each with the last transaction of this server's log that was sent to it.
