@@ -100,8 +100,7 @@ pub enum Refusal {
 }
 
 impl Refusal {
-    /// The message for the user. A message of one sentence has no final full stop; one with a second sentence, which gives a
-    /// reason, has.
+    /// The message for the user. It has no final full stop, unless it ends with a second sentence that gives the reason.
     pub fn text(&self) -> Text {
         match self {
             Self::NoServer(s) => text!("there is no server {n}", "没有服务器 {n}"; n = s.0),

@@ -22,12 +22,12 @@ use super::jute::Writer;
 use crate::base::SessionId;
 use crate::model::{Record, Txn, TxnBody, TxnHeader, Zxid, txn::Data};
 
-/// The only digest version that is computed.
+/// The version of ZooKeeper's tree digest algorithm that is implemented here. No other version is supported.
 pub const DIGEST_VERSION: i32 = 2;
 
-/// Encodes a transaction into a record. Some strings do not survive encoding (see [`super::jute`]). The
-/// record then holds the decoded transaction, so that this server applies the same values as the servers
-/// that read the bytes.
+/// Encodes a transaction into a record. Encoding changes some strings (see [`super::jute`]). In that case the record holds
+/// the transaction as decoded from its bytes, so that this server applies the same values as the servers that read those
+/// bytes.
 pub fn record(txn: Txn) -> Arc<Record> {
     let payload = encode_txn(&txn);
     let may_change = payload.contains(&0xED);

@@ -36,11 +36,11 @@ pub enum Why {
         /// The checksum computed from the bytes.
         computed: u32,
     },
-    /// No transaction has this type.
+    /// The transaction's type code is unknown.
     TxnType(i32),
-    /// A snapshot lacks the ending of a finished one.
+    /// The snapshot does not end as a finished snapshot does.
     Unfinished,
-    /// A value needs more bytes than any that ZooKeeper writes.
+    /// A value in a snapshot is longer than 64 MiB, which is more than ZooKeeper ever writes.
     TooLong,
     /// A compressed file cannot be decompressed.
     Packing,

@@ -51,7 +51,8 @@ impl NameChange {
         }
     }
 
-    /// Applies the change to `names`. Returns true if a file may have lost its last name.
+    /// Applies the change to `names`. Returns true if it removed or replaced a name, so that some file may now be
+    /// unreferenced and can be freed.
     fn apply(&self, names: &mut Names, file: FileId) -> bool {
         match self {
             Self::Create { name } => names.insert(name.clone(), file).is_some(),
@@ -103,7 +104,8 @@ impl Directory {
         self.pending.push(Pending { seq, change, file });
     }
 
-    /// Makes every change up to `upto` durable. Returns true if a file may have lost its last name.
+    /// Makes every change up to `upto` durable. Returns true if some file may now have no name left, so that it can be
+    /// freed.
     pub(super) fn sync(&mut self, upto: Seq) -> bool {
         let waiting = self.pending.partition_point(|p| p.seq <= upto);
         let mut unnamed = false;
@@ -116,8 +118,8 @@ impl Directory {
         unnamed
     }
 
-    /// Makes the creation of `file` durable, with the earlier changes of names that it depends on. Returns true if a file
-    /// may have lost its last name.
+    /// Makes the creation of `file` durable, together with the earlier name changes that it depends on. Returns true if some
+    /// file may now have no name left, so that it can be freed.
     pub(super) fn sync_creation(&mut self, file: FileId, upto: Seq) -> bool {
         let is_creation = |p: &Pending| {
             p.file == file && p.seq <= upto && matches!(p.change, NameChange::Create { .. })
@@ -146,8 +148,8 @@ impl Directory {
         undone
     }
 
-    /// Makes one change durable ahead of the others, with the earlier changes that it depends on. Returns true if a file may
-    /// have lost its last name.
+    /// Makes the pending change at index `at` durable out of order, together with the earlier changes that it depends on.
+    /// Returns true if some file may now have no name left, so that it can be freed.
     fn settle(&mut self, at: usize) -> bool {
         let mut touched: BTreeSet<FileName> = BTreeSet::new();
         touched.extend(self.pending[at].change.names().map(Clone::clone));

@@ -88,7 +88,7 @@ pub struct PowerLoss {
 pub struct FileLoss {
     /// The file's name before the power loss.
     pub file: FileName,
-    /// Bytes written and lost.
+    /// The number of written bytes that were lost. If the file vanished, this is all of its data.
     pub lost: u64,
     /// Bytes that survived although they were never synced.
     pub kept: u64,
@@ -104,7 +104,8 @@ pub struct FileView<'a>(&'a Inode);
 
 /// Files that can be listed and read: a simulated disk, a backup, or a real directory that the user loaded into the web page.
 pub trait ReadFiles {
-    /// The file names in alphabetical order. For a real directory, they are in the reverse of its listing order.
+    /// The file names in alphabetical order. The implementation for a real directory instead reverses the order in which the
+    /// file system lists them, to match ZooKeeper.
     fn names(&self) -> Vec<FileName>;
     /// The content of a file.
     fn content(&self, name: &str) -> Option<&Content>;
@@ -301,8 +302,8 @@ impl Disk {
                 });
             }
         }
-        // The remaining files had no name before the power loss, but may have one again because their removal or replacement was
-        // undone.
+        // The loop above misses files that had been deleted or replaced. The power loss affects them too, because they
+        // reappear if that deletion or replacement was not durable.
         for file in self.files.values_mut().filter(|file| file.has_pending()) {
             file.crash(keep, dice);
         }

@@ -68,11 +68,12 @@ impl EpochFile {
     }
 }
 
-/// Reads both files of a server whose last transaction is `last`.
+/// Reads both epoch files of a server whose last transaction is `last`.
 ///
-/// A learner fsyncs the history of a new epoch before it writes currentEpoch, so a crash in between leaves the log
-/// ahead of currentEpoch. With `resume`, this is accepted if acceptedEpoch covers the log's epoch. That is safe because
-/// the server has not acknowledged any of that history, and it still votes with the old epoch.
+/// A follower or observer fsyncs the transactions of a new epoch before it writes `currentEpoch`, so a crash in between
+/// leaves the log ahead of `currentEpoch`. If `resume` is set, this is accepted as long as `acceptedEpoch` is at least the
+/// log's epoch. That is safe because the server has not acknowledged any of those transactions, and it still votes with the
+/// old epoch.
 pub fn read(disk: &impl ReadFiles, last: Zxid, resume: bool) -> Result<Epochs, EpochRefusal> {
     examine(disk, last, resume, &mut Vec::new())
 }

@@ -227,12 +227,12 @@ impl<'a, 'n> Named<'a, 'n> {
         self.reader.position()
     }
 
-    /// An error at the current position.
+    /// Builds an error located at the current position.
     pub fn refuse(&self, why: Why) -> Corrupt {
         self.reader.refuse(why)
     }
 
-    /// The next `len` bytes.
+    /// Reads the next `len` bytes as the field `name`.
     pub fn take(&mut self, name: Name, len: usize) -> Result<&'a [u8], Corrupt> {
         let bytes = self.reader.take(len)?;
         self.note(name, || Value::Data(Some(bytes.to_vec())));
@@ -264,7 +264,7 @@ impl<'a, 'n> Named<'a, 'n> {
         Ok(stored)
     }
 
-    /// A buffer, or null.
+    /// Reads a length-prefixed byte buffer. Returns `None` if it is null.
     pub fn buffer(&mut self, name: Name) -> Result<Option<&'a [u8]>, Corrupt> {
         let bytes = self.reader.buffer()?;
         self.note(name, || Value::Data(bytes.map(<[u8]>::to_vec)));
@@ -283,7 +283,7 @@ impl<'a, 'n> Named<'a, 'n> {
         Ok(bytes)
     }
 
-    /// A string that must not be null.
+    /// Reads a string. A null string is an error.
     pub fn string(&mut self, name: Name) -> Result<String, Corrupt> {
         let text = self.reader.string()?;
         self.note(name, || Value::Text(text.clone()));
@@ -296,7 +296,7 @@ impl<'a, 'n> Named<'a, 'n> {
         Ok(texts)
     }
 
-    /// An access control list.
+    /// Reads an access control list.
     pub fn acl(&mut self, name: Name) -> Result<Vec<Acl>, Corrupt> {
         let list = self.reader.acl()?;
         self.note(name, || Value::Acl(list.clone()));

@@ -88,7 +88,8 @@ impl Change {
         }
     }
 
-    /// The first `cuts` bytes of a write, or `None` if nothing of the change remains.
+    /// What remains of this change if it is interrupted after `cuts` bytes: the start of a write, or `None` if nothing
+    /// remains.
     fn prefix(&self, cuts: u64) -> Option<Self> {
         match self {
             Self::Write { offset, bytes } if cuts > 0 => Some(Self::Write {
@@ -148,7 +149,7 @@ impl Inode {
         merged
     }
 
-    /// Makes all changes up to `upto` durable. If none remain, `durable` and `seen` share their chunks.
+    /// Makes all changes up to `upto` durable. If no change stays pending, `durable` becomes a cheap clone of `seen`.
     pub(super) fn sync(&mut self, upto: Seq) {
         if self.last <= upto {
             self.durable = self.seen.clone();
@@ -201,8 +202,8 @@ impl Inode {
         }
     }
 
-    /// The position at which a power loss tears the last pending write in half, counted across all pending changes. It is 0, which
-    /// keeps nothing, if no write can be torn.
+    /// How much survives if a power loss tears the last pending write in half: all earlier pending changes plus half of that
+    /// write, measured as in `cuts`. Returns 0, so that nothing survives, if no write is long enough to be torn.
     fn middle_of_last_write(&self) -> u64 {
         let (mut before, mut middle) = (0, 0);
         for Pending { change, .. } in &self.pending {

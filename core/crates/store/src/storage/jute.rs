@@ -56,7 +56,7 @@ impl<'a> Reader<'a> {
         &self.bytes[..self.position]
     }
 
-    /// An error at the current position.
+    /// Builds an error located at the current position.
     pub fn refuse(&self, why: Why) -> Corrupt {
         Corrupt::at(self.position as u64, why)
     }
@@ -73,7 +73,7 @@ impl<'a> Reader<'a> {
         Ok(self.take(1)?[0])
     }
 
-    /// A bool: any byte but 0 is true.
+    /// Reads a bool. Any byte other than 0 is true.
     pub fn bool(&mut self) -> Result<bool, Corrupt> {
         Ok(self.byte()? != 0)
     }
@@ -90,7 +90,7 @@ impl<'a> Reader<'a> {
         Ok(i64::from_be_bytes(bytes))
     }
 
-    /// A buffer, or null.
+    /// Reads a length-prefixed byte buffer. Returns `None` if it is null.
     pub fn buffer(&mut self) -> Result<Option<&'a [u8]>, Corrupt> {
         let start = self.clone();
         let len = self.int()?;
@@ -103,7 +103,7 @@ impl<'a> Reader<'a> {
         }
     }
 
-    /// A string that must not be null.
+    /// Reads a string. A null string is an error.
     pub fn string(&mut self) -> Result<String, Corrupt> {
         let start = self.clone();
         let bytes = self.buffer()?.ok_or_else(|| start.refuse(Why::Null))?;
@@ -120,7 +120,7 @@ impl<'a> Reader<'a> {
         (0..count).map(|_| element(self)).collect()
     }
 
-    /// An access control list.
+    /// Reads an access control list.
     pub fn acl(&mut self) -> Result<Vec<Acl>, Corrupt> {
         self.vector(|r| {
             Ok(Acl {
@@ -168,12 +168,12 @@ impl Writer {
         self.raw(&value.to_be_bytes())
     }
 
-    /// A count or a length.
+    /// Writes an element count or a length as an int.
     pub fn count(&mut self, count: usize) -> &mut Self {
         self.int(i32::try_from(count).expect("the engine holds no vector of 2 billion elements"))
     }
 
-    /// A buffer, or null.
+    /// Writes a length-prefixed byte buffer, or null for `None`.
     pub fn buffer(&mut self, bytes: Option<&[u8]>) -> &mut Self {
         match bytes {
             Some(bytes) => self.count(bytes.len()).raw(bytes),
@@ -197,7 +197,7 @@ impl Writer {
         self
     }
 
-    /// An access control list.
+    /// Writes an access control list.
     pub fn acl(&mut self, acl: &[Acl]) -> &mut Self {
         self.vector(acl, |w, entry| {
             w.int(entry.perms).string(&entry.scheme).string(&entry.id);

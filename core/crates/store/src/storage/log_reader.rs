@@ -154,8 +154,8 @@ impl LogFile {
         }
     }
 
-    /// Sets the maximum record length of the server that wrote the log. An incomplete record up to this length counts
-    /// as the end of the log, not as corruption.
+    /// Sets the maximum record length that the server which wrote the log allowed. An incomplete record no longer than this
+    /// counts as the end of the log, not as corruption.
     pub(super) const fn written_up_to(mut self, len: i32) -> Self {
         self.usual = len;
         self

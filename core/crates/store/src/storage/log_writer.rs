@@ -19,7 +19,7 @@ use crate::model::{Record, Zxid};
 /// The size of the file header in bytes.
 pub const HEADER_LEN: u64 = 16;
 pub const MAGIC: [u8; 4] = *b"ZKLG";
-/// Byte after each payload.
+/// The end-of-record byte, which follows each payload.
 pub const RECORD_END: u8 = 0x42;
 /// The size of a record's framing: checksum, length and end byte.
 pub const RECORD_FRAME: u64 = 13;
@@ -113,8 +113,8 @@ impl LogWriter {
         self.current = None;
     }
 
-    /// Returns the files that were appended to since the last call, including files that have been rolled since, or
-    /// `None` if there are none.
+    /// Returns the files that need an fsync: those appended to since the last call, even if `roll` has closed them since.
+    /// Returns `None` if there are none.
     pub fn sync_target(&mut self) -> Option<SyncTarget> {
         let files = std::mem::take(&mut self.unsynced);
         (!files.is_empty()).then_some(SyncTarget::Files(files))

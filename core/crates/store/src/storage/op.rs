@@ -53,14 +53,15 @@ impl FileOp {
 /// What an fsync makes durable.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum SyncTarget {
-    /// Bytes, length and creation of these files.
+    /// The content and length of these files, and the directory entries that created them.
     Files(Vec<FileName>),
     /// Creations, renames and removals in `version-2`.
     Directory,
 }
 
 impl SyncTarget {
-    /// True if there is nothing to sync. The completion of such a sync only confirms that all earlier operations were accepted.
+    /// True if the list of files to sync is empty. Such a sync makes nothing durable: its completion only tells the server
+    /// that the disk accepted all earlier operations.
     pub fn is_nothing(&self) -> bool {
         matches!(self, Self::Files(names) if names.is_empty())
     }

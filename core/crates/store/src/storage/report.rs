@@ -41,9 +41,11 @@ pub enum Finding {
         nodes: usize,
         sessions: usize,
     },
-    /// There is neither snapshot nor log: the server starts empty and counts as a full voter.
+    /// There is neither snapshot nor log, and the empty disk is accepted as a valid empty database. The server votes
+    /// normally.
     TrustedEmpty,
-    /// There is neither snapshot nor log: the server may follow, but its vote does not count.
+    /// There is neither snapshot nor log, so the server may have lost its data. It may follow a leader, but its vote does
+    /// not count.
     UntrustedEmpty,
     /// There is no snapshot, but the operator said to trust the logs.
     LogsWithoutSnapshot,
@@ -103,9 +105,9 @@ pub struct Misplaced {
 /// Why a server does not start.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Refusal {
-    /// There are snapshots, and none can be used.
+    /// The disk has snapshots, but none of them is usable.
     NoUsableSnapshot,
-    /// There are logs, and no snapshot.
+    /// The disk has logs, but no snapshot to replay them on.
     NoSnapshot,
     /// A log cannot be read.
     Corrupt(Corrupt),
@@ -115,6 +117,6 @@ pub enum Refusal {
     Disorder(Misplaced),
     /// Readable transactions follow a damaged one.
     Damaged(Stop),
-    /// A transaction that no server can apply.
+    /// The log holds a transaction, with this zxid, that no server can apply.
     Poison(Zxid),
 }

@@ -26,7 +26,7 @@ pub struct Stop {
     pub file: FileName,
     /// Where the next record would have started.
     pub offset: u64,
-    /// Why this counts as the end.
+    /// The condition that was taken as the end of the file.
     pub why: StopWhy,
     /// The zxid of a valid record after the point where reading stopped. If there is one, the log is damaged and has not really
     /// ended.

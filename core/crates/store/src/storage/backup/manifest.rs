@@ -20,7 +20,7 @@ pub type BackupId = Arc<str>;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Kind {
-    /// A snapshot, and the log from there on.
+    /// A snapshot, and the log records that follow it.
     Full,
     /// The log records that follow the last record of the parent backup.
     Incremental,
@@ -30,7 +30,8 @@ pub enum Kind {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum CopyOrder {
-    /// The correct order: the log then reaches the last transaction in the snapshot.
+    /// The snapshot is copied first. This is the correct order, because logs copied afterwards include the last transaction
+    /// that the snapshot may contain.
     SnapshotFirst,
     /// The logs are copied first. This order is a mistake, because they may end before the last transaction in the fuzzy snapshot.
     LogsFirst,
@@ -40,11 +41,11 @@ pub enum CopyOrder {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Way {
-    /// The files of a server that was down.
+    /// The files were copied from a server that was down.
     Cold,
-    /// The files of a server that may be running.
+    /// The files were copied, in this order, from a server that may have been running.
     Copy(CopyOrder),
-    /// A snapshot as the admin command streams it.
+    /// A running server streamed a snapshot in response to the admin command `snapshot`.
     Stream,
     /// The log is shipped continuously, as one incremental backup per period.
     Shipped,
@@ -54,7 +55,7 @@ pub enum Way {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Tail {
-    /// The server had applied all of them.
+    /// The server had applied every transaction in the backup.
     Applied,
     /// The backup ends with log records, which a quorum may never have acknowledged.
     MayBeUncommitted,
@@ -82,7 +83,8 @@ pub enum State {
 pub enum Broken {
     /// The server being backed up has no finished snapshot.
     NoSnapshot,
-    /// The log that is needed to make the fuzzy snapshot consistent was removed before it was copied.
+    /// The snapshot with this zxid is fuzzy (written while the tree was changing), and the log that is needed to make it
+    /// consistent was removed before it could be copied.
     Uncovered(#[serde(with = "hex")] Zxid),
     /// The log skips transactions, because the server received a snapshot from its leader in between. A full backup is
     /// needed.
@@ -126,8 +128,11 @@ pub enum Standing {
     NoFile,
     /// The log was truncated before the record.
     NoRecord,
-    /// A different record is there, because the log was truncated and continued with another history. If the earlier backups
-    /// hold only a snapshot, this means that the server now has a different snapshot under the same file name.
+    /// The server has a different record, with this zxid, because its log was truncated and then continued with other
+    /// transactions.
+    ///
+    /// Also used if the earlier backups hold only a snapshot and no records, and the server now has a different snapshot
+    /// under the same file name.
     Other(#[serde(with = "hex")] Zxid),
 }
 
@@ -144,7 +149,7 @@ pub struct LastRecord {
     pub checksum: u32,
 }
 
-/// The records in a part of a log.
+/// A summary of the log records in one backed-up part of a log file.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct Records {
     pub count: u64,
@@ -230,9 +235,9 @@ pub struct Manifest {
     pub taken_ms: i64,
     /// The snapshot of a full backup.
     pub snapshot: Option<Base>,
-    /// The last record of the chain before this backup.
+    /// The last log record in the earlier backups that this one builds on.
     pub follows: Option<LastRecord>,
-    /// The last transaction of the chain before this backup.
+    /// The last transaction in the earlier backups that this one builds on.
     #[serde(with = "hex_or_none")]
     pub follows_zxid: Option<Zxid>,
     /// Whether the last transactions of the backup might be uncommitted.
@@ -278,8 +283,8 @@ impl Manifest {
         last.or(self.follows_zxid).unwrap_or(Zxid::ZERO)
     }
 
-    /// For an incremental backup, the zxid that the next copied record must follow. A full backup has none: it copies
-    /// the logs with any gaps, which verification reports.
+    /// The zxid that the next copied record must directly follow, or `None` if gaps are not checked. Only an incremental
+    /// backup checks them while copying. A full backup copies the logs as they are, and verification reports any gaps.
     pub(super) fn reaches(&self) -> Option<Zxid> {
         (self.kind == Kind::Incremental).then(|| self.zxid())
     }
@@ -345,8 +350,8 @@ impl Broken {
         }
     }
 
-    /// The permanent failure that a fault causes, if any. Only a missing file is permanent: after any other fault the backup can be
-    /// resumed.
+    /// Converts a read or write error into a permanent failure of the backup. Only a missing file is permanent: any other
+    /// error gives `None`, because the backup can be resumed.
     pub(super) fn of_fault(fault: &SourceFault) -> Option<Self> {
         match fault {
             SourceFault::Gone(file) => Some(Self::Vanished(file.clone())),

@@ -19,7 +19,8 @@ use crate::storage::scan::{self, LastLog, LogScan};
 use crate::storage::snapshot::{SnapshotPolicy, SnapshotWriter};
 use crate::tree::Database;
 
-/// How many znodes are written to the snapshot for each kilobyte that the caller asks [`Restoring::advance`] to process.
+/// Converts the byte budget of [`Restoring::advance`] into work: this many znodes are written to the snapshot per kilobyte
+/// of budget.
 const NODES_PER_KB: u64 = 4;
 
 /// The point to restore to. History is ordered by zxid; a time is only used to find a zxid.
@@ -54,7 +55,7 @@ pub enum NotThere {
         /// The last zxid that can be restored.
         last: Zxid,
     },
-    /// The backup has no transactions, so a time cannot be resolved.
+    /// The point is given as a time, but the backup has no log records whose timestamps could map it to a zxid.
     NoTime,
     /// The requested epoch is lower than the epoch of the zxid to restore to.
     Epoch {

@@ -16,7 +16,7 @@ use simd_adler32::Adler32;
 
 use crate::model::Zxid;
 
-/// The bytes of a checksum and the string `"/"` after it.
+/// The size of a seal in bytes: a checksum and the string `"/"` after it.
 const SEAL: usize = 13;
 /// The size of the digest section.
 const DIGEST: usize = 20;

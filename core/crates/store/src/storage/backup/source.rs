@@ -103,7 +103,7 @@ pub trait Store {
     /// Creates an empty file, replacing any file with that name.
     fn create(&mut self, name: &FileName) -> Result<(), SourceFault>;
 
-    /// Appends bytes, starting at offset `at`.
+    /// Appends bytes to a file. `at` is the offset at which they start.
     fn write(&mut self, name: &FileName, at: u64, bytes: &[u8]) -> Result<(), SourceFault>;
 
     /// Makes a completely written file durable.

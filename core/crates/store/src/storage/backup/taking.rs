@@ -50,7 +50,7 @@ pub enum Step {
 /// Why a piece was not copied.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum Stopped {
-    /// Source or store failed; the piece can be tried again.
+    /// Reading from the source or writing to the store failed. The piece can be retried.
     Fault(SourceFault),
     /// The backup can never be completed.
     Broken(Broken),
@@ -379,10 +379,11 @@ impl Taking {
         Ok(snapshot::zxid_of(&newest.name))
     }
 
-    /// Fails if the next log begins a new epoch, but the server got the end of the previous one by SNAP. The zxids alone do not
-    /// show such a gap, so verification could miss it too.
+    /// Fails if transactions are missing before the next log, because the server received the end of the previous epoch as a
+    /// whole tree (SNAP) and never logged it. The first zxid of a new epoch may follow any zxid, so verification could miss
+    /// this gap.
     fn check_next(&self, source: &impl Source) -> Result<(), Stopped> {
-        // A backup that copies its logs first gets its snapshot later, and that snapshot covers the gap.
+        // Skip the check for a full backup that copies its logs first. The snapshot that it copies later covers the gap.
         let has_base = self.manifest.snapshot.is_some() || self.manifest.kind == Kind::Incremental;
         let Some(log) = self.waiting.front().filter(|_| has_base) else {
             return Ok(());

@@ -19,8 +19,8 @@ use crate::tree::Database;
 pub(super) fn rules(until: Option<Zxid>) -> RecoverOptions {
     RecoverOptions {
         window: 1,
-        // Accept any length: the source may have had a larger jute.maxbuffer, and the restored server
-        // can too.
+        // Accept records of any length. The backed-up server may have had a larger `jute.maxbuffer` (ZooKeeper's size
+        // limit), and the restored server can be configured likewise.
         longest: i32::MAX,
         until,
         ..RecoverOptions::ZABLAB
@@ -77,7 +77,8 @@ fn no_snapshot(report: &[Finding]) -> NotRestorable {
     said.next().unwrap_or(NotRestorable::NoSnapshot)
 }
 
-/// The first zxid at which the recovered tree is known to equal the leader's.
+/// The earliest zxid that the backup can be restored to: the first at which the recovered tree is known to equal the
+/// leader's.
 pub(super) fn first_point(
     recovery: &Recovery,
     last: Zxid,
@@ -104,8 +105,9 @@ pub(super) fn first_point(
         _ => None,
     });
     let wrong = match found.is_none() && zxid > Zxid::ZERO {
-        // Without a digest in the snapshot, it is unknown up to which zxid the snapshot is fuzzy. Early mismatches are then
-        // expected, so a mismatch counts only if no later digest matches.
+        // The snapshot has no digest section, so it is unknown how many later transactions it already contains in part.
+        // Digests are expected to mismatch until replay has passed those, so a mismatch counts only if no later digest
+        // matches.
         true => wrong.next_back().filter(|at| !digested_after(files, *at)),
         false => wrong.next(),
     };

@@ -103,7 +103,7 @@ pub enum NotRestorable {
     },
     /// A file cannot be read.
     Damaged(Corrupt),
-    /// A transaction that no server can apply.
+    /// The log holds a transaction, with this zxid, that no server can apply.
     Poison(Zxid),
     /// The tree's digest differs from the one that the leader logged with this transaction.
     TxnDigest { zxid: Zxid },
@@ -114,14 +114,15 @@ pub enum NotRestorable {
 /// An anomaly that does not prevent a restore.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Warning {
-    /// The tree differs from the snapshot's digest at that zxid, but later digests match.
+    /// The replayed tree does not match the digest stored in the snapshot, but the digests of later transactions match.
     SnapshotDigest {
         /// The zxid at which the digests were compared.
         zxid: Zxid,
     },
     /// The transaction that the snapshot's digest refers to is not in the logs.
     SnapshotDigestNeverMet { zxid: Zxid },
-    /// The snapshot has no digest section, which would show up to which zxid it is fuzzy, so only the last zxid can be restored.
+    /// The snapshot has no digest section, so it is unknown from which zxid on the replayed tree is consistent. The backup
+    /// can therefore be restored only to its last zxid.
     NoDigest { file: FileName },
     /// A snapshot was damaged, so an older one was used.
     SnapshotCorrupt(Corrupt),
@@ -195,7 +196,7 @@ impl<S: Source> Verifying<S> {
         matches!(self.stage, Stage::Done(_))
     }
 
-    /// The bytes done and the total. Every byte is read once and replayed once.
+    /// The bytes processed so far, and the total. Every byte counts twice, because it is first read and then replayed.
     pub fn progress(&self) -> (u64, u64) {
         match &self.stage {
             Stage::Assembling(assembling) => {

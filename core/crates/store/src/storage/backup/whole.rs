@@ -42,7 +42,7 @@ impl Manifest {
             Some(part(name, content))
         });
         manifest.files = parts.collect();
-        // Sort the logs, because the chain ends with the last record of the newest one.
+        // Sort the logs by zxid, so that the newest comes last. The next incremental backup continues after its last record.
         manifest
             .files
             .sort_by_key(|part| zxid_in_name(&part.name, "log"));

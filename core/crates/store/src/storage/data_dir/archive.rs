@@ -60,7 +60,7 @@ pub enum Member<'a> {
         /// Its path in the archive.
         path: &'a str,
     },
-    /// Something other than zeros follows the end mark, such as a second archive. It is not read.
+    /// Non-zero bytes, such as a second archive, follow the zeros that mark the end of the archive. They are not read.
     AfterEnd,
 }
 
@@ -134,15 +134,15 @@ enum Now {
     Header,
     /// File content: the offset in the file, and the bytes left in this part.
     File(u64, u64),
-    /// A block of a sparse file's map. The number is how many stored bytes of the member remain.
+    /// A block of a sparse file's map. Holds the number of bytes that the archive still stores for this file.
     Map(u64),
     /// A long name or pax header: the bytes left, and the header's type flag.
     Extension(u64, u8),
     /// This many bytes to skip.
     Skip(u64),
-    /// After the end mark.
+    /// The zeros that mark the end of the archive have been read.
     End,
-    /// After non-zero bytes were found past the end mark. The rest is ignored.
+    /// Non-zero bytes were found after the end of the archive. The rest of the input is ignored.
     Ignored,
 }
 
@@ -566,7 +566,7 @@ fn header(name: &[u8], kind: u8, len: u64, mtime_s: u64) -> [u8; BLOCK] {
     header
 }
 
-/// Fills `field` with zero-padded octal digits. The caller leaves out the terminating zero byte.
+/// Fills all of `field` with zero-padded octal digits. `field` must not include the header field's terminating NUL byte.
 fn octal(field: &mut [u8], number: u64) {
     let mut left = number;
     for digit in field.iter_mut().rev() {

@@ -48,7 +48,7 @@ impl fmt::Debug for Image {
     }
 }
 
-/// The number in a `myid` file, if it is one from 1 to 255.
+/// Parses the server id in a `myid` file. Returns `None` unless it is between 1 and 255.
 #[deprecated(note = "a server may have any 64-bit number: use `MyId::read`")]
 pub fn myid(text: &str) -> Option<u8> {
     let number = MyId::read(text.trim_start().as_bytes()).meant()?;

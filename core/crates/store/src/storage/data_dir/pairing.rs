@@ -42,7 +42,8 @@ pub struct Folder {
     myid: Option<i64>,
 }
 
-/// The result for a directory that has no log. Folders are identified by their index in the input.
+/// The result of searching for the logs of a directory that has none of its own. Folders are identified by their index in
+/// the slice passed to `pair`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Pairing {
     /// The directory's log is in the folder with this index.
@@ -113,8 +114,8 @@ impl Folder {
     }
 }
 
-/// Finds the log folder of each folder. It first tries matching names in the same parent, then matching names
-/// anywhere, and then a nearby folder that is named like a log directory.
+/// For each folder without logs, finds the folder that holds them. It tries, in this order: a folder with a matching name in
+/// the same parent, one with a matching name anywhere, and a nearby folder that is named like a log directory.
 pub fn pair(folders: &[Folder]) -> Vec<Option<Pairing>> {
     let mut found = vec![None; folders.len()];
     let mut free: Vec<usize> = (0..folders.len()).collect();

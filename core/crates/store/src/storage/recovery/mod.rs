@@ -51,7 +51,7 @@ use crate::tree::{Database, TreeRules};
 
 pub use recovering::{Progress, Recovering};
 
-/// Which missing transactions stop a server.
+/// Which gaps (missing transactions) in the log make a server refuse to start.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum GapRule {
     /// Gaps are not checked, as in 3.8.0.
@@ -124,7 +124,7 @@ impl RecoverOptions {
         ..Self::V3_8_0
     };
 
-    /// Detects every kind of damage that ZabLab knows.
+    /// The strictest options, which detect every kind of damage that ZabLab can recognize.
     pub const ZABLAB: Self = Self {
         gaps: GapRule::Any,
         last_log: LastLog::MayBeTorn,

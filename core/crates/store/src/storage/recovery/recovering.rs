@@ -235,7 +235,8 @@ impl Recovering {
         self.replay_from(loaded)
     }
 
-    /// Merges in the state that ZooKeeper retains from a snapshot that it failed to load.
+    /// Adds to `db` the sessions and ephemerals that were read from corrupt snapshots, because ZooKeeper keeps them when it
+    /// falls back to an older snapshot.
     fn add_leftovers(&self, db: &mut Database) {
         let Some(leftover) = &self.leftover else {
             return;

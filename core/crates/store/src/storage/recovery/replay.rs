@@ -17,10 +17,11 @@ use crate::tree::{Database, is_poison};
 pub(super) struct Replay {
     pub(super) db: Database,
     pub(super) log: LogScan,
-    /// The last records, oldest first.
+    /// The most recently replayed records, oldest first.
     pub(super) window: VecDeque<Arc<Record>>,
     pub(super) last_logged: Option<Zxid>,
-    /// The snapshot's digest and its zxid, until replay reaches that zxid.
+    /// The tree digest stored in the snapshot, with the zxid at which it was taken. It is cleared when replay reaches that
+    /// zxid.
     noted: Option<(Zxid, i64)>,
     /// Set if replay has passed the zxid of the snapshot's digest without finding that transaction in the log. Holds the last
     /// zxid that was replayed before the gap.
@@ -31,7 +32,7 @@ pub(super) struct Replay {
     replayed: bool,
     /// The number of log files whose end has already been added to the report.
     stops: usize,
-    /// The longest record, and the file that it is in.
+    /// The length in bytes of the longest record, and the file that it is in.
     longest: Option<(i32, FileName)>,
 }
 
@@ -179,7 +180,7 @@ impl Replay {
         Ok(())
     }
 
-    /// Applies a record. Returns false if the simulated release would exit on it.
+    /// Applies a record. Returns false if the simulated ZooKeeper release would exit while applying it.
     fn apply(&mut self, found: &Found, options: &RecoverOptions, report: &mut Report) -> bool {
         let txn = &found.record.txn;
         let zxid = found.record.zxid();

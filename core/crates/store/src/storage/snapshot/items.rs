@@ -262,7 +262,7 @@ pub fn write(w: &mut Writer, item: &Item) {
     }
 }
 
-/// A node as a snapshot stores it.
+/// Writes a znode and its path in the snapshot format.
 pub(super) fn write_node(w: &mut Writer, path: &str, node: &Znode) {
     let s = &node.stat;
     w.string(path).buffer(node.data.as_deref()).long(node.acl.0);
@@ -317,7 +317,7 @@ pub(super) fn session(r: &mut Named<'_, '_>) -> Result<Item, Corrupt> {
     Ok(Item::Session(session, r.int(Name::Timeout)?))
 }
 
-/// Reads an ACL. A null list is an error, as in every release.
+/// Reads an ACL with its id. A null list is an error, as in every ZooKeeper release.
 pub(super) fn list(r: &mut Named<'_, '_>) -> Result<Item, Corrupt> {
     let id = AclId(r.long(Name::AclId)?);
     if r.here().int()? == -1 {
@@ -326,7 +326,7 @@ pub(super) fn list(r: &mut Named<'_, '_>) -> Result<Item, Corrupt> {
     Ok(Item::List(id, r.acl(Name::Acl)?))
 }
 
-/// A node, or the end of the nodes.
+/// Reads a znode, or the marker that follows the last znode.
 pub(super) fn node(r: &mut Named<'_, '_>) -> Result<Item, Corrupt> {
     let path = r.string(Name::Path)?;
     if path == "/" {

@@ -240,7 +240,8 @@ impl SnapshotWriter {
     }
 }
 
-/// Adds the bytes from `start` on to `sum`, and appends a seal: the checksum followed by the string `"/"`.
+/// Appends a seal to `w`: a checksum followed by the string `"/"`. First updates the running checksum `sum` with the bytes
+/// of `w` from offset `start` on.
 fn seal(w: &mut Writer, sum: &mut Adler32, start: usize) {
     sum.write(&w.bytes()[start..]);
     let sealed = w.bytes().len();

@@ -162,8 +162,8 @@ pub fn read(
     Ok(reader.finish())
 }
 
-/// Builds a database from a SNAP stream, with `zxid` as its last zxid. Extended node types are not checked again, since
-/// the leader has already loaded them.
+/// Builds a database from the tree that a leader sends in a SNAP synchronization, with `zxid` as its last zxid. Extended
+/// node types (such as TTL nodes) are not validated, since the leader has already loaded them.
 pub fn read_stream(bytes: &[u8], zxid: Zxid, rules: TreeRules) -> Result<Database, Corrupt> {
     let mut r = Named::new(bytes);
     let mut db = Database::empty();

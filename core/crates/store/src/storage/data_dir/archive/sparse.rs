@@ -14,7 +14,8 @@ use std::collections::VecDeque;
 
 use super::number;
 
-/// The maximum count of offsets and lengths in a sparse map, which is held in memory. A real log needs only four.
+/// The limit on the numbers (offsets and lengths) in a sparse map, because the map is held in memory. The map of a real log
+/// file has only four.
 const NUMBERS_MAX: usize = 1 << 16;
 /// The size of an offset or length field in a GNU header.
 const FIELD: usize = 12;
