@@ -112,8 +112,8 @@ impl Fork {
         })
     }
 
-    /// Returns a pattern that selects exactly this message, provided that the fault using it is armed just before the message is
-    /// sent. Also returns a name for the message, such as `ACK S2→S1 e1·7`.
+    /// Returns a pattern for a `lose` or `late` command, and a name for the message, such as `ACK S2→S1 e1·7`. The pattern
+    /// selects exactly this message only if the command is given just before the message is sent.
     fn match_of(branch: &BranchState, trace: &MessageTrace) -> (PacketMatch, String) {
         let world = branch.timeline.world();
         let message = &trace.message;

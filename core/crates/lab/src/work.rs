@@ -22,7 +22,8 @@ pub enum WorkKind {
     Restore,
     /// The run is being simulated further, to find where a press of the step button should stop.
     Search,
-    /// The run is being replayed with one event changed (a what-if branch). `line` of the user's `lines` later commands are done.
+    /// The run is being replayed with one event changed (a what-if branch). Here `lines` is the number of commands to
+    /// replay, and `line` is how many of them are done.
     Branch,
     /// The files of an import are being read.
     Read,

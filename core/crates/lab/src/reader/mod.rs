@@ -80,9 +80,11 @@ impl Reader {
         self.progress.chapters_turned = 0;
     }
 
-    /// Switches the lesson's questions on in the story view (the page's mode for lessons) and off in other views. A lesson that
-    /// tracks a client's write asks its questions in every view, so for such a lesson, or one without a `Guide`, this does
-    /// nothing and returns false.
+    /// Switches the lesson's questions on in the story view (the page's mode for lessons) and off in other views, and
+    /// returns true.
+    ///
+    /// Does nothing and returns false if the lesson has no `Guide`, or if it tracks a client's write, because such a lesson
+    /// asks its questions in every view.
     pub(crate) fn match_guide_to_view(&mut self, run: &Run) -> bool {
         let guide = run.lesson().and_then(|it| it.guide.as_ref());
         let Some(guide) = guide.filter(|it| !it.has_write()) else {
@@ -183,8 +185,9 @@ impl Reader {
         }
     }
 
-    /// Whether the reader is free to experiment. That is so once they have changed the run with a command or a fork of their own,
-    /// and past the last chapter of a run that has no `Guide` (no questions and no tracked write).
+    /// Whether the reader is free to experiment, which is true in two cases:
+    /// - They have changed the run with a command or a fork of their own.
+    /// - They are past the last chapter of a run that has no `Guide` (no questions and no tracked write).
     pub(crate) fn plays_freely(&self, run: &Run) -> bool {
         let branch = run.branch();
         let has_ended = branch.next_stop(Unit::Beat, run.at()).is_none();
@@ -201,8 +204,8 @@ impl Reader {
         }
     }
 
-    /// Whether the reader advances to the next chapter with one button press for each animation, instead of watching it play
-    /// automatically.
+    /// Whether the reader has to press a button for each animation between here and the next chapter. Otherwise these
+    /// animations play automatically.
     pub(crate) fn goes_by_moves(&self, run: &Run) -> bool {
         let mut beats = run.branch().timeline.recording().beats.iter();
         let next = beats.find(|it| it.at_step > run.at());

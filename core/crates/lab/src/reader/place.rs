@@ -24,8 +24,8 @@ impl<'a> ReaderPlace<'a> {
         beats.filter(move |it| it.at_step == self.run.at())
     }
 
-    /// Counts the chapters that are located at the current step and that the reader has yet to click through. It is zero once the
-    /// reader has forked the lesson's run, because the last of those chapters is then shown at once.
+    /// Several chapters can be located at the same step. Counts those at the current step that come after the one shown. It
+    /// is zero during an animation, and once the reader has forked the lesson's run.
     pub(crate) fn chapters_ahead(self) -> usize {
         let reached = self.reader.progress.chapters_turned + 1;
         match self.run.shows_authors_branch() && !self.is_on_the_way {
@@ -41,7 +41,7 @@ impl<'a> ReaderPlace<'a> {
         all
     }
 
-    /// The question that is asked here, or whose answer is explained here.
+    /// The question that is asked at the current chapter, or whose answer is explained there.
     pub(crate) fn question(self) -> Option<&'a Question> {
         if self.reader.guide.is_none() || self.run.shown() != 0 || self.is_on_the_way {
             return None;
@@ -61,7 +61,7 @@ impl<'a> ReaderPlace<'a> {
             .find_map(|beat| self.reader.questions().find(|it| is_at(it, &beat.name)))
     }
 
-    /// Whether an unanswered question is shown here.
+    /// Whether an unanswered question is shown at the current position.
     pub(crate) fn is_asking(self) -> bool {
         self.question()
             .is_some_and(|it| self.reader.given(it).is_none())

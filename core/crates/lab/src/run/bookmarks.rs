@@ -82,7 +82,7 @@ impl Run {
         }
     }
 
-    /// The step of the next bookmark in that direction. It wraps around at the ends.
+    /// The step of the next bookmark in `direction`. The search wraps around at the ends of the run.
     pub(crate) fn next_bookmark(&self, direction: Direction) -> Option<u64> {
         let list = self.visible_bookmarks();
         let steps = || list.iter().map(|b| b.step);

@@ -34,7 +34,7 @@ pub(crate) struct BranchState {
 }
 
 impl BranchState {
-    /// The state of all writes in `world`, which must be a state of this branch.
+    /// Returns a view for looking up the state of each client write in `world`, which must be a state of this branch.
     pub(crate) fn writes<'a>(&'a self, world: &'a World) -> Writes<'a> {
         Writes::at(world, self.timeline.monitor(), &self.index.notes)
     }
@@ -170,9 +170,9 @@ impl BranchState {
         self.index.traces.agrees_with(&run.index.traces, steps)
     }
 
-    /// Simulates this branch until it has caught up with the first `steps` steps of `run`. If the two are identical so far, it
-    /// stops after the same number of steps. Otherwise it stops at the simulated time `at`, by default the time of that step in
-    /// `run`.
+    /// Simulates this branch until it has caught up with the first `steps` steps of the other branch, `run`. If the two are
+    /// identical so far, it stops after `steps` steps too. Otherwise it stops at the simulated time `at`, which defaults to
+    /// the time that `run` has reached after `steps` steps.
     pub(crate) fn keep_up_with(&mut self, run: &Self, steps: u64, at: Option<Instant>) {
         let at = at.unwrap_or_else(|| run.time_after(steps));
         loop {

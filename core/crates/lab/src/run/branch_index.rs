@@ -184,7 +184,7 @@ impl BranchIndex {
         deaths.filter_map(move |(at, (died, _))| (*died == server).then_some(*at))
     }
 
-    /// If a server crashed in the step just before position `steps`, returns that server and how often it has crashed by then.
+    /// If the last of the first `steps` steps crashed a server, returns that server and its number of crashes so far.
     pub(crate) fn death_at(&self, steps: u64) -> Option<(ServerId, u32)> {
         let (_, (server, _)) = self.deaths.iter().find(|(at, _)| *at == steps)?;
         let before = self.deaths_of(*server).take_while(|at| *at <= steps);

@@ -80,7 +80,7 @@ impl Coverage {
         Some(backup)
     }
 
-    /// Returns the coverage of the first `steps` steps.
+    /// Returns a copy that has only what happened in the first `steps` steps.
     #[must_use]
     pub(crate) fn before(&self, steps: u64) -> Self {
         let mut kept = self.clone();

@@ -63,7 +63,7 @@ fn stands_elsewhere(step: &Step) -> bool {
     moved || matches!(step.cause, Cause::Command(_)) || step.outcomes.iter().any(died)
 }
 
-/// Whether a leader and a quorum of its followers are serving.
+/// Whether some leader is serving clients, and is backed by a quorum of servers that are serving too.
 fn serves(world: &World) -> bool {
     let status = |id: ServerId| {
         let process = world.host(id).process.as_ref()?;

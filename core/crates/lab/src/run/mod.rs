@@ -54,7 +54,7 @@ pub struct Shown {
 pub(crate) struct MarkedStep {
     pub(crate) branch: String,
     pub(crate) step: u64,
-    /// Empty until the reader gives it a name.
+    /// The bookmark's name. It is empty until the reader enters one.
     pub(crate) name: String,
 }
 

@@ -1,9 +1,10 @@
 //! Records how each server recovered, so that a synchronization by the leader can be compared with a restore by an operator.
 //!
-//! A recovery begins when a process starts, and ends when it serves clients. Even a recovery that fetched only a few transactions
-//! is listed, so that bytes and time can be compared. If an operator restored a server's files while the whole ensemble was out
-//! of service, the moment at which that server serves again is also recorded as the end of an outage, whether or not a write was
-//! lost.
+//! A recovery begins when a process starts, and ends when it serves clients. Even a recovery that fetched only a few
+//! transactions is listed, so that bytes and time can be compared.
+//!
+//! The ends of outages are recorded too. An outage here means that an operator restored a server's files while no server was
+//! serving. It ends when that server serves again, whether or not a write was lost.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -38,7 +39,7 @@ pub(crate) struct Recoveries {
 struct ByHand {
     means: Means,
     bytes: u64,
-    /// No server was serving when the files were copied.
+    /// Whether the whole ensemble was out of service when the files were copied.
     outage: bool,
 }
 
@@ -48,7 +49,7 @@ struct OpenRecovery {
     since: Instant,
     /// How an operator restored the server's disk, if that happened.
     by_hand: Option<Means>,
-    /// No server was serving when the files were copied.
+    /// Whether an operator restored the server's files while the whole ensemble was out of service.
     outage: bool,
     /// How the leader synchronized the server.
     sync: Option<Means>,
@@ -140,7 +141,8 @@ impl Recoveries {
                         SyncMode::Trunc => Means::Trunc,
                         SyncMode::Snap => Means::Snap,
                     };
-                    // An empty DIFF after a restore is not listed, because the leader added nothing.
+                    // If an operator restored the disk and the leader then sent an empty DIFF, only the restore is listed,
+                    // because the leader added nothing.
                     let nothing = plan.mode == SyncMode::Diff && plan.count == 0;
                     if !nothing || open.by_hand.is_none() {
                         open.sync = Some(by_leader);

@@ -16,8 +16,8 @@ const QUIET: Duration = Duration::from_s(12);
 /// lock loop), periodic backups or a client that is refused again and again can keep a run busy forever.
 const HORIZON: Duration = Duration::from_s(45);
 const STEPS_MAX: u64 = 4_000;
-/// When searching for the point at which the run becomes quiet, a message that arrives within this time of the previous activity
-/// prolongs that activity. The value exceeds the 500 ms delay of a slow link.
+/// A message that arrives within this time of the previous activity counts as part of that activity, so the run is not quiet
+/// yet. The value exceeds the 500 ms delay of a slow link.
 const ECHO: Duration = Duration::from_ms(600);
 
 impl BranchState {
@@ -65,7 +65,7 @@ impl BranchState {
     fn next_instant(&self, at: u64) -> Option<u64> {
         let now = self.timeline.index(at)?.at;
         let end = self.instant(at + 1).end;
-        // At the end of the branch, further events may still be due at the same simulated time.
+        // If the branch ends here but more events are due at the same simulated time, the position is not known yet.
         let goes_on = end == self.timeline.len() && self.timeline.next_at() == Some(now);
         (!goes_on).then_some(end)
     }
@@ -120,8 +120,8 @@ impl BranchState {
         news.max(ahead.last_new_role(at..end))
     }
 
-    /// Returns the last step in `range` at which a server takes on a combination of role, phase and leader that it has not taken
-    /// on earlier in the range. Later steps only serve clients or repeat an earlier attempt.
+    /// Returns the last step in `range` at which a server enters a state (role, phase and leader) for the first time in that
+    /// range. After that step, the servers only serve clients or repeat an earlier attempt, such as a failed election.
     fn last_new_role(&self, range: Range<u64>) -> Option<u64> {
         let place = |it: &Option<Status>| it.map(|it| (it.role, it.phase, it.leader));
         let (mut seen, mut last) = (Vec::new(), None);

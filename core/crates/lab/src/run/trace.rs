@@ -113,7 +113,8 @@ impl Traces {
         trace.map_or(Unit::Micro, |trace| trace.size)
     }
 
-    /// Whether a step is more than background traffic, such as a heartbeat.
+    /// Whether a step is significant enough for stepping by message to stop at it. Background traffic such as a heartbeat is
+    /// not.
     pub(crate) fn is_message(&self, step: u64) -> bool {
         let trace = self.steps.get(step as usize);
         trace.is_some_and(|trace| trace.size >= Unit::Message)

@@ -30,7 +30,7 @@ pub struct Breach {
     /// Which of ZooKeeper's assumptions about faults the run has broken. `None` means that the run broke none, so the violation
     /// is a bug in ZabLab.
     pub why: Option<Text>,
-    /// The number of steps after which a disk was damaged, if that is the cause.
+    /// If disk damage caused the violation, the position of that damage in the run, as a number of steps.
     pub cause_at: Option<u64>,
     /// The number of steps up to and including the violating one.
     pub at: u64,

@@ -149,7 +149,8 @@ impl EventSearch {
         })
     }
 
-    /// Moves the search to the position after `at` steps. `step` is given if the run has advanced by exactly that step.
+    /// Updates the search after the run has moved to position `at`. If the run advanced by a single step, pass it as `step`,
+    /// and the results so far are kept. Otherwise, or if the run was edited, the search starts again.
     pub(super) fn follow(&mut self, at: u64, step: Option<&Step>, edition: u64, world: &World) {
         let Some(step) = step.filter(|_| self.edition == edition) else {
             self.found.clear();

@@ -44,7 +44,7 @@ pub(crate) struct Screen {
     logs: LogIndex,
     /// While the reader has scrolled the log table back, the zxid of the newest transaction that it shows.
     until: Option<Zxid>,
-    /// The last steps, oldest first.
+    /// The lines of the event list for the most recent steps, oldest first.
     events: VecDeque<EventLine>,
     search: Option<EventSearch>,
     breaches: BreachCache,

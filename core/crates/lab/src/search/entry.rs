@@ -23,7 +23,8 @@ pub(super) struct LessonWords {
 }
 
 impl LessonWords {
-    /// `files` are the lesson's Markdown and its translation, if they are at hand.
+    /// Builds a lesson's entry. `files` are the lesson's Markdown and its translation, or empty if they have not been
+    /// loaded.
     pub(super) fn new(card: &Card, files: &[&str]) -> Self {
         let both = |text: &Text| plain(&[&*text.en, &text.zh].join(" "));
         let words = plain(&[&*card.words, &card.id].join(" "));
@@ -49,8 +50,8 @@ impl LessonWords {
         }
     }
 
-    /// Scores the lesson for one search term, given all forms of that term. In each field, only the best form counts. The score
-    /// is zero if no form occurs.
+    /// Scores the lesson for one search term. `forms` are the term's variants, such as its synonyms. In each field, only the
+    /// best matching variant counts. The score is zero if none occurs.
     pub(super) fn weight(&self, forms: &[Form]) -> u32 {
         let best = |text: &str, most: usize| {
             let weight = |form: &Form| form.weight * form.places(text).take(most).count() as u32;

@@ -29,7 +29,7 @@ use zablab_store::base::Order;
 /// The search index: the words of every lesson that the lesson list shows.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Index {
-    /// The lessons in the order of the gallery, which breaks ties between equal scores.
+    /// The lessons in the order of the page's lesson list. This order breaks ties between equal scores.
     entries: Vec<LessonWords>,
 }
 

@@ -41,7 +41,7 @@ pub(super) struct QueryTerm {
     pub(super) forms: Vec<Form>,
 }
 
-/// One form in which a term can occur in a lesson.
+/// One variant of a search term that is looked for in the lessons, such as the word as typed or a synonym.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Form {
     /// The string to search for. Unless it is Chinese, it begins with a space, so that "old" does not match inside "holder".

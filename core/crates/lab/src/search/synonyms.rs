@@ -57,7 +57,7 @@ const JOINERS: &str = "的了吗呢吧啊是和与或我你它被把都就也";
 /// Chinese characters that can be particles but also part of a word, as 会 ("will") is part of 会话 ("session").
 const PARTICLES: &str = "在有会能要还后时中里用做";
 
-/// How much a typed word tells about the subject of the search.
+/// How useful a word of the query is for the search: a stop word, a word that nearly every lesson has, or a specific one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum WordKind {
     Filler,

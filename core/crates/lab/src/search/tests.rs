@@ -17,7 +17,8 @@ fn ids(index: &Index, query: &str) -> Vec<String> {
     index.find(query).hits.into_iter().map(|it| it.id).collect()
 }
 
-/// Each line has queries, and after `=` the lessons that teach them.
+/// The expected search results. Each line has queries separated by `|`, and after `=` the ids of the lessons that teach that
+/// subject.
 const WANTED: &str = "\
 Fast Leader Election|FLE|选举|依次启动 = election
 discovery|FOLLOWERINFO|acceptedEpoch|currentEpoch = new-epoch

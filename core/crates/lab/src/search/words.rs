@@ -57,7 +57,8 @@ fn narrow(sign: char) -> char {
 
 /// The beginning that the forms of an English word have in common: `elect` for elects, elected and elections.
 pub(super) fn stem(word: &str) -> &str {
-    // Each suffix is paired with the number of letters that must remain for it to be removed.
+    // Each suffix is paired with the minimum length of the stem that is left without it. `usize::MAX` means that the suffix
+    // is never removed.
     const STEPS: [&[(&str, usize)]; 3] = [
         &[("ies", 3), ("ied", 3), ("ss", usize::MAX), ("s", 3)],
         &[

@@ -21,9 +21,10 @@ pub(crate) fn shared(player: &Player) -> Shared {
     }
 }
 
-/// Returns the URL fragment of a link to the beginning: a lesson's first chapter, or step 0 of a plain script. It is empty if the
-/// lesson is unchanged and opens there by default. It is also empty for a lesson loaded from a teacher's file, because a link to
-/// its beginning always opens the unchanged lesson.
+/// Returns the URL fragment of a link to the beginning: a lesson's first chapter, or step 0 of a plain script.
+///
+/// The fragment is empty if the lesson's plain URL is enough. That is so for an unchanged lesson that opens at its beginning
+/// by default, and always for a lesson loaded from a teacher's file.
 pub(crate) fn fragment_from_beginning(player: &Player) -> String {
     if player.run.teachers_files().is_some() {
         return String::new();

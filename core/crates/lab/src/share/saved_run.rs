@@ -133,7 +133,8 @@ impl LessonFiles {
 }
 
 impl Lesson {
-    /// Whether `saved`, a text from [`crate::Lab::saved`], is a run of the current version of this lesson.
+    /// Whether `saved`, a text from [`crate::Lab::saved`], is a run of this lesson. A bundled lesson is recognized by its
+    /// id, and a teacher's lesson by the exact text of its files.
     pub fn has_saved_run(&self, saved: &str) -> bool {
         match self.id.as_ref() {
             Some(id) => saved.starts_with(&format!("{HEAD}\nscenario {id}\n")),
@@ -143,7 +144,8 @@ impl Lesson {
 }
 
 impl SavedRun {
-    /// Adds the branch that the next saved script has produced.
+    /// Adds a restored branch. `branch` is the result of running the script of the first entry in `left`. That entry is
+    /// removed, and supplies the branch's name, title and parent.
     pub(crate) fn add_branch(&mut self, branch: BranchState) {
         if let Some(line) = self.left.pop_front() {
             self.state.branches.push(Arc::new(BranchState {

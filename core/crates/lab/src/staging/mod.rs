@@ -36,11 +36,11 @@ pub struct MoveProgress {
     pub count: usize,
     /// How many of the moves (animations) that lead to the next chapter have been shown. It is zero at a chapter.
     pub done: usize,
-    /// The total number of moves from the previous chapter to the next.
+    /// The total number of moves (animations) from the previous chapter to the next.
     pub of: usize,
-    /// How long the current move is shown, or `None` outside automatic playback.
+    /// How long the current move (animation) is shown, or `None` outside automatic playback.
     pub hold_ms: Option<u32>,
-    /// Whether there is a move before this one.
+    /// Whether there is an earlier move (animation) to go back to.
     pub can_go_back: bool,
 }
 
@@ -62,7 +62,7 @@ pub(crate) struct Staging {
     /// Whether the run has jumped to another step, so that `at` is out of date.
     is_stale: bool,
     timer: Timer,
-    /// The index of the move at which automatic playback ends.
+    /// The index of the move (animation) at which automatic playback ends.
     way_end: Option<usize>,
     shot: Option<Arc<Shot>>,
     other_shot: Option<Arc<Shot>>,
@@ -150,7 +150,7 @@ impl Staging {
         let end = (start + 1..turns.all.len())
             .find(is_chapter)
             .unwrap_or(turns.all.len() - 1);
-        // If there is no next chapter, progress is reported only while automatic playback has a target.
+        // After the last chapter, the progress is 0 of 0, unless automatic playback is heading for a known end.
         let is_open = !is_chapter(&end) && self.way_end.is_none();
         MoveProgress {
             count: at,
@@ -169,7 +169,7 @@ impl Staging {
         self.timer.finish_motion();
     }
 
-    /// Advances the timer of the current move. Returns true when that move is over.
+    /// Advances the timer of the current move (animation). Returns true when that move is over.
     pub(crate) fn pass(&mut self, time_us: u64) -> bool {
         self.timer.pass(time_us, self.way_end.is_some())
     }
@@ -189,7 +189,8 @@ impl Staging {
         self.turns.continues_earlier
     }
 
-    /// The indices of the next and of the last move of automatic playback, or `None` if no move is left.
+    /// The indices of the next and the last move (animation) that automatic playback would show, or `None` if no move is
+    /// left.
     pub(crate) fn rest_of_way(&self) -> Option<(usize, usize)> {
         Some((self.at + 1, self.way_end.filter(|end| *end > self.at)?))
     }
@@ -212,7 +213,7 @@ impl Staging {
         (self.at < last).then_some((self.at + 1, last))
     }
 
-    /// Ends automatic playback. Returns true if its last move was being shown.
+    /// Ends automatic playback. Returns true if it had already reached its last move (animation).
     pub(crate) fn leave_way(&mut self) -> bool {
         self.way_end.take() == Some(self.at)
     }

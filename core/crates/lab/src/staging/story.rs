@@ -81,8 +81,8 @@ impl StageInput<'_> {
         let group = if is_of_backups {
             Some(Group::Backup)
         } else {
-            // The lesson groups `Zab` and `Persistence` have no preset for which events are animated in detail. For them,
-            // keywords in each lesson's text decide that.
+            // For most lesson groups, the group decides which events are animated in detail. `Zab` and `Persistence` are
+            // treated like no group, so that keywords in the lesson's text decide instead.
             self.reader
                 .group()
                 .filter(|it| !matches!(it, Group::Zab | Group::Persistence))

@@ -41,8 +41,8 @@ struct TurnsKey {
     lesson: Option<Arc<Lesson>>,
     branch: usize,
     digest: u64,
-    /// If there is a side-by-side run, the number of steps of the main run before any unanswered question. The side-by-side run
-    /// is not simulated further than that.
+    /// The number of steps of the main run before any unanswered question, which limits how far the side-by-side run is
+    /// simulated. `None` if there is no side-by-side run.
     beside: Option<u64>,
 }
 
@@ -272,8 +272,9 @@ impl Turns {
     }
 }
 
-/// Decides which of the two compared runs play their next move (animation) now. If run A's next move also occurs a little later
-/// in run B, A waits for B to get there, so that both show that move together.
+/// Decides which of the two compared runs play their next move (animation) now, and returns a flag for `own` and one for
+/// `others`. If run A's next move also occurs a little later in run B, A waits for B to get there, so that both show that
+/// move together.
 fn who_moves(own: &[Move], others: &[Move], is_own_earlier: bool) -> (bool, bool) {
     let distance = |it: &Move, ahead: &[Move]| {
         ahead

@@ -97,8 +97,8 @@ fn after_fault(player: &Player, frame: &Frame) -> Option<Consequence> {
     })
 }
 
-/// Whether the state of the write that the lesson tracks is worth reporting. If the picture is interactive, a write that is
-/// safely committed is reported only when the reader's last command was a write.
+/// Whether the state of the write that the lesson tracks is worth reporting. The one exception is a safely committed write
+/// while the reader can click objects in the picture: that is reported only if their last command was a write.
 fn is_news(player: &Player, write: &FollowedView) -> bool {
     let has_written = matches!(player.run.last_command(), Some((_, Command::Invoke { request, .. })) if request.is_write());
     !player.is_interactive() || has_written || write.fate != Fate::Kept

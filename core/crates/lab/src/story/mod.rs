@@ -56,7 +56,7 @@ pub struct StoryView {
     pub own: bool,
     /// The text to show: the chapter's text, or else a generated description of the current animation or step.
     pub text: Text,
-    /// The text with its formatting, at a chapter of a lesson.
+    /// At a chapter of a lesson, the author's text with its formatting.
     pub prose: Prose,
     /// Whether the reader has finished the lesson: this is its last chapter and no question is open. It is set only for a lesson
     /// that has an exercise, belongs to a course, or comes from a teacher's file.
@@ -71,8 +71,9 @@ pub struct StoryView {
     pub has_hands: bool,
     /// Whether the lesson tracks a particular write. The client of that write is shown as "you".
     pub lesson: bool,
-    /// Whether the reader is free to experiment. That is so once they have changed the run with a command or a fork of their own,
-    /// and past the last chapter of a run that has no questions and tracks no write.
+    /// Whether the reader is free to experiment, which is true in two cases:
+    /// - They have changed the run with a command or a fork of their own.
+    /// - They are past the last chapter of a run that has no questions and tracks no write.
     pub plays: bool,
     /// A suggestion of what to try, shown when the reader becomes free to experiment.
     pub turn: Option<Text>,
@@ -82,21 +83,22 @@ pub struct StoryView {
     pub sends: bool,
     /// How many questions the lesson asks.
     pub questions: usize,
-    /// The question that is asked here.
+    /// The question to show at the current chapter.
     pub question: Option<Question>,
-    /// The answer that was given here, with its index.
+    /// The answer that the reader chose for `question`, with its index among the choices.
     pub answer: Option<(usize, Choice)>,
     /// At the last chapter of a lesson, what the reader may try next.
     pub challenge: Option<Text>,
-    /// At the last chapter, the title of the lesson's task if it has a goal.
+    /// The title of the lesson's exercise, if it has one with a goal. It is set only at the last chapter.
     pub task: Option<Text>,
-    /// At the last chapter, the earlier chapter to which the run rewinds when the reader starts to experiment, if any.
+    /// The title of the earlier chapter to which the run rewinds when the reader starts to experiment. It is set only at the
+    /// last chapter.
     pub back_to: Option<Text>,
     /// Whether a second run, with the demonstrated bug fixed, is shown beside this one. `None` if the lesson has no such run.
     pub compares: Option<bool>,
     /// At the last chapter, the lesson that follows.
     pub then: Option<Card>,
-    /// If the lesson in `then` is the first of another course, that course.
+    /// The course of the next lesson (`then`), if it differs from the course of this lesson.
     pub next_course: Option<Group>,
     /// Whether this is the last chapter of a bundled lesson that has no next lesson.
     pub leads_to_list: bool,
@@ -164,7 +166,7 @@ pub(crate) fn story_view(player: &Player, library: &Library) -> StoryView {
         false => Chapter::default(),
     };
     let chapters: Vec<Chapter> = beats.iter().map(chapter).collect();
-    // A chapter counts as reached only after the last caption before it has had its reading time.
+    // A chapter counts as reached only once automatic playback has finished showing the captions that lead to it.
     let is_passed =
         |beat: &&Beat| beat.at_step <= player.run.at() && Some(beat.at_step) != player.end_of_way();
     let number = beats.iter().filter(is_passed).count();

@@ -31,8 +31,8 @@ const SERVER_VERBS: [&str; 11] = [
 ];
 
 impl Task {
-    /// Whether an object may have a menu in this exercise. No command is tried, so this is cheap enough to call for every
-    /// animation.
+    /// Whether an object, such as a server, may have a menu in this exercise. This does not test whether its commands are
+    /// possible, so it is cheap enough to call for every animation.
     pub(super) fn has_menu(&self, target: &Target, world: &World) -> bool {
         let any = |verbs: &[&str]| verbs.iter().any(|it| self.allowed.has(it));
         let has_offer = |of: fn(&Command) -> bool| self.offers.iter().any(of);

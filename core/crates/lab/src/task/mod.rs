@@ -21,9 +21,9 @@ pub type Outcome = AttemptOutcome;
 /// What a student does in an exercise, apart from giving commands and letting time pass.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum TaskAction {
-    /// Goes back to just before the action of this index in [`TaskView::actions`], and forgets what came later.
+    /// Undoes the action with this index in [`TaskView::actions`], and all later ones.
     GoBack(usize),
-    /// Goes back to the start.
+    /// Goes back to the start of the exercise.
     Restart,
     /// Replaces the attempt by the author's solution.
     ShowSolution {

@@ -31,19 +31,19 @@ pub struct TaskView {
     pub faults: u32,
     /// The most faults that the student may use, if there is a limit.
     pub faults_max: Option<u32>,
-    /// Nothing has been done, and no time has passed.
+    /// Whether the run is still at the start of the task: the student has done nothing, and no time has passed.
     pub is_at_start: bool,
-    /// The last step was a client's request, and it has not reached a server yet.
+    /// Whether the last step was a client's request that has not reached a server yet.
     pub is_request_waiting: bool,
-    /// Nothing more happens unless the student acts.
+    /// Whether the run has come to rest, so that nothing more happens unless the student acts.
     pub is_quiet: bool,
-    /// All goals have held at one moment, and the run stops there.
+    /// Whether the task is solved: all goals held together at this step or an earlier one. The run stops at that step.
     pub is_solved: bool,
     /// Why a solution works. It may be empty.
     pub explanation: Text,
     /// The hints, which are revealed one by one on request.
     pub hints: Vec<Text>,
-    /// The lesson has a solution to show.
+    /// Whether the lesson has a solution to show.
     pub has_solution: bool,
     /// Whether `actions` are those of the author's solution instead of the student's.
     pub shows_solution: bool,

@@ -16,7 +16,8 @@ use zablab_view::{Target, Text};
 /// The length limits of a summary in the gallery: English words, then Chinese characters.
 const LINE_MAX: [usize; 2] = [22, 42];
 
-/// Returns what is wrong with a text.
+/// Checks a text's length and style, and returns the problems. `most` holds the limits: English words, then Chinese
+/// characters.
 fn complaints(text: &Text, most: [usize; 2]) -> Vec<String> {
     // The brackets of markup such as `{term}` and `[S1]` do not count towards the length.
     let text = &glossary::plain(text);
@@ -106,14 +107,14 @@ fn every_beat_is_told_in_both_languages_and_tells_what_is_there() {
         let authored = scenario.beats();
         let moments = told(id);
         let sandbox = Lab::open(Some(id)).group() == Some(Group::Sandbox);
-        // A lesson with its own labels for the Continue button is not required to have a `spotlight` (a list of things to
+        // If a lesson has custom labels for the Continue button, its chapters need no `spotlight` (a list of things to
         // highlight). Markup such as `[S1]` in its texts already highlights things.
         let is_lesson = authored.values().any(|beat| !beat.next.is_empty());
         if !sandbox && !(4..=9).contains(&moments.len()) {
             wrong.push(format!("{id}: {} beats", moments.len()));
         }
         let mut steps: Vec<u64> = moments.iter().map(|(_, _, frame)| frame.step).collect();
-        // The last chapter is exempt, because it may be a summary at the same step as the one before it.
+        // Each chapter must be at a later step than the one before it. The last is exempt, because it may be a summary.
         steps.pop();
         if !steps.is_sorted_by(|a, b| a < b) {
             wrong.push(format!("{id}: two beats at one step"));

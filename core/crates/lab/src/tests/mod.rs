@@ -141,7 +141,7 @@ fn every_built_in_scenario_runs_keeps_its_claims_and_opens_at_its_moment() {
         let lab = Lab::open(Some(&id));
         assert_eq!(lab.notice(), None, "{id}");
         assert!(!title.en.is_empty() && !title.zh.is_empty(), "{id}");
-        // If the script starts the servers only later, the first chapter is legitimately at step 0.
+        // A lesson normally opens after step 0. The exception is one whose first chapter comes before any server is started.
         let waits = lab
             .frame()
             .servers

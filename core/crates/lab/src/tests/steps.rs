@@ -1,4 +1,5 @@
-//! Tests of stepping forward and back by every step size, such as a message or a chapter, and of what is found on the way.
+//! Tests of stepping forward and back by every step size, such as a message or a chapter, and of where stepping and playback
+//! stop.
 
 use super::*;
 use crate::Condition;

@@ -1,10 +1,12 @@
-//! Compares the picture with the run at each chapter of every bundled lesson. What the picture says about a write on a server
-//! must match that server's data, disk and role, which are queried in an independent way.
+//! Compares the picture with the run at each chapter of every bundled lesson. What the picture says about a write on a
+//! server must match that server's data, disk and role, which are queried in an independent way.
 //!
-//! A write shown as applied must be in the server's data tree, unless a later write changed the same znode. A write shown as gone
-//! must be absent from the tree. A write shown as stray (applied on this server, but discarded by the ensemble) must be in the
-//! tree. A write shown as on disk must be found by a recovery after a power loss. The count of servers shown as in sync must
-//! include every server that serves clients, and no server that is still agreeing on an epoch.
+//! - A write shown as applied must be in the server's data tree, unless a later write changed the same znode.
+//! - A write shown as gone must be absent from the tree.
+//! - A write shown as stray (applied on this server, but discarded by the ensemble) must be in the tree.
+//! - A write shown as on disk must be found by a recovery after a power loss.
+//! - The count of servers shown as in sync must include every server that serves clients, and no server that is still
+//!   agreeing on an epoch.
 
 use std::collections::BTreeMap;
 

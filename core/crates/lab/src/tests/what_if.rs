@@ -162,7 +162,7 @@ fn what_is_no_longer_possible_is_left_out_and_named() {
     let is_crash = |done: &&Recorded| matches!(*done.command, Command::Crash { .. });
     let found = recorded.iter().find(is_crash);
     let at_step = found.expect("the script has one").at_step;
-    // S2 has already crashed by the time that the script kills it.
+    // Insert a crash of S2 just before the script's own crash of S2. The script's crash is then refused, and reported.
     lab.dispatch(Action::WhatIf(Change::Done {
         after: at_step - 1,
         command: crash(2, CrashKind::Process),

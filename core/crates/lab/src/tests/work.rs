@@ -3,7 +3,7 @@
 
 use super::*;
 
-/// The number of the line that comes `more` lines after the end of the script.
+/// Returns the number of lines in `SCRIPT` plus `more`, which is the line number of a line appended to it.
 fn line(more: usize) -> u32 {
     u32::try_from(SCRIPT.lines().count() + more).expect("a short script")
 }

@@ -56,9 +56,9 @@ pub struct Transport {
     pub branches: Vec<Branch>,
     /// Index of the branch that is shown.
     pub branch: usize,
-    /// The edit that can be undone.
+    /// The name of the edit that an undo would take back.
     pub undo: Option<Text>,
-    /// The edit that can be redone.
+    /// The name of the edit that a redo would repeat.
     pub redo: Option<Text>,
 }
 

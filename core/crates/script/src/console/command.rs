@@ -22,7 +22,7 @@ pub enum ConsoleCommand {
     /// Adds a persistent watch.
     AddWatch {
         path: String,
-        /// Whether it also covers descendants.
+        /// Whether the watch also covers the znode's descendants.
         mode: WatchMode,
     },
     /// Adds credentials to the connection.
@@ -62,7 +62,7 @@ pub enum ConsoleCommand {
     /// Deletes a node and all below it.
     DeleteAll {
         path: String,
-        /// The number of deletes per multi. Zero or less puts all into one multi.
+        /// The number of deletes in each multi request. With zero or less, all deletes go into one.
         batch: i32,
     },
     /// Removes one limit of a quota. If `limit` is `None`, removes the whole quota and the znodes that store it.
@@ -93,7 +93,7 @@ pub enum ConsoleCommand {
     },
     /// Lists the ephemerals of the session.
     GetEphemerals {
-        /// The prefix of their paths.
+        /// Only ephemerals whose path has this prefix are listed.
         prefix: String,
     },
     /// Lists the last commands.
@@ -143,7 +143,7 @@ pub enum ConsoleCommand {
         acl: Vec<Acl>,
         /// The expected ACL version (`aversion`), or -1 for any.
         version: i32,
-        /// Whether to set it on all descendants too.
+        /// Whether to set the ACL on all descendants too.
         recursive: bool,
         stat: bool,
     },

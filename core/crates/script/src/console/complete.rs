@@ -16,12 +16,12 @@ use super::verbs::{self, FOUR_LETTER_WORDS, WATCH_MODES};
 use super::words::{is_blank, words};
 use zablab_store::base::Order;
 
-/// What could replace the text from `from` up to the cursor.
+/// The result of tab completion: the words that could replace the text between `from` and the cursor.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Completion {
-    /// A byte offset in the line.
+    /// The byte offset in the line at which the text to replace begins.
     pub from: usize,
-    /// In sorted order.
+    /// The possible replacements, sorted.
     pub candidates: Vec<String>,
 }
 
@@ -83,7 +83,8 @@ fn complete_path(from: usize, path: &str, children: &dyn Fn(&str) -> Vec<String>
     }
 }
 
-/// The operands that a command accepts, other than paths.
+/// The completions for an argument of `command` that is not a path: its fixed values, such as `on` and `off`, or else its
+/// options. `begun` holds the words typed so far.
 fn operands(command: &str, begun: &[String]) -> Vec<String> {
     let last = begun.last().map(String::as_str);
     let words: &[&str] = match (command, last) {
@@ -106,7 +107,7 @@ fn operands(command: &str, begun: &[String]) -> Vec<String> {
     options(&spec, begun)
 }
 
-/// The options that are not given yet.
+/// The command's options that are not among the words typed so far (`begun`).
 fn options(spec: &Spec, begun: &[String]) -> Vec<String> {
     let all = spec.flags.iter().chain(spec.valued);
     let options = all.map(|option| format!("-{option}"));

@@ -21,7 +21,7 @@ pub struct ConsoleError {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Problem {
-    /// Longer than [`LINE_MAX`].
+    /// The line is longer than [`LINE_MAX`].
     TooLong {
         /// The length of the line.
         bytes: usize,
@@ -29,7 +29,7 @@ pub enum Problem {
     /// The first word is not a command.
     NotFound {
         word: String,
-        /// The command that looks most like it.
+        /// The known command with the most similar spelling.
         nearest: Option<&'static str>,
     },
     /// The argument of a four-letter command, such as `srvr`, is not a server id.

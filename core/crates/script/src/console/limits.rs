@@ -64,7 +64,7 @@ impl Limits {
 enum Stop {
     /// This request has no reply yet.
     Ask(Box<Request>),
-    /// The command has ended and printed its reason.
+    /// The command has ended early, and has printed why.
     Done,
 }
 

@@ -107,10 +107,10 @@ fn plain(name: &str, word: Option<&str>) -> Result<ConsoleCommand, ConsoleError>
     })
 }
 
-/// Parses `get`, `ls` and `stat`, including the deprecated form with a word after the path.
+/// Parses `get`, `ls` and `stat`, including their deprecated form `get path watch`.
 ///
-/// The deprecated form is recognised by its number of words, and the third word of the line is replaced by `-w`,
-/// whatever it is. So `ls -s / watch` loses its path, as in the real tool.
+/// Like the real tool, this takes any second argument as the deprecated form, and then replaces the third word of the line
+/// with `-w`, whatever that word is. So `ls -s / watch` becomes `ls -s -w watch` and loses its path.
 fn read_and_watch(
     verb: &'static Verb,
     mut words: Vec<String>,
@@ -323,7 +323,8 @@ impl Line<'_> {
         }
     }
 
-    /// The deprecated form has a version after the path. The real tool warns and ignores it.
+    /// Parses `delete`. In the deprecated form, `delete path version`, the version is ignored with a warning, as in the real
+    /// tool.
     fn delete(self) -> Result<ConsoleCommand, ConsoleError> {
         self.word(1)?;
         if self.taken.words.len() > 2 {

@@ -29,7 +29,7 @@ pub fn check(path: &str) -> Result<(), String> {
     }
 }
 
-/// What is wrong with the UTF-16 unit at `at`, which must not be 0.
+/// Returns the error message if the UTF-16 unit at index `at` makes the path invalid. The index must be at least 1.
 fn fault(units: &[u16], at: usize) -> Option<&'static str> {
     let before = units[at - 1];
     let ends = units.get(at + 1).is_none_or(|next| *next == SLASH);

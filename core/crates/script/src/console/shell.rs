@@ -80,7 +80,7 @@ impl Shell {
         Self::default()
     }
 
-    /// What is shown before the line: `[zk: s1(CONNECTED) 3] `.
+    /// The prompt, such as `[zk: s1(CONNECTED) 3] `.
     pub fn prompt(&self, host: &str, state: &str) -> String {
         format!("[zk: {host}({state}) {}] ", self.lines.len())
     }
@@ -204,7 +204,8 @@ fn checked(mut print: Vec<String>, alive: bool) -> Entered {
     }
 }
 
-/// Builds the output for a rejected line. Without a session, `zkCli.sh` reports only errors in the line's first word.
+/// Builds the output for a rejected line. If there is no session, `zkCli.sh` prints "Not connected" instead of the error,
+/// unless the error is found before the arguments are parsed, as for an unknown command.
 fn refused(error: &ConsoleError, alive: bool) -> Entered {
     let at_the_first_word = matches!(
         error.problem,

@@ -25,7 +25,7 @@ pub(super) enum Visit {
     Print,
     /// Its access control list is replaced.
     SetAcl {
-        /// The list; an empty one is refused by the client library.
+        /// The new ACL. The client library rejects an empty one.
         acl: Vec<Acl>,
         /// The expected ACL version (`aversion`).
         version: i32,
@@ -38,11 +38,12 @@ pub(super) struct Walk {
     watch: bool,
     visit: Visit,
     asked: Asked,
-    /// Nodes to be listed, the next one last.
+    /// A stack of the znodes whose children are still to be listed.
     to_list: Vec<String>,
     /// Nodes whose access control list is to be set.
     to_set: VecDeque<String>,
-    /// Output that is not printed yet, because `zkCli.sh` writes it without a line break.
+    /// The error messages so far. `zkCli.sh` prints them without line breaks, so they are collected here and printed as one
+    /// line at the end.
     line: String,
 }
 
@@ -174,7 +175,7 @@ impl DeleteAll {
             self.listed += 1;
             return Turn::ask(get_children(node, false));
         }
-        // A value beyond the number of znodes marks the end of the listing phase.
+        // All znodes are listed. Set `listed` out of range, so that later calls go straight to deleting.
         self.listed = usize::MAX;
         let batch = self
             .nodes

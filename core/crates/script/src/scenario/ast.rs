@@ -25,7 +25,7 @@ pub struct Program {
     pub lines: Vec<Line>,
 }
 
-/// One line, or one block.
+/// One action of a script with its position. It comes from a single line, or from a block such as a multi.
 #[derive(Clone, Debug)]
 pub struct Line {
     pub at: Position,
@@ -35,7 +35,7 @@ pub struct Line {
 /// The action that a script line describes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Action {
-    /// The configuration; the first line, if there is one.
+    /// The `ensemble` line, which configures the run. If a script has one, it is the first action.
     Ensemble(Arc<Config>),
     /// A command that is performed now.
     Perform(Arc<Command>),
@@ -90,7 +90,10 @@ pub struct Claim {
 /// A condition that `until` and `expect` can test at a moment of the run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Fact {
-    /// `None`: some server is an established leader. `Some(Some(id))`: that server is. `Some(None)`: no server is.
+    /// Which server is an established leader:
+    /// - `None`: any server.
+    /// - `Some(Some(id))`: the server `id`.
+    /// - `Some(None)`: no server.
     Leader(Option<Option<ServerId>>),
     /// The role of a server, or `None` if it is down.
     Role(ServerId, Option<Role>),
@@ -103,9 +106,9 @@ pub enum Fact {
     },
     /// A node does not exist.
     Absent { path: String, on: On },
-    /// The transaction is committed, or all requested writes to the znode are.
+    /// The target is committed. If the target is a path, this applies to all writes that were requested for that znode.
     Committed(Target),
-    /// The transaction is applied, or all committed writes to the znode are.
+    /// The target is applied on these servers. If the target is a path, this applies to all committed writes to that znode.
     Applied { target: Target, on: On },
     /// The transaction, or the newest write to the znode, is durable on disk in a complete log record or a snapshot.
     /// The server may be down.
@@ -141,7 +144,8 @@ pub enum Fact {
         /// Servers that are still electing and have counted all these votes.
         seen_by: Vec<ServerId>,
     },
-    /// A running server has turned a client away, because it did not serve or was behind the client.
+    /// A running server has refused a client's connection, because the server was not serving, was in read-only mode, or was
+    /// behind the newest zxid that the client had seen.
     Refused {
         /// The client that wanted to connect.
         client: String,
@@ -178,7 +182,7 @@ pub enum Fact {
     Session {
         client: String,
         state: ClientState,
-        /// The server it is connected to.
+        /// The server that the client is connected to.
         on: Option<ServerId>,
     },
     /// How a client's last request ended.
@@ -198,7 +202,8 @@ pub enum Fact {
         client: String,
         /// The state. `None` accepts any.
         state: Option<RecipeState>,
-        /// The recipe's count of items, values, clients or members.
+        /// Depending on the recipe: the number of items put or taken, of values seen, of clients at the barrier, or of
+        /// members in the group.
         count: Option<u64>,
         /// The item that the recipe took last, or the value that it knows.
         data: Option<Vec<u8>>,
@@ -211,7 +216,8 @@ pub enum Fact {
         accepted: Option<u64>,
         refused: Option<u64>,
     },
-    /// Whether the external store has never accepted a write with an older fencing token than an earlier write.
+    /// With `true`: the fencing tokens of the writes that the external store has accepted never decrease. With `false`: it
+    /// has accepted an old token after a newer one.
     StoreInOrder(bool),
     /// The state of a backup.
     Backup(String, BackupState),
@@ -261,7 +267,7 @@ pub enum Fact {
 /// The servers on which a fact must hold.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum On {
-    /// Every server that is up; at least one.
+    /// Every server that is up. The fact is false if none is.
     All,
     Servers(Vec<ServerId>),
 }
@@ -296,9 +302,9 @@ impl FileKind {
 /// How a request ended.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReplyOutcome {
-    /// The client got this result.
+    /// The client received this result code.
     Told(ErrorCode),
-    /// The connection broke first.
+    /// The connection broke before a reply arrived, so the client does not know the outcome.
     Unknown,
     /// The client still waits.
     Pending,

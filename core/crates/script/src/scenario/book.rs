@@ -23,8 +23,8 @@ pub struct Book {
     refusals: Vec<(ClientId, ServerId)>,
 }
 
-/// The messages of a run, grouped and sorted by sender, receiver and packet type. Most are heartbeats, which add no
-/// entry after the first.
+/// An index of the messages of a run, with one entry for each kind of message: a combination of sender, receiver and packet
+/// type. The entries are sorted by kind. Most messages are heartbeats, so the index stays small.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Messages {
     kinds: Vec<(Kind, Seen)>,

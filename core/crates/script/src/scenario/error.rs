@@ -35,7 +35,7 @@ pub enum Problem {
         what: Text,
         /// What was found, or `None` at the end of the line.
         found: Option<String>,
-        /// The valid word that looks most like it.
+        /// The valid word whose spelling is closest to `found`.
         nearest: Option<String>,
     },
     /// A value outside its bounds.
@@ -69,7 +69,7 @@ impl ScriptError {
 }
 
 impl Problem {
-    /// `what` was expected, but `found` was read.
+    /// The error that `what` was expected, but `found` was read.
     pub fn expected(what: impl Into<Text>, found: Option<&str>) -> Self {
         Self::Expected {
             what: what.into(),
@@ -78,7 +78,7 @@ impl Problem {
         }
     }
 
-    /// `found` was read, and `word` was probably meant.
+    /// The error that `what` was expected but `found` was read, with the suggestion that `word` was meant.
     pub fn meant(what: impl Into<Text>, found: &str, word: &str) -> Self {
         Self::Expected {
             what: what.into(),
@@ -87,7 +87,7 @@ impl Problem {
         }
     }
 
-    /// One of `words` was expected, but `found` was read.
+    /// The error that one of `words` was expected, but `found` was read.
     pub fn expected_word<'a>(
         what: impl Into<Text>,
         found: Option<&str>,

@@ -79,8 +79,9 @@ impl<'a> Page<'a> {
     }
 }
 
-/// Builds the `at` line that advances a replay to the point after the first `steps` steps. The line's time is `instant`, or else
-/// the time of the last of those steps. Its count of events at that time leaves out commands.
+/// Builds the `at` line, such as `at 1.256s+2`, that advances a replay to the point after the first `steps` steps. The time
+/// is `instant`, or by default that of the last of those steps. The number after `+` counts the events at that time, but not
+/// the commands.
 fn place(timeline: &Timeline, steps: u64, instant: Option<Instant>) -> Action {
     let last = steps.checked_sub(1).and_then(|last| timeline.index(last));
     let instant = instant.or(last.map(|last| last.at)).unwrap_or_default();

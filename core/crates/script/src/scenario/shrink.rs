@@ -84,8 +84,8 @@ impl Search<'_> {
 
 /// Drops the lines that no longer parse, such as those of a client whose declaration was removed.
 ///
-/// Returns `None` if the lines add a machine that their `ensemble` line lacks. The parser would declare it, and so bring back the
-/// line that was left out.
+/// Returns `None` if a line adds a machine that the configuration lacks, which happens when the `ensemble` line was removed.
+/// The parser would then add the machine to the configuration, so the printed script would have an `ensemble` line again.
 fn sensible(mut lines: Vec<Line>) -> Option<Vec<Line>> {
     loop {
         let program = Program::of(lines.iter().map(|l| l.action.clone()));

@@ -117,7 +117,7 @@ pub fn complaints(runner: &Runner, class: Class) -> Vec<String> {
     }
 }
 
-/// Describes a violation, with the steps that prove it and, as its explanation, the assumption about faults that the run broke.
+/// Describes a violation, followed by the steps that prove it and by the assumption about faults that the run broke.
 fn told(v: &Violation, world: &World) -> String {
     let witness: Vec<String> = v.witness.iter().map(|s| s.0.to_string()).collect();
     let assumption = match &v.assumption {

@@ -23,9 +23,9 @@ pub struct Token {
 /// The kinds of token.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Kind {
-    /// Anything without blanks and quotes.
+    /// A run of characters without blanks or quotes.
     Word(String),
-    /// Between double quotes, escapes resolved.
+    /// Text in double quotes, with its escapes resolved.
     Text(String),
     /// `key=value`.
     Pair {

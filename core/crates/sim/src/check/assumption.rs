@@ -1,14 +1,22 @@
 //! The assumptions that the protocol relies on, and which of them were broken in this run.
 //!
 //! There are two classes of faults. ZooKeeper promises to survive class A: crashes, network cuts, pauses, slowness, clock
-//! changes, torn unsynced writes and a full disk. Class B breaks an assumption: synced bytes change or vanish, an fsync lies, or
-//! a bug fix is turned off. After that anything may be lost, so each violation names the assumption that explains it.
+//! changes, torn unsynced writes and a full disk. Class B breaks an assumption: synced bytes change or vanish, an fsync
+//! lies, or a bug fix is turned off. After that anything may be lost, so each violation names the assumption that explains
+//! it.
 //!
-//! The property monitor sees only one run, so it can only guess the cause of a violation. [`super::blame`] tests that guess by
-//! replay. The guess is the first of these that applies: member lists that allow disjoint quorums; damage to the affected
-//! server's disk, if that kind of damage can break the property; old data that an operator restored, if the property is about
-//! histories; `forceSync=no`, if it is about durability; any disk damage; `forceSync=no`; and last, the bug fixes that are off,
-//! without choosing among them. A disk that only pretends to sync counts as damaged from the first fsync that it ignores.
+//! The property monitor sees only one run, so it can only guess the cause of a violation. [`super::blame`] tests that guess
+//! by replay. The guess is the first of these that applies:
+//!
+//! 1. Member lists that allow disjoint quorums.
+//! 2. Damage to the affected server's disk, if that kind of damage can break the property.
+//! 3. Old data that an operator restored, if the property is about histories.
+//! 4. `forceSync=no`, if the property is about durability.
+//! 5. Any disk damage.
+//! 6. `forceSync=no`, for any property.
+//! 7. The bug fixes that are off, without choosing among them.
+//!
+//! A disk that only pretends to sync counts as damaged from the first fsync that it ignores.
 
 use std::sync::Arc;
 
@@ -55,7 +63,7 @@ pub struct ListsDiffer {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Damage {
     pub server: ServerId,
-    /// The step in which it was done.
+    /// The step in which the damage was done.
     pub at: StepId,
     pub kind: DamageKind,
 }
@@ -82,7 +90,8 @@ pub(super) struct Assumptions {
     switches: Switches,
     force_sync: bool,
     damages: Arc<Vec<Damage>>,
-    /// Every damaging command, including those that made a disk ignore fsyncs, even if it has not ignored one yet.
+    /// The damage that commands asked for. Unlike `damages`, this includes a disk that is set to ignore fsyncs but has not
+    /// ignored one yet.
     commanded: Arc<Vec<Damage>>,
     /// The first step in which a server lost power. A power loss breaks no assumption, but a missing fsync does no harm until the
     /// power fails.

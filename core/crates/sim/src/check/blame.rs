@@ -19,8 +19,8 @@ use crate::protocol::{Config, Profile, Switch};
 use crate::world::{Command, World};
 use zablab_store::base::ServerId;
 
-/// The budget for finding the cause of a violation, measured as the steps up to the violation times the number of possible
-/// causes. Above it, the replays would take too long, and the monitor's first guess is reported untested.
+/// Limits the work of finding a violation's cause. The work is estimated as the number of steps up to the violation times
+/// the number of possible causes. Above this limit, no replays are made, and the monitor's first guess is reported untested.
 pub const STEPS_MAX: u64 = 1_000_000;
 /// A replay may run for twice as many steps as the original run took to violate the property, plus this many.
 const STEPS_BEYOND: u64 = 10_000;
@@ -41,8 +41,8 @@ pub struct Trial {
     without: Vec<Factor>,
     property: Property,
     steps_max: u64,
-    /// How many of the disk-damaging commands that preceded the original violation this replay has yet to reach. Damaging
-    /// commands after those are skipped, because they might violate the property again.
+    /// Counts down the disk-damaging commands that came before the violation in the original run. Once it is zero, the
+    /// replay skips all further ones, because they might violate the property again.
     damages_left: usize,
     /// The run's digest (a hash of all steps so far) after each step, which shows where two replays diverge.
     digests: Vec<u64>,
@@ -218,8 +218,11 @@ impl Search<'_> {
         }
     }
 
-    /// Whether turning this bug fix off can plausibly break the violated property. Only a few fixes affect when data must be on
-    /// disk. In a run without a power loss, fixes that only add an fsync affect nothing but timing.
+    /// Whether turning this bug fix off can plausibly break the violated property:
+    /// - Any fix can break S9 (committed writes survive).
+    /// - Other properties about what is on disk can be broken only by a fix that protects such a property.
+    /// - The remaining properties can be broken by any fix, except that a fix which only adds an fsync needs a power loss to
+    ///   matter.
     fn is_related(&self, switch: Switch) -> bool {
         let is_of_disks = |it: Property| it == Property::S2 || it.is_of_durability();
         let only_forces = matches!(

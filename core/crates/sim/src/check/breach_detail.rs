@@ -17,15 +17,15 @@ pub enum Difference {
     Missing,
     /// The node should not be there.
     Extra,
-    /// Its content is wrong.
+    /// The node's data is wrong.
     Data,
-    /// Its stat is wrong.
+    /// The node's stat is wrong.
     Stat,
-    /// The list of its children is wrong.
+    /// The node's list of children is wrong.
     Children,
-    /// Its access control list is wrong.
+    /// The node's access control list is wrong.
     Acl,
-    /// The table of sessions is wrong; the path is the root.
+    /// The table of sessions is wrong. No node is concerned, so the root is reported as the path.
     Sessions,
 }
 
@@ -63,7 +63,7 @@ pub enum BreachDetail {
     /// Violates property S3 (zxids are unique): two different transactions have the same zxid.
     TwoTransactions {
         zxid: Zxid,
-        /// Where the second one was seen.
+        /// The server on which the second transaction was seen.
         server: ServerId,
     },
     /// Violates property S4 (only proposals are delivered): a server delivered a transaction that no leader proposed.
@@ -94,7 +94,7 @@ pub enum BreachDetail {
         server: ServerId,
         /// The transaction that it delivered.
         zxid: Zxid,
-        /// What it had delivered before.
+        /// The transaction from a later epoch that the server had delivered before.
         after: Zxid,
     },
     /// Violates property S8 (a leader has all earlier deliveries): a leader makes a proposal although it lacks a transaction that
@@ -118,15 +118,15 @@ pub enum BreachDetail {
         epoch: Epoch,
         /// The first transaction that it lacks.
         zxid: Zxid,
-        /// How many are lost.
+        /// The number of committed transactions that the leader lacks.
         count: u32,
-        /// True when a client had been told that one of them succeeded.
+        /// Whether a client had been told that one of the lost transactions succeeded.
         confirmed: bool,
     },
-    /// Violates property S9 (committed writes survive): there is a quorum in which no disk holds a committed transaction, so an
-    /// election could lose it.
+    /// Violates property S9 (committed writes survive): a committed transaction is on so few disks that the servers without
+    /// it form a quorum, so an election could lose it.
     OnTooFewDisks {
-        /// The first such transaction.
+        /// The first transaction that is on too few disks.
         zxid: Zxid,
         holders: Vec<ServerId>,
         /// True when a client had been told that it succeeded.
@@ -137,7 +137,7 @@ pub enum BreachDetail {
         server: ServerId,
         /// The transaction that it acknowledged.
         zxid: Zxid,
-        /// The first transaction that is not durable there.
+        /// The first transaction that is not yet durable on that server.
         pending: Zxid,
     },
     /// Violates property S11 (ACK NEWLEADER only with the leader's history and epoch on disk): a server acknowledged NEWLEADER
@@ -180,7 +180,7 @@ pub enum BreachDetail {
     CommitWithoutQuorum {
         leader: ServerId,
         zxid: Zxid,
-        /// The servers that hold it durably and have acknowledged it.
+        /// The servers that have the transaction on disk and have acknowledged it.
         durable: Vec<ServerId>,
     },
     /// Violates property S13 (no gaps on disk): the log has a gap.
@@ -200,12 +200,13 @@ pub enum BreachDetail {
         path: String,
         how: Difference,
     },
-    /// Violates property S15 (digests match the leader's): the digest of a tree is not the one in the transaction.
+    /// Violates property S15 (digests match the leader's): after a transaction, the digest of a server's tree differs from
+    /// the one that the leader put in that transaction.
     DigestDiffers {
         server: ServerId,
         /// The transaction after which the digests differ.
         zxid: Zxid,
-        /// What the leader computed.
+        /// The digest that the leader computed.
         expected: i64,
         /// The digest of the server's tree.
         actual: i64,

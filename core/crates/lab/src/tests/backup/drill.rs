@@ -3,7 +3,8 @@
 use super::*;
 use crate::drill::{Plan, Variation};
 
-/// S1 and S2 have the acknowledged writes, S3 lags, and the backup is old.
+/// A script after which S2 and S3 have all acknowledged writes. S1 is down and lacks `/q` and `/r`, and so does the backup
+/// `b1`.
 const OLD_BACKUP: &str = "zablab 1
 ensemble servers=3 seed=7
 until leader 3 within=10s
@@ -26,7 +27,7 @@ fn drilled(lab: &mut Lab, plan: Plan) -> DrillView {
     lab.drill().expect("the moment is the same")
 }
 
-/// A plan that copies the named backup onto each of the given servers.
+/// A restore plan that copies backups onto servers. `to` holds pairs of a server id and a backup name.
 pub(super) fn files(to: &[(u8, &str)], all_stop: bool) -> Plan {
     let to = to
         .iter()

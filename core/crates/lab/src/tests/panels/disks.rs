@@ -193,7 +193,8 @@ fn what_recovery_would_do_is_what_it_does() {
                 let durable = disk.durable_view();
                 lab.dispatch(Action::Perform(Command::Crash { server, kind }));
                 let left = crate::disks::export::disk_of(lab.run(), server).expect("a disk");
-                // A power loss may keep a random part of the pending bytes, so more than the minimum can survive.
+                // The prediction is for the case that only the fsynced bytes survive. A power loss may randomly keep some
+                // unsynced bytes too, and such a case is skipped.
                 let least = left.names() == durable.names()
                     && left
                         .names()

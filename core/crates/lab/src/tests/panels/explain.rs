@@ -301,8 +301,8 @@ fn a_cache_that_grows_step_by_step_is_the_one_that_is_searched_anew() {
         let (slow, fast) = (slow.explain(&target), fast.explain(&target));
         let (slow, fast) = (slow.expect("it is there"), fast.expect("it is there"));
         let near = |found: &Inspection| Inspection {
-            // `slow` began inspecting at an earlier step and so has searched more of the history. `searched_from` is therefore
-            // left out of the comparison.
+            // `slow` was inspected at each of the last 60 steps, so it has searched more of the history than `fast`.
+            // `searched_from` is therefore left out of the comparison.
             searched_from: 0,
             ..found.clone()
         };

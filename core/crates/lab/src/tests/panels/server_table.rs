@@ -367,7 +367,7 @@ fn what_a_power_loss_took_is_told_until_the_server_starts() {
             .map(|row| row.disk.lost)
             .collect::<Vec<_>>()
     };
-    // S1 lost the write one step before S2 did.
+    // S1 lost its unsynced bytes one step before S2 did. Both losses must still be shown.
     let both = at_beat(&mut lab, "power-loss");
     assert_eq!(lost(&both), [114, 114, 0]);
     assert_eq!(lost(&at_beat(&mut lab, "without-it")), [0, 0, 0]);

@@ -438,7 +438,7 @@ fn what_is_pulled_is_the_same_however_the_moment_was_reached() {
     }
 }
 
-/// After a wipe, zxids start from the beginning again.
+/// After a wipe, zxids start from the beginning again. An old write must count as lost even though a new write has its zxid.
 #[test]
 fn a_write_whose_zxid_went_to_another_is_lost_whatever_the_numbers_say() {
     let script = "zablab 1

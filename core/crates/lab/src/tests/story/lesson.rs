@@ -91,7 +91,8 @@ fn behind_an_open_question_there_is_nothing() {
         lab.advance(5_000_000);
         assert_eq!(asked(&lab), (true, at, total));
     }
-    // A freshly opened lesson has the same length, so the steps after the question were hidden from the start.
+    // A freshly opened lesson has as many steps as this one, which shows that the steps after the question are hidden from
+    // the start.
     assert_eq!(lesson().transport().total, total);
     lab.dispatch(Action::Give(Given::Answer(0)));
     let (asks, here, total) = asked(&lab);

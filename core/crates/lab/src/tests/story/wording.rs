@@ -118,8 +118,8 @@ fn a_lesson_with_a_command_that_zookeeper_lacks_says_so_and_shows_the_real_proce
             continue;
         }
         lessons += 1;
-        // At the chapter that explains a question's answer, the page shows that explanation instead of the chapter's text. So the
-        // reader may never see that text, and it does not count.
+        // Ignore the chapters that explain a question's answer. There the page shows the explanation instead of the
+        // chapter's text, so the reader may never see that text.
         let questions = lesson.guide.iter().flat_map(|it| &it.questions);
         let replaced: Vec<&String> = questions.map(|it| &it.then).collect();
         let seen = lesson

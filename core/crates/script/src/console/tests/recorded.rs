@@ -179,7 +179,8 @@ fn the_console_prints_what_the_real_tool_printed() {
     }
 }
 
-/// The lines that are not part of a watch event. An event is printed in two pieces of two lines.
+/// Removes the lines of watch events. An event is printed in two pieces, `WATCHER::` and `WatchedEvent …`, each after an
+/// empty line. Other output may come between the pieces.
 fn without_events<'a>(lines: &[&'a str]) -> Vec<&'a str> {
     let mut kept = Vec::new();
     let mut rest = lines;

@@ -528,7 +528,8 @@ impl Scene<'_> {
             let Some(peer) = &host.process else {
                 continue;
             };
-            // Under a protocol that has no leader, compare each server with itself instead.
+            // Each server is compared with the leader's status. If the simulated protocol has no leader, the server's own
+            // status is used instead.
             let lead = lead.filter(|_| has_leader).unwrap_or_else(|| peer.status());
             if let Some(why) = unquiet_server(host, peer, &lead) {
                 return Some(why);
@@ -558,7 +559,8 @@ fn unquiet_server(host: &Host, peer: &Peer, lead: &Status) -> Option<String> {
             status.phase.word()
         ));
     }
-    // Use `<`, because a new leader counts the start of its epoch as applied, and no transaction has that zxid.
+    // Use `<` and not `!=`, because `applied` can be higher: a new leader sets it to the first zxid of its epoch, which no
+    // transaction has.
     if status.applied < lead.logged {
         let (applied, logged) = (status.applied, lead.logged);
         return Some(format!("{id} has applied {applied}, not {logged}"));

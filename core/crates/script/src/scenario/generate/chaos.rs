@@ -38,8 +38,9 @@ impl Player {
         }
     }
 
-    /// Whether the scenario may damage disks. That needs class B, which allows faults that ZooKeeper does not promise to survive.
-    /// It is ruled out if the scenario edits member lists by hand, so that a violation there can be blamed on those edits.
+    /// Whether the scenario may damage disks. It must be of class B, which allows faults that ZooKeeper does not promise to
+    /// survive. It must also not edit member lists by hand, so that in such scenarios every violation can be blamed on the
+    /// edits.
     fn damages_disks(&self) -> bool {
         self.class == Class::B && self.reconfigurer.is_none()
     }

@@ -81,7 +81,8 @@ fn joined(entries: impl Iterator<Item = String>) -> Option<String> {
 }
 
 impl Player {
-    /// Randomly adds a machine, and randomly requests a `reconfig` that is shortly followed by a fault.
+    /// May add a machine, and may request a `reconfig`. A few steps after that request, it performs up to two random faults
+    /// or repairs.
     pub(super) fn reconfigure(&mut self) -> Result<(), ScriptError> {
         self.read_without_leader()?;
         if self.class == Class::B {
@@ -189,9 +190,9 @@ impl Player {
         })
     }
 
-    /// Restarts the stopped servers, and rewrites the member list of any server that cannot rejoin with its own. A server that
-    /// has been removed from the ensemble stays down once it has stopped. This repeats while a `reconfig` is pending, because its
-    /// outcome may make a stopped server a member.
+    /// Restarts the stopped servers. If a server's member list is too outdated for it to rejoin, the list is rewritten. A
+    /// server that has been removed from the ensemble stays down once it has stopped. All this repeats while a `reconfig` is
+    /// pending, because its outcome may make a stopped server a member.
     pub(super) fn start_all_members(&mut self) -> Result<(), ScriptError> {
         let mut retired = Vec::new();
         for _ in 0..REPAIRS_MAX {
@@ -222,9 +223,9 @@ impl Player {
         requests.any(|it| it.request.is_reconfig() && matches!(it.outcome, RequestOutcome::Pending))
     }
 
-    /// Starts a stopped server. If the member list in its files does not include the server itself, that list is replaced first.
-    /// Returns false and leaves the server down if no list includes it: not its own, not the ensemble's active one, and no newer
-    /// pending one.
+    /// Starts a stopped server. If the member list in its files does not include the server itself, that list is replaced
+    /// first. Returns false and leaves the server down if it is in neither its own list, nor the ensemble's active list, nor
+    /// a newer pending one.
     fn start_if_needed(&mut self, server: ServerId) -> Result<bool, ScriptError> {
         let world = self.world();
         if !world.host(server).ensemble().contains(server) {

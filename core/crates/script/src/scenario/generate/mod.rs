@@ -191,8 +191,9 @@ impl Player {
         })
     }
 
-    /// The servers that a new client is told about. If the membership changes, these are all machines including the spares,
-    /// because all initial members may leave. Otherwise the list is empty.
+    /// The servers that a new client may connect to. In a scenario with membership changes, these are all machines including
+    /// the spares, because all initial members may leave. Otherwise the list is empty, which selects the default of all
+    /// servers.
     fn connect_string(&self) -> Vec<ServerId> {
         let machines = self.world().config().machines();
         machines.filter(|_| self.reconfigurer.is_some()).collect()

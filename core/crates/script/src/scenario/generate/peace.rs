@@ -51,8 +51,9 @@ impl Player {
     }
 
     pub(super) fn until_quiet(&mut self) -> Result<(), ScriptError> {
-        // The election may complete a pending change. A server that this removes is no longer sent votes, so it finds the new
-        // leader only when it resends its own, which can take another minute.
+        // With membership changes, wait twice as long. The election may complete a pending `reconfig` that removes a server.
+        // Nobody sends votes to that server any more, so it finds the new leader only when it resends its own vote, which
+        // can take another minute.
         let waits = if self.reconfigurer.is_some() { 2 } else { 1 };
         self.until(Fact::Quiet, waits * QUIET_AFTER)
     }

@@ -20,7 +20,7 @@ pub struct Args {
 pub struct Piece {
     pub at: Position,
     pub text: String,
-    /// Whether it was written in quotes.
+    /// Whether the text was written in quotes.
     pub quoted: bool,
 }
 
@@ -84,7 +84,7 @@ impl Piece {
 }
 
 impl Args {
-    /// The arguments after `skip` tokens of a line.
+    /// Collects a line's arguments, which are its tokens after the first `skip`. `end` is the column at which the line ends.
     pub fn new(line: u32, tokens: Vec<Token>, skip: usize, end: u32) -> Result<Self, ScriptError> {
         let mut args = Self {
             line,
@@ -138,7 +138,7 @@ impl Args {
         ScriptError::new(self.position(self.end), Problem::expected(what, None))
     }
 
-    /// The next positional argument, quoted or not; `what` names it if it is missing.
+    /// Consumes the next positional argument, quoted or not. If there is none, the error says that `what` was expected.
     pub fn next(&mut self, what: Phrase) -> Result<Piece, ScriptError> {
         self.next_if_any().ok_or_else(|| self.missing(what))
     }
@@ -148,7 +148,7 @@ impl Args {
         self.positional.pop_front()
     }
 
-    /// The next positional argument as a bare word.
+    /// Consumes the next positional argument, which must be an unquoted word.
     pub fn word(&mut self, what: Phrase) -> Result<Piece, ScriptError> {
         let piece = self.next(what)?;
         if piece.quoted {

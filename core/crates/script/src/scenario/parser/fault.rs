@@ -251,8 +251,9 @@ const fn example_value(fault: &Fault) -> Option<&'static str> {
     }
 }
 
-/// Parses the argument of a fault that is declared in [`FAULTS`], and builds its command. A single value is taken from `given` if
-/// it was written as `key=value`, and from the next word otherwise.
+/// Parses the argument of a fault that is declared in [`FAULTS`], and builds its command. If the script wrote the argument
+/// as `key=value`, the caller passes the value in `given`. Otherwise a fault that takes one value reads it from the next
+/// word.
 fn declared(
     fault: &Fault,
     server: ServerId,

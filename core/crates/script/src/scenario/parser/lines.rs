@@ -57,7 +57,7 @@ impl Source {
 
 pub(super) struct Lines<'a> {
     text: std::iter::Enumerate<std::str::Lines<'a>>,
-    /// Expanded lines that come before the rest of the text. They are taken from the end.
+    /// A stack of the lines that a `repeat` has produced. They are returned before any more of `text` is read.
     repeated: Vec<Source>,
     repeated_bytes: usize,
 }

@@ -106,7 +106,7 @@ pub fn timeout(piece: &Piece) -> Result<Duration, ScriptError> {
     Ok(d)
 }
 
-/// `1ms..5ms`, or one duration for both ends.
+/// Parses a range of durations, such as `1ms..5ms`. A single duration is both the minimum and the maximum.
 pub fn range(piece: &Piece) -> Result<Range, ScriptError> {
     let Some((lo, hi)) = piece.text.split_once("..") else {
         let d = duration(piece)?;
@@ -124,7 +124,7 @@ pub fn range(piece: &Piece) -> Result<Range, ScriptError> {
     Ok(Range { lo, hi })
 }
 
-/// A number of bytes, with `K` or `M`.
+/// Parses a number of bytes between `lo` and `hi`, with an optional suffix `K` or `M`.
 pub fn size(piece: &Piece, what: impl Into<Text>, lo: u64, hi: u64) -> Result<u64, ScriptError> {
     let text = &piece.text;
     let (digits, unit) = match text.strip_suffix('K') {
@@ -145,7 +145,7 @@ pub fn size(piece: &Piece, what: impl Into<Text>, lo: u64, hi: u64) -> Result<u6
     }
 }
 
-/// `epoch.counter` in decimal, or the whole in hexadecimal.
+/// Parses a zxid: either `epoch.counter` in decimal, such as `1.7`, or one hexadecimal number, such as `0x100000007`.
 pub fn zxid(piece: &Piece) -> Result<Zxid, ScriptError> {
     parse_zxid(&piece.text).ok_or_else(|| piece.expected(ZXID))
 }
@@ -166,7 +166,7 @@ pub fn epoch(piece: &Piece) -> Result<Epoch, ScriptError> {
     Ok(Epoch(n as i64))
 }
 
-/// Bytes: the quoted text, or `hex:00ff`.
+/// Parses data, which is written as quoted text or in hexadecimal, as in `hex:00ff`.
 pub fn data(piece: &Piece) -> Result<Vec<u8>, ScriptError> {
     if piece.quoted {
         return Ok(piece.text.clone().into_bytes());
@@ -332,7 +332,7 @@ fn nibble(digit: u8) -> Option<u8> {
     (digit as char).to_digit(16).map(|d| d as u8)
 }
 
-/// A decimal number times `unit`, if that is a whole number.
+/// Parses a decimal number such as `1.5` and multiplies it by `unit`. Returns `None` unless the product is a whole number.
 fn scaled(text: &str, unit: u64) -> Option<u64> {
     let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
     let whole = decimal(whole)?.checked_mul(unit)?;

@@ -86,7 +86,8 @@ fn restore(
     })
 }
 
-/// Parses a date, or a time relative to the start of the run, such as `9s`. Clock jumps are ignored.
+/// Parses a date, or a time since the start of the run such as `9s`, into milliseconds since 1970. `clock_ms` is the
+/// wall-clock time at the start. Clock jumps during the run are ignored.
 fn time(piece: &Piece, clock_ms: i64) -> Result<i64, ScriptError> {
     match value::duration(piece) {
         Ok(since) => Ok(clock_ms + since.as_ms() as i64),

@@ -27,8 +27,9 @@ pub(super) fn reconfig(change: &MemberChange) -> String {
     line.0
 }
 
-/// Prints the server lines of a `reconfig` in the short form, such as `1,2,4:observer`, if the parser would expand that to the same
-/// text. Otherwise prints the text in quotes.
+/// Prints the member list of a `reconfig`. `text` is in ZooKeeper's format, with one `server.N=…` entry per member. The
+/// result is the short form, such as `1,2,4:observer`, if the parser would expand that back to `text`. Otherwise it is
+/// `text` in quotes.
 fn lines(text: &str) -> String {
     let mut members: Vec<Member> = Vec::new();
     for line in text.split(',') {

@@ -36,7 +36,7 @@ pub fn program(program: &Program) -> String {
     out
 }
 
-/// One action; a multi takes several lines.
+/// Prints one action. A multi takes several lines.
 pub fn action(action: &Action) -> String {
     match action {
         Action::Ensemble(config) => ensemble(config),
@@ -172,7 +172,7 @@ pub fn ensemble(config: &Config) -> String {
     line.0
 }
 
-/// One command; a multi takes several lines.
+/// Prints one command. A multi takes several lines.
 pub fn command(command: &Command) -> String {
     match_command!(match command {
         Declared => fault,
@@ -386,7 +386,7 @@ fn data<T: AsRef<[u8]>>(data: &Option<T>) -> String {
         .unwrap_or_default()
 }
 
-/// Quoted text if the bytes are text, else `hex:`.
+/// Prints data as quoted text if it is text, and otherwise in hexadecimal after `hex:`.
 pub fn bytes(bytes: &[u8]) -> String {
     match std::str::from_utf8(bytes) {
         Ok(text) => quote(text),

@@ -107,7 +107,8 @@ pub struct Runner {
     ended_at: Option<u64>,
     end: Option<Progress>,
     images: Images,
-    /// Whether the cause of each violated property is searched for at once, which replays the whole script.
+    /// Whether the runner automatically searches for the cause of each violated property. That search replays the whole
+    /// script.
     finds_causes: bool,
 }
 
@@ -125,7 +126,7 @@ const FIRST_LINE: u32 = 2;
 enum Wait {
     /// Waits until this time, including all events at it.
     To(Instant),
-    /// Waits until this many events of an instant have happened.
+    /// Waits until this many of the events at this simulated time have happened.
     Events(Instant, u64),
     /// Waits for this many events.
     Steps(u64),
@@ -296,9 +297,11 @@ impl Runner {
     /// The violated properties that the script does not expect. A script expects a violation by naming the property or its
     /// invariant in an `expect` or `until`.
     ///
-    /// Some violations follow from others and are not listed. Expecting a lost write covers property S9 (committed writes
-    /// survive). Expecting a wrong tree digest (property S15) covers wrong data (properties S5 and S14). If a safety property of
-    /// the servers is violated, the client-side properties S18 (watch order) and S19 (linearizable writes) are left out.
+    /// Violations that follow from others are left out:
+    /// - S9 (committed writes survive), if the script expects a lost write.
+    /// - S5 and S14 (wrong data), if the script expects a wrong tree digest (S15).
+    /// - The client-side properties S18 (watch order) and S19 (linearizable writes), if a safety property of the servers is
+    ///   violated.
     pub fn unforeseen(&self) -> Vec<Property> {
         let verdicts = self.timeline.monitor().verdicts();
         let broken = verdicts.violations().map(|v| v.property);
