@@ -8,8 +8,10 @@ use std::rc::Rc;
 
 use zablab_lab::{Lab, Shown};
 
-/// A handle for querying the lab. Two handles to the same lab are equal if their keys are, and an equal handle causes no
-/// new query. The key must therefore cover whatever the results depend on. The default key is the moment shown.
+/// A handle for querying the simulator.
+///
+/// Two handles to the same `Lab` are equal if their keys are equal. A component that gets an equal handle does not query
+/// again, so the key must change whenever the results could. The default key is the moment shown.
 #[derive(Clone)]
 pub(crate) struct LabHandle<K = Shown> {
     lab: Rc<RefCell<Lab>>,
@@ -39,7 +41,7 @@ impl<K> LabHandle<K> {
         question(&self.lab.borrow())
     }
 
-    /// Like `ask`, for queries whose result the lab caches.
+    /// Like `ask`, but with mutable access, for queries that store their result in a cache.
     pub(crate) fn ask_mut<T>(&self, question: impl FnOnce(&mut Lab) -> T) -> T {
         question(&mut self.lab.borrow_mut())
     }

@@ -70,8 +70,8 @@ pub fn run() {
     mount();
 }
 
-/// Restarts the page from its URL as a reload would, but keeps the compiled code. Otherwise tests that visit every
-/// scenario spend most of their time loading.
+/// Restarts the page from its URL as a reload would, but without loading and compiling the wasm again. Tests that visit
+/// every scenario would otherwise spend most of their time on that.
 #[wasm_bindgen]
 pub async fn restart() {
     // The name is valid, so removing the attribute cannot fail.

@@ -19,7 +19,7 @@ use crate::words::Word;
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
     pub(crate) invariants: Vec<InvariantView>,
-    /// Help opens whenever this changes to a non-zero value.
+    /// A counter of requests to open the help dialog. The dialog opens whenever it changes to a non-zero value.
     pub(crate) help: u32,
     /// The title of the run.
     pub(crate) title: Text,

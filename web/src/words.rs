@@ -199,7 +199,8 @@ phrases! {
     step_of(step: u64, total: u64): "Step {step} of {total}", "第 {step} 步，共 {total} 步";
     cut_from(others: &str): "cut: {others}", "断开：{others}";
     position(line: u32, column: u32): "line {line}, column {column}:", "第 {line} 行第 {column} 列：";
-    /// `after #235`, for a moment that may be later than that step.
+    /// `after #235`: the position in the run. It says "after" because the moment shown may lie between that step and the
+    /// next.
     after_step(step: u64): "after #{step}", "#{step} 之后";
     /// `Back at #235, 1.256 s: `, the prefix for a violation that happened in an earlier step.
     back_then(step: u64, time: &str): "Back at #{step}, {time} s: ", "当时（#{step}，{time} s）：";
@@ -216,7 +217,7 @@ plurals! {
     in_step(n: u8): "{n} voter in sync" | "{n} voters in sync", "{n} 台已同步";
 }
 
-/// A role, as the state of a server.
+/// The word for a server's role, such as leading or following.
 pub(crate) const fn role(role: Role) -> Word {
     match role {
         Role::Looking => Word::Looking,
@@ -357,7 +358,7 @@ pub(crate) fn work(lang: Lang, work: Work) -> String {
     }
 }
 
-/// `12.4 / 64.0 MB`. The arguments are in KiB.
+/// Formats progress as `12.4 / 64.0 MB`. The arguments are in KiB.
 fn part(done: u32, all: u32) -> String {
     let mib = |kib: u32| format!("{}.{}", kib >> 10, ((kib & 1_023) * 10) >> 10);
     format!("{} / {} MB", mib(done), mib(all))

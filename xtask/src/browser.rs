@@ -13,7 +13,7 @@ use crate::{places, shell};
 const AXE: &str = "4.14.1";
 const AXE_FILE: &str = "node_modules/axe-core/axe.min.js";
 
-/// The name of a Debian package and of its program, which the page tests prefer to the full browser.
+/// The name of both the Debian package and the program of headless Chromium. The page tests prefer it to the full browser.
 const HEADLESS_SHELL: &str = "chromium-headless-shell";
 
 /// Options for a headless Chromium that opens only our own page and makes no background requests.
@@ -48,7 +48,8 @@ pub(crate) const OTHERS: [Other; 2] = [
     Other {
         name: "WebKit",
         test: "webkit",
-        // Without recommended packages, apt would leave out the software renderer.
+        // `libgl1-mesa-dri` is the software renderer. It must be listed, because apt is told not to install recommended
+        // packages.
         packages: &["webkit2gtk-driver", "xvfb", "libgl1-mesa-dri"],
         programs: &[&["WebKitWebDriver"], &["Xvfb"]],
     },

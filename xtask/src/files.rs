@@ -38,7 +38,7 @@ pub(crate) fn remove(path: &Path) -> Result<(), String> {
     }
 }
 
-/// Leaves an empty folder at this path.
+/// Creates an empty folder at this path, after removing whatever is there.
 pub(crate) fn clear(folder: &Path) -> Result<(), String> {
     remove(folder)?;
     fs::create_dir_all(folder).map_err(failed(folder))

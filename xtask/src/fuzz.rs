@@ -17,7 +17,7 @@ const COVERAGE: &str = "--cfg fuzzing -Cpasses=sancov-module -Cllvm-args=-saniti
     -Cllvm-args=-sanitizer-coverage-inline-8bit-counters -Cllvm-args=-sanitizer-coverage-pc-table \
     -Cllvm-args=-sanitizer-coverage-trace-compares -Ccodegen-units=1";
 
-/// Runs the named parsers, or all.
+/// Fuzzes the parsers that `args` names, or all of them if it names none.
 pub(crate) fn run(args: &[String]) -> Result<(), String> {
     let (wanted, seconds) = read(args)?;
     let plain = build_plain()?;

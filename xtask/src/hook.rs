@@ -10,7 +10,8 @@ use crate::{files, lessons, places};
 
 /// The output folder that `Trunk.toml` names.
 const DEFAULT_OUTPUT: &str = "target/serve";
-/// The address of trunk's reload socket, which only a served page contains.
+/// The path of trunk's live-reload socket. Only a page built by `trunk serve` contains it, so it tells that page from one
+/// built by `trunk build`.
 const RELOAD: &str = ".well-known/trunk/ws";
 
 pub(crate) fn run() -> Result<(), String> {

@@ -24,7 +24,7 @@ fn place(name: &str) -> Result<PathBuf, Stop> {
     Ok(place)
 }
 
-/// The program `git`, installed if that is allowed.
+/// The path of `git`. If it is missing and this runs as root on Debian, it is installed first.
 pub(crate) fn git() -> Result<PathBuf, Stop> {
     if places::on_path("git").is_none() && root_on_debian() {
         apt_get(&["git"])?;

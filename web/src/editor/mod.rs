@@ -40,7 +40,7 @@ const READ_AFTER_MS: u32 = 250;
 const CHECK_AFTER_MS: u32 = 700;
 const SLICE_MS: f64 = 8.0;
 
-/// What the editor begins with.
+/// The lesson text that the editor opens with.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Start {
     /// A copy of the lesson that is shown, or a new lesson made from the user's own run.
@@ -51,7 +51,7 @@ pub enum Start {
     LastDraft,
 }
 
-/// A request to the root component.
+/// A request from the editor, or for opening it, that the app's root component handles.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Request {
     Open(Start),
@@ -61,7 +61,8 @@ pub enum Request {
         moment: Moment,
         /// The language of the file that is being edited, if there is a translation.
         lang: Option<Lang>,
-        /// Run the script to its end without yielding, because the author may be about to share the lesson.
+        /// Whether to run the lesson's script to its end in one go instead of in time slices, because the author may be
+        /// about to share the lesson.
         at_once: bool,
     },
     Close,
@@ -84,7 +85,8 @@ pub(crate) struct Props {
     /// The draft that the editor opens with.
     pub(crate) first: Rc<Stored>,
     pub(crate) lab: LabHandle<u64>,
-    /// A handle for the Share button, which should not be rendered again at every step.
+    /// A separate handle to the simulator for the Share button. Unlike `lab` it never changes, so the button is not rendered
+    /// again at every step.
     pub(crate) shared: LabHandle<()>,
     pub(crate) story: Html,
     pub(crate) lang: Lang,
@@ -93,7 +95,7 @@ pub(crate) struct Props {
     pub(crate) on_theme: Callback<MouseEvent>,
 }
 
-/// What a button inserts.
+/// What one of the editor's buttons inserts into the lesson's text.
 #[derive(Clone, Copy)]
 pub(crate) enum Insert {
     Chapter,
@@ -112,7 +114,7 @@ pub(crate) enum Msg {
     Check,
     Insert(Insert),
     Edited,
-    /// Puts the cursor on a line of the lesson, or of the translation.
+    /// Puts the cursor on this line. The flag is true for the translation file, and false for the lesson file.
     GoTo(u32, bool),
     ShowTranslation(bool),
     ShowPreview(bool),
@@ -127,7 +129,7 @@ pub(crate) enum Msg {
 /// What to do with the text area after the next render.
 enum Pending {
     Reveal,
-    /// Puts the cursor at the end of the line that it is on.
+    /// Puts the cursor at the end of the editor's current line, `Editor::line`.
     Place {
         takes_focus: bool,
     },
@@ -136,7 +138,8 @@ enum Pending {
 pub(crate) struct Editor {
     stored: Stored,
     is_saved: bool,
-    /// The current content of the text areas. The draft lags behind it while the author types.
+    /// The current content of the text areas. While the author types, it is newer than `draft`, which holds the last parsed
+    /// text.
     files: LessonFiles,
     draft: Draft,
     is_read: bool,
@@ -514,7 +517,8 @@ impl Editor {
             .into_iter()
             .flatten()
             .collect();
-        // Edit the current file last, so that the author stays in it.
+        // Edit the file that the author is in last, so that it is still the visible one afterwards. `edits` is a stack, so
+        // its first entry is applied last.
         if self.in_translation {
             self.edits.reverse();
         }

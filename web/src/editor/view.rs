@@ -182,7 +182,7 @@ impl Editor {
             .ends_before()
             .map(|line| words::ends_before(lang, line));
         let note = note.or_else(|| has_error.then(|| Word::LeavesOut.get(lang).to_owned()));
-        // A failed `expect` condition is already reported at its line, so hide the lab's notice about it.
+        // The editor already reports a failed `expect` condition at its line, so hide the preview's error notice about it.
         let is_told = self.moment.is_some() && !self.draft.is_cut_short();
         html! {<>
             <section class="editor-caption" aria-label={Word::Preview.get(lang)}>

@@ -177,8 +177,9 @@ pub(crate) fn Chooser(props: &Props) -> Html {
             Chosen { range, ..chosen }
         });
         let value = if is_first { first } else { last }.to_string();
-        // Once the user has changed a `<select>`, it ignores the `selected` attribute. So use the other end of the range as
-        // its key, which makes Yew recreate the element whenever that end changes.
+        // Choosing one end of the range can move the other end, but a `<select>` that the user has changed ignores the
+        // `selected` attribute. So each `<select>` has the other end as its key, which makes Yew recreate it whenever that
+        // end changes.
         let key = if is_first { last } else { first };
         html! {<>
             <span>{ word.get(lang) }</span>

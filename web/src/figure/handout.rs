@@ -31,7 +31,8 @@ pub(super) fn show(lab: &Lab, unit: Option<&InUnit>, lang: Lang) {
         escaped(lab.title().get(lang)),
         escaped(&address.unwrap_or_default()),
     );
-    // This cannot fail for a valid position. Without the handout, the page would be printed as it is.
+    // This cannot fail, because `beforeend` is a valid position. If it did, the browser would print the page instead of the
+    // handout.
     let _ = gloo_utils::body().insert_adjacent_html("beforeend", &html);
 }
 

@@ -21,7 +21,8 @@ const WEBM: &str = "video/webm";
 /// Sharp text needs a higher bit rate than the recorder's default.
 const RECORDING: &str = r#"{"mimeType":"video/webm","videoBitsPerSecond":4000000}"#;
 
-// Bound by hand, because `web_sys` would add hundreds of other methods to every build of the page.
+// These browser APIs are declared by hand, because their `web_sys` features would add hundreds of other methods to every
+// build of the page.
 #[wasm_bindgen]
 extern "C" {
     type Image;
@@ -77,8 +78,8 @@ pub(super) async fn png(svg: &Svg) -> Result<Blob, JsValue> {
     JsFuture::from(encoded).await?.dyn_into()
 }
 
-/// Records the film in real time. `goes_on` receives the remaining milliseconds, and cancels the recording by returning
-/// false.
+/// Records the animation as a WebM video, in real time. `goes_on` receives the remaining milliseconds. If it returns false,
+/// the recording is cancelled and the result is `None`.
 pub(super) async fn webm(
     film: &Film,
     mut goes_on: impl FnMut(u32) -> bool,

@@ -36,7 +36,8 @@ pub(super) struct Props {
     pub(super) is_open: bool,
 }
 
-/// The course cards. In a single column, only the card with the next lesson starts out expanded.
+/// The course cards. If the window is so narrow that they form a single column, only the course with the recommended next
+/// lesson starts out expanded.
 #[component]
 pub(super) fn Courses(props: &Props) -> Html {
     let context = use_page_context();

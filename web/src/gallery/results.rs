@@ -18,7 +18,7 @@ use crate::lesson_source::bundled;
 const RESULTS_MAX: usize = 20;
 
 thread_local! {
-    /// The index of all texts, once they have been fetched.
+    /// The search index of the lessons' full texts, once they have been fetched.
     static WHOLE_INDEX: RefCell<Option<Index>> = const { RefCell::new(None) };
     static IS_FETCHING: Cell<bool> = const { Cell::new(false) };
 }

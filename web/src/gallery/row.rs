@@ -25,11 +25,11 @@ pub(super) fn row(
     }
 }
 
-/// The lesson's title and the textbook term for its topic, each rendered by `written`.
+/// Renders the lesson's title and the textbook term for its topic. `written` turns each of the two texts into HTML.
 pub(super) fn names(lang: Lang, card: &Card, written: impl Fn(&str) -> Html) -> Html {
     let rules = match card.badge {
-        // The badge tells a simulation of a real ZooKeeper release from one with its defects fixed. In a course that does
-        // not matter.
+        // The badge says whether a lesson simulates a real ZooKeeper release or one with its defects fixed. That does not
+        // matter for the lessons of a course, so they get no badge.
         _ if card.group.is_course() => None,
         Badge::None => None,
         Badge::Shipped(_) => Some(Word::Release),

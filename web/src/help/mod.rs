@@ -19,7 +19,7 @@ use help_words::{ABOUT, STAGE, Word};
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
-    /// The dialog opens whenever this changes to a non-zero value.
+    /// A counter of requests to open the help dialog. The dialog opens whenever it changes to a non-zero value.
     pub(crate) summons: u32,
 }
 

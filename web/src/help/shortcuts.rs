@@ -62,7 +62,7 @@ pub(crate) enum Shortcut {
     Story(StoryRequest),
 }
 
-/// One line of the table.
+/// One keyboard shortcut: its keys, its action and its description in the help.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Key {
     /// The values of `KeyboardEvent.key` that trigger it.
@@ -174,7 +174,8 @@ keys! {
 }
 
 keys! {
-    /// The keys of lecture mode, in addition to those of the story view. Clickers send `.` or `B` for a black screen.
+    /// The keys of lecture mode, in addition to those of the story view. Presentation remotes send `.` or `B` to black out
+    /// the screen.
     HALL:
     Plain ["ArrowRight", " ", "PageDown"], "→, Space, PageDown" => Shortcut::Story(StoryRequest::Next), "next; show the answer; next lesson", "继续；显示答案；下一课";
     Any ["."], "., B" => Shortcut::Story(StoryRequest::Blank), "black screen; while a question is open, B is an answer", "黑屏；提问时 B 用于选择答案";

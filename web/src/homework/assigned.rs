@@ -22,7 +22,7 @@ pub(crate) struct Assigned {
     homework: Rc<Homework>,
     fragment: String,
     work: Option<Rc<Work>>,
-    /// The content of the name field, and why it was rejected.
+    /// The content of the name field and, if that name was rejected, the reason.
     typed: (String, Option<Text>),
     /// Set if the host page stores the work. The work is then kept out of local storage, because several students may share
     /// one browser.
@@ -56,7 +56,7 @@ impl Assigned {
         &self.fragment
     }
 
-    /// `None` while the page asks for the name.
+    /// The student's work, or `None` while the page still asks for the student's name.
     pub(crate) const fn work(&self) -> Option<&Rc<Work>> {
         self.work.as_ref()
     }
@@ -177,7 +177,8 @@ impl Assigned {
     }
 }
 
-/// The file name of a hand-in. Mail programs and learning platforms accept a `.txt`, and anybody can read it.
+/// The name of the file that a student submits. It is a `.txt`, because mail programs and learning platforms accept those
+/// and anybody can open them.
 pub(super) fn name_of_file(work: &Work) -> String {
     format!("hand-in-{}.txt", file_name(work.student().name()))
 }

@@ -22,7 +22,7 @@ use crate::words::Word as Page;
 #[derive(PartialEq, Properties)]
 pub(crate) struct FormProps {
     pub(crate) homework: Rc<Homework>,
-    /// What was typed last, and why it was rejected.
+    /// The name that was typed last and, if it was rejected, the reason.
     pub(crate) typed: (String, Option<Text>),
     pub(crate) ask: Callback<Request>,
 }
@@ -68,7 +68,8 @@ pub(crate) struct BarProps {
     pub(crate) work: Option<Rc<Work>>,
     pub(crate) part: usize,
     pub(crate) is_hosted: bool,
-    /// The receipt opens whenever this changes to a non-zero value.
+    /// How many times the student has handed the work in. The receipt dialog opens whenever this changes to a non-zero
+    /// value.
     pub(crate) hand_ins: u32,
     pub(crate) ask: Callback<Request>,
     pub(crate) on_lang: Callback<MouseEvent>,

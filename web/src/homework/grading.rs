@@ -89,7 +89,7 @@ pub(crate) fn file_button(
 pub(crate) struct Props {
     /// The most recently dropped files. Files from earlier drops stay in the table of grades.
     pub(crate) files: Rc<Files>,
-    /// The homework whose link is open.
+    /// The current homework, if the page was opened from a homework link.
     pub(crate) assigned: Option<Rc<Homework>>,
     /// The lesson that is open.
     pub(crate) lesson: Option<Arc<Lesson>>,
@@ -118,7 +118,8 @@ pub(crate) enum Step {
 
 #[derive(Default)]
 pub(crate) struct Grading {
-    /// All files, so that they can be graded again when a lesson is added.
+    /// The path and content of every file dropped so far. They are kept so that they can be graded again when the teacher
+    /// adds a lesson file.
     files: Vec<(String, Result<Vec<u8>, Text>)>,
     graded: usize,
     book: Option<Gradebook>,
@@ -237,7 +238,8 @@ impl Grading {
                 break;
             }
         }
-        // Drawing a long table after every slice would take as long as grading it.
+        // Update the table only for the first results and at the end. Drawing a long table after every time slice would take
+        // as long as the grading itself.
         if self.rows.is_empty() || self.graded == self.files.len() {
             self.rows = Rc::new(book.rows());
         }

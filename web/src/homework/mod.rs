@@ -23,7 +23,7 @@ pub enum Request {
     Begin(String),
     /// Returns to the name form.
     OtherName,
-    /// Opens the lesson (0) or a practice question.
+    /// Opens a part of the homework: 0 is the lesson, and the practice questions are numbered from 1.
     Part(usize),
     /// Downloads the hand-in, or reports it to the learning platform.
     HandIn,

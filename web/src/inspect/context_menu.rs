@@ -25,7 +25,8 @@ use crate::context::{use_page_context, window_size};
 use crate::lab_handle::LabHandle;
 use crate::widgets::popover::{focus_first, holds, on_key};
 
-/// How long a finger must rest for a long press. Android's own `contextmenu` event comes earlier.
+/// How long a finger must rest for a long press. Android fires its own `contextmenu` event sooner than this, which cancels
+/// the timer.
 const LONG_PRESS_MS: u32 = 600;
 
 #[derive(PartialEq, Properties)]
@@ -33,11 +34,11 @@ pub(crate) struct Props {
     pub(crate) lab: LabHandle,
 }
 
-/// The target and the position of a requested menu.
+/// A request to open the menu: the item that it is for, and where it should appear.
 #[derive(Clone, PartialEq)]
 struct Wanted {
     target: Target,
-    /// In layout pixels.
+    /// The position in the window, in layout pixels (before the zoom of projector mode is applied).
     x: f64,
     y: f64,
     /// The element that gets the focus back when the menu closes.
@@ -98,8 +99,8 @@ pub(crate) fn ContextMenu(props: &Props) -> Html {
     }
 }
 
-/// The CSS classes that position the menu near the pointer, on a grid of 16 by 16. The style sheet keeps it inside the
-/// window.
+/// The CSS classes that position the menu near the pointer, such as `x3 y12`. They name a cell of a 16 by 16 grid over the
+/// window. The style sheet keeps the menu inside the window.
 fn place(open: &Wanted) -> String {
     let (width, height) = window_size();
     let sixteenth = |wish: f64, all: u32| (wish.max(0.0) as u32 * 16 / all.max(1)).min(15);

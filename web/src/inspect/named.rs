@@ -18,7 +18,7 @@ pub(super) fn target(element: &Element, frame: &Frame) -> Option<(Element, Targe
     })
 }
 
-/// The target for a `data-kind` and `data-id`.
+/// The inspectable item that an element with this `data-kind` and `data-id` represents.
 pub(super) fn named(kind: &str, id: &str, frame: &Frame) -> Option<Target> {
     let id = id.strip_prefix("lens/").unwrap_or(id);
     let (before, after) = id.split_once('/').unwrap_or((id, ""));

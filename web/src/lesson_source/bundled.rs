@@ -77,7 +77,8 @@ pub(crate) async fn all() -> Option<String> {
         .filter(|it| Library::from_index(it).is_some())
 }
 
-/// Fetches a file of the bundle. A saved page has a single text with all lessons, which is returned for every name.
+/// Fetches one file of the bundled lessons. A page that was saved as a single file holds all lessons in one text instead,
+/// and that text is returned whatever `name` is.
 async fn text(name: &str) -> Option<String> {
     if let Some(saved) = gloo_utils::document().get_element_by_id(SAVED_LESSONS) {
         return unpacked(&saved.text_content()?);

@@ -69,7 +69,7 @@ impl Found {
     }
 }
 
-/// A lesson, or all of its problems.
+/// The result of loading a lesson: the lesson, or all the problems that prevent it from opening.
 pub type Outcome = Result<Found, Problems>;
 
 /// Whether the URL names or contains a lesson.

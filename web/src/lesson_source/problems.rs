@@ -24,7 +24,7 @@ pub struct Problems {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Problem {
-    /// `week7.md:12`; empty if the problem is in no file.
+    /// The location of the problem, such as `week7.md:12`. It is empty if the problem does not belong to a file.
     place: String,
     what: Text,
     is_error: bool,
@@ -80,7 +80,7 @@ impl Problems {
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
     pub(crate) problems: Problems,
-    /// The dialog opens whenever this changes.
+    /// A counter of the attempts to load a lesson. The dialog opens whenever it changes to a non-zero value.
     pub(crate) attempt: u32,
 }
 

@@ -39,7 +39,7 @@ impl Unit {
         format!("unit.{name}")
     }
 
-    /// Where the unit's file, or that of one of its lessons, was fetched from.
+    /// The URL that the lesson with index `part` was fetched from or, for `None`, the URL of the unit's own file.
     pub(crate) fn address_of(&self, part: Option<usize>) -> Option<String> {
         let unit = self.address.as_ref()?;
         match part.map(|at| &self.course.parts[at].target) {
@@ -58,7 +58,7 @@ pub(super) enum Source<'a> {
     /// On the site, relative to the unit's URL.
     Site(String),
     Link(&'a CourseFiles),
-    /// Among the reader's files, with the path of the unit.
+    /// Among the files that the reader has dropped or picked. The string is the path of the unit's own file.
     Files(&'a Brought, &'a str),
 }
 

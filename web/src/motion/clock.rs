@@ -16,17 +16,19 @@ use gloo_utils::window;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::Closure;
 
-/// The most time that one frame can advance. A longer gap means that the computer was asleep.
+/// The maximum time by which one tick advances the simulation. A longer gap between ticks means that the computer was
+/// asleep.
 const SLEPT_MS: f64 = 3_000.0;
-/// The longest timer. Longer waits are split into several, so that they do not look as if the computer had been asleep.
+/// The maximum delay of one timer. A longer wait is split into several timers, so that no gap between ticks exceeds
+/// `SLEPT_MS`.
 const LONGEST_US: u64 = 2_000_000;
-/// Shorter waits use animation frames, because a timer would cost more than it saves.
+/// A wait that is shorter than this uses animation frames, because setting a timer would cost more than it saves.
 const SOON_US: u64 = 20_000;
 
-/// When the clock is needed next.
+/// When the clock should tick next.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Next {
-    /// Not before it is started again.
+    /// Never: the clock stops until it is started again.
     Rest,
     /// In the next frame.
     Frame,

@@ -12,7 +12,8 @@ use zablab_lab::{Flight, Lab};
 
 use super::{is_still, way};
 
-/// The nominal time that an animation takes for a whole path, chosen so that one unit of time is a thousandth of the path.
+/// The duration of the movement along a whole path, in the animation's own time. With 1,000, an animation time of n puts the
+/// symbol n thousandths along its path. The real speed is set through the playback rate.
 pub(super) const WHOLE: f64 = 1_000.0;
 /// Times that differ by less than this count as equal. Even at the highest speed, a message's symbol moves less than two
 /// pixels in this time.
@@ -65,7 +66,8 @@ impl Course {
     fn of(flight: Flight, stands_ms: Option<f64>) -> Self {
         let (gone_us, whole_us) = (flight.gone_us as f64, flight.whole_us as f64);
         match stands_ms {
-            // A mark that reaches its end early waits there.
+            // The symbol moves only while the clock runs and the message's flight time is not over. A symbol that reaches
+            // the end of its path early waits there.
             Some(stands_ms) if flight.gone_us < flight.whole_us => Self::Moves {
                 left_ms: stands_ms - gone_us / 1_000.0,
                 whole_ms: whole_us / 1_000.0,
@@ -103,7 +105,8 @@ struct Mark {
 }
 
 impl Mark {
-    /// Returns the mark for an element, reusing a known one if its path has not changed.
+    /// Returns the message symbol for a DOM element. If `known` has one with the same element and path, it is taken from
+    /// there and keeps its animation.
     fn of(element: Element, known: &mut Vec<Self>) -> Option<Self> {
         let id = element.get_attribute("data-id")?.parse().ok()?;
         let way = element.get_attribute("data-way")?;
@@ -177,7 +180,7 @@ impl Shift {
             return;
         };
         new.set_current_time(Some(0.0));
-        // Cancel the old animation only now, so that no frame is painted without either.
+        // Cancel the old animation only after the new one exists, so that no frame shows the element without a transform.
         let new = (new, element.clone(), transform.to_owned());
         if let Some((old, ..)) = self.0.replace(Some(new)) {
             old.cancel();

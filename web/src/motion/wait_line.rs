@@ -13,7 +13,7 @@ use super::mark::{WHOLE, transforming};
 pub(crate) struct WaitLine(Option<Animation>);
 
 impl WaitLine {
-    /// Animates the line inside `root`. `wait` holds the elapsed and the total time in milliseconds. Without it the
+    /// Animates the line inside `root`. `wait` holds the elapsed and the total time in milliseconds. If it is `None`, the
     /// line is empty.
     pub(crate) fn follow(&mut self, root: Option<&Element>, wait: Option<(u32, u32)>) {
         if let Some(old) = self.0.take() {

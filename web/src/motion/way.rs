@@ -61,7 +61,7 @@ impl Way {
         }
     }
 
-    /// Both ends, as transforms.
+    /// The start and the end of the path, each as a CSS `translate(…)`.
     fn ends(self) -> [String; 2] {
         let transform = |of: fn(&Leg) -> u32| {
             let place = |leg: Leg| leg.place(of(&leg));

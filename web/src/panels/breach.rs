@@ -61,7 +61,7 @@ pub(crate) fn BreachCard(props: &Props) -> Html {
             data-kind="breach-card" data-id={breach.property.clone()} data-state={if is_safe_again { "over" } else { "broken" }}>
             <p class="bname">{ words::named(context.lang, head, &name(context.lang, breach)) }</p>
             <p class="bwhat">
-                // Say when it happened, because it may no longer be true at the current step.
+                // Say when the violation happened, because its description may no longer be true at the current step.
                 if breach.at != props.step { <span class="num">{ words::back_then(context.lang, breach.at, &words::instant(breach.at_us)) }</span> }
                 { breach.what.get(context.lang) }
                 if is_safe_again { { context.lang.pick(" ", "") }<b>{ context.word(Word::SafeAgain) }</b> }

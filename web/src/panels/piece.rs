@@ -22,8 +22,8 @@ pub(super) fn line(class: &'static str, text: impl Into<AttrValue>) -> Html {
     piece("p", class, Html::VText(text.into().into()))
 }
 
-/// A status icon: a ring with a tick, a triangle, a dotted ring, a filled cross or a dash. The caller puts a label
-/// beside it.
+/// A status icon for `state`: a ring with a tick (`kept`), a triangle (`risk`), a dotted ring (`open`), a cross on a filled
+/// square (`lost`), or else a dash. The caller puts a label beside it.
 pub(super) fn sign(class: &'static str, state: &str) -> Html {
     const RING: &str = "M12.500 7A5.500 5.500 0 1 1 1.500 7A5.500 5.500 0 1 1 12.500 7Z";
     let (shape, inside) = match state {

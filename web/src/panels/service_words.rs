@@ -350,8 +350,9 @@ fn applied(lang: Lang, row: &LedgerRow) -> String {
         words::server_names(&row.applied),
         words::server_names(&missing),
     );
-    // Say "applied" only if the per-server cells beside this text mark the same servers as applied. They may not: a server
-    // can also get a write into its data tree by restarting, or a concurrent write can overwrite it.
+    // The boxes beside this text show the write's state on each server. Say "applied on" only if those boxes mark the same
+    // servers as applied, and otherwise say "in the data of". The two can differ if a server got the write into its data
+    // tree by restarting, or if a concurrent write overwrote it.
     let drawn = row.slots.iter().filter(|it| it.state == CellState::Applied);
     if have.is_empty() {
         lang.pick("not applied", "目前没有服务器应用").to_owned()

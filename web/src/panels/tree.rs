@@ -34,7 +34,7 @@ const BUTTONS: usize = 5;
 pub(crate) struct TreeChoice {
     /// The server to compare with.
     pub(crate) against: Option<ServerId>,
-    /// The nodes that are expanded or collapsed contrary to their default.
+    /// The paths of the nodes that the user has toggled: expanded if they are collapsed by default, or the other way round.
     pub(crate) toggled: BTreeSet<String>,
     /// The node whose details are shown.
     pub(crate) path: Option<String>,

@@ -19,7 +19,8 @@ pub(crate) use view::PracticeView;
 pub enum Request {
     /// Submits the answer with this index among the question's answers.
     Answer(usize),
-    /// Switches to another kind of question, at the difficulty level that the reader has reached for that kind.
+    /// Switches to this kind of question, at the difficulty level that the reader has reached for it. `None` means the kind
+    /// that was practised last.
     Kind(Option<Kind>),
     /// Goes to the next question at this difficulty level. With `None`, the level rises after enough right answers in a row.
     Next(Option<u8>),
@@ -82,7 +83,7 @@ impl Practice {
         &self.lesson
     }
 
-    /// The index of the answer that stands for the server with this id.
+    /// The index of the answer that names the server with the id `digit`, so that the key 2 chooses S2.
     pub(crate) fn answer_of_digit(&self, digit: usize) -> Option<usize> {
         let mut answers = self.case.answers().iter();
         answers.position(|it| it.server.is_some_and(|id| usize::from(id.0) == digit))

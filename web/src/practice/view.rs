@@ -126,8 +126,8 @@ fn question(lang: Lang, props: &Props) -> Html {
     </>}
 }
 
-/// Three texts: right or wrong, what happens in the run, and why. The first is empty if the reader moved past the question
-/// in another view without answering it here.
+/// The three texts shown after an answer: whether it was right or wrong, what happens in the run, and why. The first is
+/// empty if the reader moved past the question in another view without answering it here.
 fn verdict_words(lang: Lang, practice: &Practice) -> [&str; 3] {
     let case = &practice.case;
     let answer = &case.answers()[practice.chosen.unwrap_or_else(|| case.right())];

@@ -60,7 +60,7 @@ pub(super) fn draw(shape: Shape, cell: Cell, number: &str) -> Html {
         if applied {
             <rect class="bar" x={x.to_string()} y={(half - 4).to_string()} width={(w - if look == "torn" { 6 } else { 0 }).to_string()} height="4" rx="1" />
         }
-        // A second outline shows that the write is in the data but not in the log.
+        // A second outline marks a stray write, which is in this server's data although the ensemble has discarded it.
         if look == "stray" {
             <rect class="stray1" x={(x + 3).to_string()} y={(3 - half).to_string()} width={(w - 6).to_string()} height={(h - 6).to_string()} rx="1" />
         }
@@ -76,7 +76,7 @@ pub(super) fn draw(shape: Shape, cell: Cell, number: &str) -> Html {
     </>}
 }
 
-/// The class of a number that needs a smaller font.
+/// The CSS class that selects a smaller font if a cell's number is long, or `None` if it fits in the normal font.
 pub(super) fn is_long(number: &str) -> Option<&'static str> {
     // A Chinese character takes the room of two digits.
     let wide = number

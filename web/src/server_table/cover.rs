@@ -29,7 +29,7 @@ fn end(strip: &Strip, m: Metrics, zx: Zx) -> Option<u32> {
     }
 }
 
-/// The newest zxid up to `zx` that this server holds. It may lack some transactions that have a column in the table,
+/// The newest zxid up to `zx` that this server holds. The server may lack some transactions that have a column in the table,
 /// because its leader may have started the epoch without them.
 fn held(strip: &Strip, row: &ServerRow, zx: Zx) -> Zx {
     let mut columns = strip.columns.iter().zip(strip.cells(row)).rev();
@@ -139,14 +139,15 @@ pub(super) fn backups(
 /// A backup that is drawn as a bracket on a line of its own.
 struct Tier<'a> {
     backup: &'a BackupView,
-    /// For an incremental backup whose ancestors have no bracket of their own, the oldest such ancestor. This backup's
-    /// bracket then spans them too.
+    /// If this backup is incremental and there is no room to draw the backups that it builds on, its bracket spans those
+    /// too. This field is then the oldest of them.
     root: Option<&'a BackupView>,
-    /// The indices of the backups that its bracket stands for.
+    /// The indices in `frame.backups` of all backups that this bracket spans.
     stands_for: Vec<usize>,
 }
 
-/// The backups that fit, oldest first. Those being copied have priority, then complete ones.
+/// Chooses the backups that there is room to draw, and returns them oldest first. Backups that are being copied have
+/// priority, then complete ones, then newer ones.
 fn shown<'a>(context: &PageContext, frame: &'a Frame) -> Vec<Tier<'a>> {
     let room = if context.layout == Layout::Cockpit {
         2
@@ -266,7 +267,8 @@ fn bracket(
     </>}
 }
 
-/// How far labels may extend to the right. The row is empty beyond the log columns.
+/// How far to the right a backup's label may extend, in pixels. It may pass the end of the log columns, because the rest of
+/// the row is empty.
 const fn room(context: &PageContext, m: Metrics) -> u32 {
     let behind = match context.layout {
         Layout::Cockpit => 150,
@@ -281,8 +283,8 @@ const fn room(context: &PageContext, m: Metrics) -> u32 {
 struct Gap {
     x1: u32,
     x2: u32,
-    /// The position from which this range is clear of all backups' brackets. The bracket of an incomplete backup may
-    /// overlap the start of the range.
+    /// The x position at which the last backup bracket ends within this range, or `x1` if none reaches into it. The bracket
+    /// of an incomplete backup may overlap the start of the range.
     free: u32,
     text: String,
     width: u32,

@@ -115,8 +115,8 @@ fn bar(disk: &DiskRow, scale: &ByteScale) -> Html {
         .filter(|end| **end > scale.from && **end < disk.durable);
     html! {
         <svg class="dbar" width="100%" height="16" aria-hidden="true">
-            // The end of the bar does not stand for the disk's capacity, so the bar is filled completely only if the disk
-            // is full.
+            // The bar's length does not represent the disk's capacity. A full disk is therefore shown separately, by
+            // colouring the whole bar.
             if disk.full {
                 <rect class="lossb" x="0" y="2.5" width="100%" height="11" />
             }

@@ -394,7 +394,8 @@ fn part_width(fold: Fold, reaches: Zx, whole: u32) -> u32 {
         .clamp(10, whole.saturating_sub(10))
 }
 
-/// The label of the collapsed older columns. A single write gets a leading ellipsis if earlier ones are in a snapshot.
+/// The label of the collapsed older columns. If they hold a single write that is not the first of its epoch, the label
+/// starts with `…` to stand for the earlier writes, which are in a snapshot.
 fn older_name(fold: Fold) -> String {
     let name = range_name(fold);
     match fold.count == 1 && fold.last.counter > 1 {

@@ -84,7 +84,7 @@ fn parcel(context: &PageContext, cargo: &CargoView, y: Thousandths, bracket: u32
     }
 }
 
-/// `+1,024 B`.
+/// Formats a number of bytes as `+1,024 B`.
 fn plus(bytes: u64) -> String {
     format!("+{} B", grouped(bytes))
 }

@@ -64,8 +64,8 @@ pub(super) fn Plate(props: &Props) -> Html {
     };
     let metrics = &props.metrics;
     let id = row.id;
-    // While the reader is being asked a question, do not reveal that a leader has no followers, which could give away the
-    // answer. If two leaders are on screen, it is shown anyway.
+    // While the reader is being asked a question, do not reveal that a leader has lost its quorum, which could give away the
+    // answer. The exception is when two leaders are on screen.
     let row = &ServerRow {
         claims: row.claims && (!context.asks || props.has_two_leaders()),
         ..row.clone()
@@ -141,7 +141,8 @@ fn mark_membership(lines: &mut Vec<String>, row: &ServerRow, lang: Lang) {
     } else if has_no_vote {
         lines.insert(0, Word::NoVote.get(lang).to_owned());
     }
-    // During an election or a synchronisation, the third line is needed for that and not for the list of voters.
+    // During an election or a synchronization, the third line shows its progress, so there is no room for the list of
+    // voters.
     let is_free = row.ballot.is_none() && row.sync.is_none();
     if let Some(voters) = row.own_voters.as_ref().filter(|_| is_free) {
         lines.truncate(2);

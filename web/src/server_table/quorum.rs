@@ -21,7 +21,7 @@ pub(super) fn slots(
     deciders.voters.iter().copied().map(slot).collect()
 }
 
-/// The class of a slot.
+/// The CSS class of one voter's box in a quorum bar.
 pub(super) fn class(slot: &Slot) -> &'static str {
     match slot.state {
         CellState::Missing | CellState::Truncated => "none",

@@ -17,8 +17,8 @@ pub(super) struct Roving {
     at: UseStateHandle<usize>,
     /// The number of buttons per row.
     wide: usize,
-    /// Called with -1 or 1 when the focus would leave a row at the left or right, -2 for PageUp, 2 for PageDown and 0
-    /// for End.
+    /// Called for keys that lead beyond the visible buttons. The argument is -1 or 1 if an arrow key would leave a row at
+    /// the left or right, -2 for PageUp, 2 for PageDown and 0 for End.
     beyond: Callback<i32>,
 }
 
@@ -34,7 +34,8 @@ pub(super) fn use_roving(wide: usize, beyond: Callback<i32>) -> Roving {
 }
 
 impl Roving {
-    /// The `tabindex` of button `at` out of `all`.
+    /// The `tabindex` of the button with index `at` in a group of `all` buttons: 0 for the group's tab stop, and -1 for the
+    /// others.
     pub(super) fn stop(&self, at: usize, all: usize) -> &'static str {
         if (*self.at).min(all.saturating_sub(1)) == at {
             "0"
@@ -107,7 +108,7 @@ impl Roving {
         all.collect()
     }
 
-    /// The buttons of the group, and which of them has the focus.
+    /// The index of the focused button, and all buttons of the group. Returns `None` if none of them has the focus.
     fn focused(&self) -> Option<(usize, Vec<HtmlElement>)> {
         let buttons = self.buttons();
         let active = gloo_utils::document().active_element()?;

@@ -12,8 +12,8 @@ use crate::words::Word;
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
     pub(super) verdict: WriteVerdict,
-    /// Whether there is room for a whole sentence, which adds "is on" or "not on" after the zxid, and the reason at the
-    /// end.
+    /// Whether there is room for the long form, which adds "is on" or "not on" after the zxid, and the reason for the status
+    /// at the end.
     pub(super) full: bool,
 }
 

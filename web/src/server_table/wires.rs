@@ -163,8 +163,8 @@ impl Drawing<'_> {
         all.filter(is_ping).chain(others).map(mark).collect()
     }
 
-    /// Whether the symbols of two messages on one path overlap all the way, as when one waits behind a delayed one. With
-    /// reduced motion, all symbols on one path overlap.
+    /// Whether the symbols of two messages on one path would overlap during their whole flight, as when one message waits
+    /// behind a delayed one. With reduced motion, all symbols on one path overlap.
     fn is_near(&self, a: &lanes::Flight, b: &lanes::Flight) -> bool {
         let [one, other] = [a, b].map(|it| &self.messages[it.message]);
         let slack = one.due_us.saturating_sub(one.sent_us) / 4;

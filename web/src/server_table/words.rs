@@ -38,7 +38,7 @@ phrases! {
 }
 
 plurals! {
-    /// `1 write queued`: received, and not in the log yet.
+    /// `1 write queued`: the number of writes that a server has received but not yet appended to its log.
     queued(n: usize): "{n} write queued" | "{n} writes queued", "{n} 次写入在排队";
 }
 
@@ -87,7 +87,7 @@ pub(super) fn column(lang: Lang, zx: Zx, holders: &[ServerId], majority: u8, ope
     )
 }
 
-/// `snapshot e1·30`, with its state.
+/// Describes a server's snapshot and its state, such as `S1: snapshot e1·30, being written`.
 pub(super) fn span(lang: Lang, row: &ServerRow, span: &SpanView) -> String {
     let what = match (span.writing, span.durable) {
         _ if span.damaged => lang.pick(", damaged", "，已损坏"),

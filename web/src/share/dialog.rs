@@ -244,7 +244,8 @@ pub(crate) fn Share(props: &Props) -> Html {
         let save = save(saved, id, lang, done.setter());
         row(id, [head, about, Word::Save], Html::default(), save)
     };
-    // A learning platform scores the whole lesson, and treats reaching the last chapter as completion.
+    // A package for a learning platform always starts at the beginning, because the platform scores the whole lesson and
+    // treats reaching the last chapter as completion.
     let package = Wanted {
         begin: true,
         embed: true,
@@ -425,7 +426,8 @@ fn copy(field: String, text: String, id: &'static str, done: Done) -> Callback<M
     })
 }
 
-/// Saves the page as one file that opens at the moment of the link, or that file in a zip for a learning platform.
+/// A callback that saves the page as one HTML file, which opens at the same moment as the shared link. If `id` is
+/// `platform`, the file is packed into a zip for a learning platform.
 fn save(saved: Saved, id: &'static str, lang: Lang, done: Done) -> Callback<MouseEvent> {
     Callback::from(move |_: MouseEvent| {
         let (saved, done) = (saved.clone(), done.clone());

@@ -25,7 +25,7 @@ pub(crate) fn link(lab: &Lab, unit: Option<&InUnit>, lang: Lang) -> Result<Strin
     Ok(link)
 }
 
-/// The maximum length of a link to what is shown.
+/// The maximum length of a link to the current run. A teacher's lesson has its own limit.
 pub(crate) fn length_max(lab: &Lab, unit: Option<&InUnit>) -> usize {
     if is_teachers(lab, unit) {
         LESSON_LINK_MAX
@@ -84,9 +84,9 @@ pub(crate) struct Wanted {
     pub(crate) begin: bool,
     /// A fixed language, or `None` for the reader's own.
     pub(crate) lang: Option<Lang>,
-    /// For a frame in another page.
+    /// Whether the link is for an `<iframe>` in another page.
     pub(crate) embed: bool,
-    /// For a saved file, which cannot fetch a lesson.
+    /// Whether the link is for a page saved as a single file, which cannot fetch a lesson from the site.
     pub(crate) offline: bool,
 }
 

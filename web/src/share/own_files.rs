@@ -13,7 +13,7 @@ use web_sys::{CssStyleSheet, Element, Response, Url};
 pub(crate) enum Failure {
     /// The server did not deliver the file with this name.
     Missing(String),
-    /// The browser lacks a feature, or memory.
+    /// The browser lacks a required feature, or has run out of memory.
     Browser,
 }
 
@@ -47,7 +47,7 @@ pub(crate) fn rules() -> String {
     text
 }
 
-/// The script that binds the wasm to the browser.
+/// Fetches the JavaScript glue code that connects the wasm to the browser.
 pub(crate) async fn code() -> Result<String, Failure> {
     text(&first("link[rel=modulepreload]")?, "script").await
 }
@@ -82,8 +82,8 @@ fn addresses(css: &str, attribute: &str) -> Result<Vec<String>, JsValue> {
     Ok(elements.iter().filter_map(own).collect())
 }
 
-/// Fetches a text, and fails unless its media type contains `kind`. A working server sends that type, or the browser would
-/// not have loaded the file for this page.
+/// Fetches a text file, and fails unless its media type contains `kind`. The check is safe with any working server, because
+/// the browser required the same type when it first loaded the file.
 async fn text(address: &str, kind: &str) -> Result<String, Failure> {
     let (media_type, bytes) = fetched(address).await.ok_or_else(|| missing(address))?;
     let text = String::from_utf8(bytes.to_vec()).unwrap_or_default();

@@ -48,7 +48,8 @@ pub(crate) fn package(saved: &Saved, page: &str) -> Result<Vec<u8>, Box<dyn Erro
     Ok(zip.finish()?)
 }
 
-/// The id of the scenario in the address; empty for a script or a lesson of the teacher's own.
+/// The id of the bundled scenario that the saved URL names in `?s=`. It is empty for a script or for a lesson that a teacher
+/// wrote.
 fn scenario(saved: &Saved) -> &str {
     let id = saved.asked().strip_prefix("?s=").unwrap_or_default();
     id.split(['&', '#']).next().unwrap_or_default()

@@ -8,7 +8,8 @@ use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::Element;
 
-/// The elements to remove: those that need the page's code, and live content for screen readers.
+/// A selector for the elements to remove from the copy: controls that need the page's code, and announcements for screen
+/// readers.
 const GONE: &str =
     "dialog, .tools, .more, .keys, .stage-tools, .sr, [data-way], [data-kind=story], [role=status]";
 

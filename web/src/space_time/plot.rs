@@ -24,8 +24,8 @@ use crate::words;
 
 /// The width in pixels assumed for an event's label when it is in another tile, so that its real width is unknown.
 const WORDS: i64 = 90;
-/// A label does not fit between two server or client lines that are closer than this, in thousandths of a percent of the
-/// plot's height.
+/// The minimum distance between two server or client lines at which a label fits between them, in thousandths of a percent
+/// of the plot's height.
 const CLOSE: u32 = 20_000;
 
 /// The layers of a tile, from bottom to top.
@@ -256,7 +256,8 @@ impl Props {
         };
         let here = at_now(axis, arrow, lines, now);
         let ahead = classes!(class.clone(), "est");
-        // Draw only the line, in two parts that meet at the cursor. `SpaceTimeView::riding` draws the message's icon there.
+        // The message is in flight, so draw its line in two parts that meet at the cursor (the current moment). Its icon is
+        // drawn there separately, by `SpaceTimeView::riding`.
         html! {<>
             { axis.line(class, start, here) }
             { axis.line(ahead, here, end) }
@@ -313,7 +314,9 @@ impl Props {
     }
 
     /// Whether an event's label must go below its server's or client's line, because it fits neither after the icon nor
-    /// above it. There is no room above the top line, where the bands that name the leader are. Above any other line, the
+    /// above it.
+    ///
+    /// Above the top line there is never room, because the bands that name the leader are there. Above any other line, the
     /// label of an event on a higher line may be in the way.
     fn has_words_below(&self, column: &Column) -> bool {
         let Some(who) = column.who.filter(|_| self.is_followed_closely(column)) else {
@@ -378,7 +381,8 @@ impl Props {
     }
 }
 
-/// Where the line of a message begins and ends; `lines` are the heights of sender and receiver.
+/// The start and end points of a message's arrow. `from` and `to` are the positions of the sender's and the receiver's lines
+/// across the time axis.
 fn ends(axis: Axis, arrow: &Arrow, (from, to): (u32, u32)) -> [Point; 2] {
     let across = match arrow.end {
         ArrowEnd::Lost(way) => part(from, to, way),

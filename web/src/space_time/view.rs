@@ -25,7 +25,8 @@ use crate::words::Word;
 const AROUND: u64 = 42;
 /// If there are fewer pixels than this per server or client line, the compact layout without disk lines is used.
 const APART: u64 = 17;
-/// Browsers limit the length of a scrollable element. In a longer diagram, one scrolled pixel stands for several pixels.
+/// The maximum length of the scrollable element in pixels, because browsers limit it. If the diagram is longer, one scrolled
+/// pixel stands for several pixels of the diagram.
 const SCROLL_MAX: u64 = 8_000_000;
 /// During playback, the scroll bar's thumb may lag behind the diagram by this many pixels.
 const LAG: u64 = 12;
@@ -37,7 +38,7 @@ const EASY: (u64, u64) = (12, 80);
 pub(crate) struct Props {
     /// The handle to the run and the moment to draw.
     pub(crate) run: Run,
-    /// The transaction for which the toolbar offers a button that highlights all of its steps.
+    /// The transaction that the toolbar has a button for. The button highlights all steps of that transaction.
     pub(crate) offers: Option<Zx>,
 }
 

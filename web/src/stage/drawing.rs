@@ -33,7 +33,8 @@ impl PartialEq for Stages {
 }
 
 impl Stages {
-    /// Called before a render, which may start another animation. Records the simulator's animation time.
+    /// Pauses drawing before a Yew render, which may start another animation. Also records the simulator's animation time,
+    /// and in `still` whether the reader prefers reduced motion.
     pub(crate) fn prepare(&self, lab: &Lab, still: bool) {
         self.0.still.set(still);
         self.0.rendering.set(true);

@@ -32,7 +32,7 @@ crate::words::words! {
     Things: "Things on the stage", "舞台上的对象";
 }
 
-/// The clickable areas, in pixels of the stage's box.
+/// The clickable areas of the picture, in pixels relative to the element that contains it.
 #[derive(PartialEq)]
 pub(super) struct Layout {
     things: Vec<Pressable>,
@@ -86,7 +86,7 @@ impl Layout {
 pub(super) struct Props {
     pub(super) lab: LabHandle<u64>,
     pub(super) layout: Rc<Layout>,
-    /// The power buttons, which need no menu.
+    /// The servers' power buttons, which act at once instead of opening a menu.
     pub(super) tools: Vec<ToolButton>,
 }
 
@@ -124,8 +124,8 @@ pub(super) fn Hands(props: &Props) -> Html {
         use_effect_with((*open).clone(), move |open| {
             let outside = open.is_some().then(|| {
                 listen(&gloo_utils::document(), "click", move |event: &Event| {
-                    // A menu item that opened a submenu is no longer in the document, and must not count as an outside
-                    // click.
+                    // A click on an item that opens a submenu removes that item from the document. Ignore such targets, or
+                    // the click would count as outside the menu and close it.
                     let at = event.target_dyn_into::<Node>().filter(Node::is_connected);
                     if at.is_some_and(|at| !holds(&root, &at)) {
                         close.emit(());

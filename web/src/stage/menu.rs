@@ -19,7 +19,8 @@ use crate::task::fault_mark;
 use crate::widgets::icon::{Icon, icon_button};
 use crate::widgets::popover::on_key;
 
-/// These sizes match `static/styles/story/hands.css`, in pixels. A menu that turns out taller scrolls.
+/// The menu's width in pixels. It and the sizes below match `static/styles/story/hands.css`. A menu that is taller than
+/// these sizes predict scrolls.
 const WIDTH: f32 = 350.0;
 /// The extra width for showing an item's cost, in an exercise that allows only a limited number of faults.
 const COST_WIDTH: f32 = 70.0;
@@ -62,7 +63,7 @@ crate::words::words! {
     OneFault: "1 fault", "1 次故障";
 }
 
-/// The result of a menu.
+/// What the reader chose in a menu.
 pub(super) enum Choice {
     Nothing,
     /// Opens the inspector on the object.
@@ -75,7 +76,7 @@ pub(super) struct Props {
     pub(super) menu: Rc<Menu>,
     /// Whether to mark the items that use up one of the faults that an exercise allows.
     pub(super) shows_costs: bool,
-    /// The object's area, in pixels of the stage.
+    /// The area of the object that the menu belongs to, in pixels relative to the picture.
     pub(super) beside: Area,
     pub(super) stage: NodeRef,
     pub(super) on_choice: Callback<Choice>,

@@ -36,7 +36,7 @@ pub(crate) struct Props {
     pub(crate) label: String,
     pub(crate) lang: Lang,
     pub(crate) stages: Stages,
-    /// What the reader can do to the servers.
+    /// The action buttons to show for the servers.
     #[prop_or_default]
     pub(crate) tools: Vec<ToolButton>,
     /// A handle to the lab, if the objects in the picture are clickable.

@@ -32,7 +32,8 @@ pub(super) fn buttons(props: &Props, view_box: &str, areas: &[(ServerId, Area)])
     html! { <svg class="stage-tools" viewBox={view_box.to_owned()} role="none">{ for areas.iter().map(of_server) }</svg> }
 }
 
-/// The CSS class that says whether icons, labels or both fit. A label is shown whole or not at all.
+/// The CSS class that says whether the buttons have room for icons, labels or both. Labels that do not fit are hidden, never
+/// cut off.
 fn labels(tools: &[&ToolButton], area: &Area, lang: Lang) -> &'static str {
     let room = area.width as u64 / tools.len().max(1) as u64;
     let labels = || tools.iter().map(|tool| tool.label.get(lang));

@@ -15,7 +15,7 @@ pub(super) struct Controls<'a> {
     pub(super) lang: Lang,
     pub(super) lesson: &'a LessonContext,
     pub(super) story: &'a StoryView,
-    /// The selected answer and confidence.
+    /// The index of the selected answer, and how sure the reader is of it (0 for a guess, up to 2 for sure).
     pub(super) chosen: (Option<usize>, Option<usize>),
     pub(super) playing: bool,
     /// True in the story view, which steps by moves (groups of similar steps). The full view steps by chapters.

@@ -44,9 +44,10 @@ pub(crate) use unit::{InUnit, UnitSheet};
 /// Information about the current lesson, apart from its texts.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct LessonContext {
-    /// The lesson's language, if it has only one. The page's own texts may be in the other.
+    /// The lesson's language, if it has no translation. The page's own texts, such as button labels, may be in another
+    /// language.
     pub(crate) lang: Option<Lang>,
-    /// The URL that its file was fetched from, which is the base of its relative links.
+    /// The URL that the lesson's file was fetched from. Relative links in the lesson are resolved against it.
     pub(crate) address: Option<String>,
     pub(crate) unit: Option<InUnit>,
     /// Whether a link to a bundled lesson opens in this page instead of a new tab.
@@ -150,7 +151,7 @@ pub(crate) fn LessonCard(props: &CardProps) -> Html {
 pub(crate) struct Props {
     pub(crate) story: StoryView,
     pub(crate) size: Size,
-    /// The selected answer and confidence.
+    /// The index of the selected answer, and how sure the reader is of it (0 for a guess, up to 2 for sure).
     pub(crate) chosen: (Option<usize>, Option<usize>),
     pub(crate) playing: bool,
     pub(crate) on_story: Callback<StoryRequest>,

@@ -27,7 +27,7 @@ pub(crate) struct Props {
     pub(crate) is_blank: bool,
     /// Whether "next" opens another lesson.
     pub(crate) has_next_lesson: bool,
-    /// Help opens whenever this changes to a non-zero value.
+    /// A counter of requests to open the help dialog. The dialog opens whenever it changes to a non-zero value.
     pub(crate) help: u32,
 }
 

@@ -55,7 +55,8 @@ pub(crate) fn formatted(nodes: &[Node]) -> Html {
     nodes.iter().enumerate().map(one).collect()
 }
 
-/// Renders a text in a place that has room for only one paragraph. If `nodes` is anything else, shows `plain` instead.
+/// Renders a text in a place that has room for only one paragraph. If `nodes` is not exactly one paragraph, the unformatted
+/// text `plain` is shown instead.
 pub(crate) fn paragraph(nodes: &[Node], plain: &str) -> Html {
     match nodes {
         [Node::Element(Element::Paragraph, inside)] => formatted(inside),

@@ -12,8 +12,8 @@ use super::terms::with_issues;
 use super::{LessonContext, asks};
 use crate::widgets::icon::Icon;
 
-/// Renders the text. If `scrolls` is set, it can be scrolled by keyboard when it overflows. A question is outside the
-/// scrolling part.
+/// Renders the lesson's current text. If `scrolls` is set, the text can be scrolled by keyboard when it overflows. An open
+/// question is placed below the scrolling part, so it stays visible.
 pub(super) fn read(lang: Lang, lesson: &LessonContext, story: &StoryView, scrolls: bool) -> Html {
     let question = story.question.as_ref().filter(|_| asks(story));
     let nodes = nodes(lang, story);
@@ -34,7 +34,8 @@ pub(super) fn nodes(lang: Lang, story: &StoryView) -> &[Node] {
     }
 }
 
-/// A key that gives each formatted text a new element, so that it starts scrolled to the top.
+/// The Yew key of the text's element. It differs for each text that may overflow, so that such a text gets a new element and
+/// starts scrolled to the top.
 pub(super) fn key(story: &StoryView, nodes: &[Node]) -> usize {
     match needs_box(nodes) {
         false => 0,

@@ -7,13 +7,13 @@ pub(crate) enum Size {
     Tall,
     /// A laptop window.
     Desk,
-    /// A low window.
+    /// A window that is at most 820 pixels high.
     Low,
-    /// A frame in an article, or a window zoomed to 200%, down to 640 by 360.
+    /// An `<iframe>` in an article, or a window zoomed to 200%. It may be as small as 640 by 360 pixels.
     Frame,
-    /// One column.
+    /// A window that is less than 640 pixels wide, laid out in one column.
     Phone,
-    /// One column in a frame of an article. It never scrolls, so that swiping scrolls the article.
+    /// A narrow `<iframe>` in an article, laid out in one column. It never scrolls, so that swiping scrolls the article.
     Card,
 }
 

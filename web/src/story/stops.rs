@@ -60,7 +60,8 @@ pub(crate) fn Stops(props: &Props) -> Html {
     }
 }
 
-/// The chapter dots and the same position in numbers. Between two chapters, the number is that of the next one.
+/// Renders a dot for each chapter, and the reader's position as text, such as `2 of 5`. Between two chapters, the number is
+/// that of the next one.
 fn chapters(lang: Lang, story: &StoryView, on_story: &Callback<StoryRequest>) -> Html {
     let (moves, on_the_way) = (&story.moves, is_on_the_way(story));
     let stop = |(at, chapter): (usize, &Chapter)| {

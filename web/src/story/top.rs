@@ -20,7 +20,7 @@ pub(crate) struct Props {
     pub(crate) size: Size,
     /// The lesson's title, for the Share dialog.
     pub(crate) title: Text,
-    /// Help opens whenever this changes to a non-zero value.
+    /// A counter of requests to open the help dialog. The dialog opens whenever it changes to a non-zero value.
     pub(crate) help: u32,
     pub(crate) lab: LabHandle<()>,
     pub(crate) on_lang: Callback<MouseEvent>,

@@ -51,8 +51,8 @@ impl InUnit {
         self.unit.course.parts.get(self.at + 1)
     }
 
-    /// The label of the main button at the end of the lesson, as a small line and a large one: the next lesson's number
-    /// and title or, after the last lesson, an invitation to see the result.
+    /// The two lines of the main button's label at the end of the lesson. The small line gives the next lesson's number, and
+    /// the large line its title. After the last lesson, they invite the reader to see the result.
     pub(super) fn onward(&self, lang: Lang) -> (String, &str) {
         let all = self.unit.course.parts.len();
         match self.next() {
@@ -105,7 +105,7 @@ pub(crate) fn UnitSheet(props: &Props) -> Html {
     };
     let row = |(at, (part, score)): (usize, (&Part, &Score))| {
         let (is_next, is_shown) = (next == Some(at), props.shown == Some(at));
-        // For the lesson in progress, only close the dialog so that it continues where it is.
+        // A click on the lesson in progress only closes the dialog, so that the lesson continues where the reader left it.
         let onclick = closing((unfinished != Some(at)).then_some(StoryRequest::Part(at)));
         let go = if is_begun {
             Word::Continue

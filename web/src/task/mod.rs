@@ -45,7 +45,8 @@ pub(crate) fn TaskScreen(props: &Props) -> Html {
     );
     let (context, task) = (use_page_context(), &props.task);
     let (is_hint_open, hint_index) = (use_state_eq(|| false), use_state_eq(|| 0_usize));
-    // The hint takes the place of the text, so it closes when there is something new to read.
+    // An open hint covers the task's text, so close the hint when that text changes: the run has advanced, or the solution
+    // is shown.
     let close_hint = is_hint_open.setter();
     use_effect_with((props.story.moves.count, task.shows_solution), move |_| {
         close_hint.set(false);

@@ -16,7 +16,7 @@ use crate::words as page;
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
     pub(crate) lab: LabHandle<u64>,
-    /// The two branches.
+    /// The indices of the two branches to compare.
     pub(crate) pair: (usize, usize),
 }
 

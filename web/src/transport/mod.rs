@@ -139,7 +139,7 @@ fn count(context: &PageContext, props: &Props) -> Html {
     }
 }
 
-/// Undo and redo, named after what they would do.
+/// The undo and redo buttons. Each tooltip names the action concerned, as in `Undo: S3 loses power`.
 pub(crate) fn edits(context: &PageContext, t: &Transport) -> Html {
     let edit =
         |icon: Icon, word: page::Word, id: &'static str, name: &Option<Text>, action: Action| {

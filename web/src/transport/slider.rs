@@ -60,8 +60,8 @@ pub(super) fn slider(context: &PageContext, t: &Transport, sentence: &str) -> Ht
     }
 }
 
-/// An overlay that handles the pointer when the track compresses part of the run, so that steps are not evenly spaced. The
-/// `<input type="range">` below the overlay can only space steps evenly, so it is then used only for the keyboard.
+/// An overlay that handles pointer input when the slider compresses part of the run, so that its steps are not evenly
+/// spaced. The `<input type="range">` below the overlay assumes even spacing, so it then handles only the keyboard.
 fn pointer_area(context: &PageContext, scale: Scale) -> Html {
     let act = context.act.clone();
     let seek = Callback::from(move |event: PointerEvent| {
@@ -133,7 +133,8 @@ fn fork(from: u64, to: u64, name: Option<String>) -> Html {
     </>}
 }
 
-/// The marks to draw, each with whether its label fits without touching another.
+/// The marks to draw on the slider, such as chapters and crashes. Each comes with a flag that says whether its label fits
+/// without touching another.
 fn named<'a>(context: &PageContext, t: &'a Transport) -> Vec<(&'a Mark, bool)> {
     let track = track(context);
     let at = |mark: &Mark| t.scale.place(mark.step, track);
@@ -221,12 +222,12 @@ fn difference(step: u64, scale: Scale) -> Html {
     html! { <svg class="ov" x={place(step + 1, scale)} y="54%" width="1" height="1"><path class="differs" d="M0-8 6 0 0 8-6 0Z" /></svg> }
 }
 
-/// The position of a step on the track.
+/// The position of a step on the track, as a CSS percentage.
 pub(super) fn place(step: u64, scale: Scale) -> String {
     percent(scale.place(step, WHOLE))
 }
 
-/// The width between two steps.
+/// The distance between two steps on the track, as a CSS percentage.
 pub(super) fn span(from: u64, to: u64, scale: Scale) -> String {
     percent(scale.place(to, WHOLE) - scale.place(from, WHOLE))
 }

@@ -17,7 +17,7 @@ const PORTION: usize = 1 << 20;
 /// The compression format and the decoder's state.
 pub(super) enum Inflating {
     Stored,
-    /// A member of a zip.
+    /// Inside a deflated file of a zip archive.
     Deflate(DeflateDecoder<Vec<u8>>),
     /// Inside a gzip member.
     Gzip(Box<GzDecoder<Vec<u8>>>),
@@ -72,7 +72,7 @@ impl Inflating {
             Self::Gzip(decoder) => {
                 let taken = decoder.write(packed)?;
                 out.append(decoder.get_mut());
-                // A decoder takes nothing more once its member has ended.
+                // The decoder consumes no more input once its gzip member has ended.
                 if taken == 0 {
                     out.append(&mut self.finish()?);
                     *self = Self::Between;

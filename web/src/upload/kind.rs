@@ -40,8 +40,8 @@ impl Kind {
         let is_gzip = head.starts_with(GZIP);
         let mut inner = Vec::new();
         if is_gzip {
-            // The head ends in the middle of the stream, so an error is expected. The bytes decoded before it are
-            // enough.
+            // `head` is only the start of the gzip stream, so decoding it is expected to fail. The bytes decoded before the
+            // error are enough to detect the format inside.
             let _ = MultiGzDecoder::new(head).take(512).read_to_end(&mut inner);
         }
         if Unpacking::recognises(head) {
@@ -79,8 +79,8 @@ impl Kind {
     }
 }
 
-/// Whether a file's name looks like that of an archive. This is for members of an archive, whose bytes are read only if
-/// ZooKeeper would read that file.
+/// Whether a file's name looks like that of an archive. A file inside an archive can be judged only by its name, because its
+/// bytes are not read unless it is a file that ZooKeeper would read.
 pub(super) fn is_named_like_archive(path: &str) -> bool {
     Kind::by_name(path) != Kind::Plain
 }

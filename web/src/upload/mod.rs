@@ -72,7 +72,7 @@ pub(crate) fn read(
     });
 }
 
-/// Restores the disks of a saved run from the cache, and then the run.
+/// Restores a saved run. If the run uses imported disks, they are first read back from the browser's cache.
 pub(crate) fn bring_back(lab: &Rc<RefCell<Lab>>, saved: String, on_progress: Callback<()>) {
     let lab = Rc::clone(lab);
     spawn_local(async move {
@@ -96,7 +96,8 @@ pub(crate) fn bring_back(lab: &Rc<RefCell<Lab>>, saved: String, on_progress: Cal
 struct Source<'a> {
     path: &'a str,
     file: &'a Blob,
-    /// Whether it is the only file, so that its members' paths cannot collide with others.
+    /// Whether this is the only file of the import. If it is an archive, the paths inside it then cannot collide with those
+    /// of another.
     alone: bool,
 }
 
@@ -234,7 +235,8 @@ impl Upload {
         self.lab(|lab, id| lab.import_piece(id, piece))
     }
 
-    /// Calls the lab, which returns whether to continue, and reports progress at intervals.
+    /// Runs `act` on the simulator, and returns `Stopped` if `act` returns false. Also calls `on_progress`, at most once in
+    /// `TELL_MS`.
     fn lab(&mut self, act: impl FnOnce(&mut Lab, ImportId) -> bool) -> Result<(), Stopped> {
         let goes_on = act(&mut self.lab.borrow_mut(), self.id);
         let now_ms = now_ms();
@@ -252,7 +254,8 @@ impl Upload {
         Stopped
     }
 
-    /// Ends the whole import because one file cannot be read. With a file missing, the verdict on its disk would be wrong.
+    /// Aborts the whole import because one file cannot be read. Without that file, the report on whether its disk can be
+    /// recovered would be wrong.
     fn refuse(&self, source: Source<'_>, why: Text) -> Stopped {
         self.lab
             .borrow_mut()

@@ -89,8 +89,8 @@ impl Upload {
                     }
                 }
             }
-            // Report a special member, such as a symbolic link, whatever its name, because it may stand for a server's
-            // directory.
+            // Report every skipped special member, such as a symbolic link. Even one whose name ZooKeeper would ignore may
+            // stand for a server's directory.
             Member::Special { path } => self.skips.add(Skipped::Link, &source.path_of(path)),
             Member::AfterEnd => self.skips.add(Skipped::AfterEnd, source.path),
         }

@@ -14,7 +14,8 @@ use super::{Source, Stopped, Upload};
 
 /// The central directory must lie within this many bytes of the end, which is enough for some 30,000 members.
 const TAIL: u64 = 4 << 20;
-/// The length of a member's local header. It ends with the lengths of the name and the extra fields, which follow it.
+/// The length of the fixed part of a member's local header. Its last two fields are the lengths of the file name and of the
+/// extra fields, both of which come after it.
 const HEADER: u64 = 30;
 
 /// A file in the central directory.
@@ -29,7 +30,8 @@ struct Entry {
     is_link: bool,
 }
 
-/// The end of a file, read in advance because `rawzip` reads synchronously and a browser does not.
+/// The last bytes of a zip file. They are read in advance, because `rawzip` reads synchronously while a browser reads files
+/// only asynchronously.
 struct Tail {
     start: u64,
     bytes: Vec<u8>,
@@ -53,7 +55,7 @@ fn entries(tail: &Tail) -> Option<Vec<Entry>> {
     let (mut list, mut all) = (zip.entries(&mut buffer), Vec::new());
     while let Some(entry) = list.next_entry().ok()? {
         all.push(Entry {
-            // Windows PowerShell 5 writes backslashes.
+            // Zips made by Windows PowerShell 5 have backslashes in their paths.
             path: String::from_utf8_lossy(entry.file_path().as_bytes()).replace('\\', "/"),
             header_at: entry.local_header_offset(),
             packed_len: entry.compressed_size_hint(),

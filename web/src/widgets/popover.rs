@@ -157,7 +157,7 @@ pub(crate) struct ItemProps {
     /// A secondary line of text.
     #[prop_or_default]
     pub(crate) about: AttrValue,
-    /// A number or a key, shown at the right.
+    /// A short text at the right of the item, such as a count or a keyboard shortcut.
     #[prop_or_default]
     pub(crate) note: AttrValue,
     /// Whether this option is the selected one, or `None` if the item is not an option.
@@ -217,8 +217,8 @@ pub(crate) fn on_key(event: &KeyboardEvent, panel: &NodeRef, close: &Callback<()
     event.stop_propagation();
 }
 
-/// Moves the focus to the control whose index `to` computes from the current one. Indices wrap around, so -1 is the
-/// last.
+/// Moves the focus to another control in the box. `to` maps the index of the focused control, if any, to the new index.
+/// Indices wrap around, so -1 is the last control.
 fn go(panel: &NodeRef, to: fn(Option<i32>) -> i32) {
     let stops = panel.cast().map(|it| stops(&it)).unwrap_or_default();
     let active = gloo_utils::document().active_element();

@@ -19,7 +19,8 @@ pub(crate) struct Props {
     /// `data-id` of the dialog.
     pub(crate) id: &'static str,
     pub(crate) title: AttrValue,
-    /// Focus the dialog instead of a field, because an on-screen keyboard would cover half of the sheet.
+    /// Whether the dialog itself gets the focus instead of one of its fields. This avoids opening an on-screen keyboard,
+    /// which would cover half of the dialog.
     #[prop_or_default]
     pub(crate) calm: bool,
     /// Content beside the title.

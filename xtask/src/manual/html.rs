@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use pulldown_cmark::html::push_html;
 use pulldown_cmark::{Alignment, Event, HeadingLevel, Options, Parser, Tag, TagEnd};
 
-/// A page with fewer sections gets no table of contents.
+/// The minimum number of sections for which a page gets a table of contents.
 const SECTIONS_MIN: usize = 3;
 
 pub(super) struct Document {
@@ -59,7 +59,8 @@ impl Document {
         Self {
             title: title.unwrap_or_default(),
             sections,
-            // Screen readers would announce an empty header for every cell below it.
+            // Turn empty header cells into plain cells, or screen readers would announce an empty header for every cell
+            // below them.
             body: rendered(events).replace("<th></th>", "<td></td>"),
         }
     }

@@ -6,7 +6,7 @@ use std::path::Path;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
     Markdown,
-    /// The licence and lessons, which are shown as they are written.
+    /// A file that is shown verbatim instead of being rendered: the licence or a lesson.
     Text,
     Image,
     /// A file in `static/examples/`. It is not copied into the manual, because the built page already includes the
@@ -45,7 +45,7 @@ impl Kind {
 
 pub(super) struct Links<'a> {
     root: &'a Path,
-    /// The address under which the repository's files can be read, if it is known.
+    /// The base URL under which the repository's source files can be read on GitHub, if it is known.
     sources: Option<String>,
     /// The files that links lead to.
     pub(super) reached: Vec<String>,

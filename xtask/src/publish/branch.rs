@@ -69,7 +69,7 @@ impl Branch {
         shell::run_reading(&mut self.git(args), shell::say)
     }
 
-    /// Returns what git prints.
+    /// Runs git with these arguments and returns its output.
     fn ask(&self, args: &[&str]) -> Result<String, String> {
         let command = format!("git {}", args.join(" "));
         let output = self.git(args).output();

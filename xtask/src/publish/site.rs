@@ -15,10 +15,10 @@ use super::branch::Branch;
 use super::{VERSION, check_tag, dist};
 use crate::{files, manual, page, places};
 
-/// How many builds keep their code files. Each takes about 6 MB.
+/// The number of recent builds whose `.js`, `.css` and `.wasm` files stay on the site. Each build takes about 6 MB.
 const BUILDS_KEPT: usize = 20;
 const BUILDS: &str = "builds.txt";
-/// GitHub may keep a custom domain in this file.
+/// The file in which GitHub Pages stores a custom domain. It is kept when the page is replaced.
 const DOMAIN: &str = "CNAME";
 
 /// `cargo xtask site [--tag TAG] [--push]`.

@@ -40,7 +40,8 @@ pub(super) fn any() -> Result<PathBuf, String> {
     build(&["--bin", NAME])
 }
 
-/// Builds the selected programs of `xtask/wasm-bindgen`, unless they are up to date, and returns their folder.
+/// Builds programs of `xtask/wasm-bindgen`, unless they are up to date, and returns their folder. `selection` holds the
+/// cargo arguments that choose them, such as `--bin wasm-bindgen`.
 pub(super) fn build(selection: &[&str]) -> Result<PathBuf, String> {
     if !built().is_dir() {
         println!("-- {NAME}: built once, in about a minute");

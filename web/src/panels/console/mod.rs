@@ -24,7 +24,7 @@ const NEW: &str = "+";
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct Props {
-    /// A handle that changes only when the content of a console does.
+    /// A handle to the simulator. It changes, and so causes a render, only when the content of a client's console changes.
     pub(crate) lab: LabHandle<u64>,
     pub(crate) clients: Vec<ClientView>,
 }
@@ -37,7 +37,8 @@ pub(crate) fn ConsolePanel(props: &Props) -> Html {
     let offered = use_state(Vec::<String>::new);
     let keys = use_mut_ref(Keys::default);
     let last = view.lines.last().map(|line| line.number);
-    // Also scroll to the end when completions appear, because they take room from the log.
+    // Scroll the console's output to its end when a line is added or another client is chosen. Also do so when Tab
+    // completions appear, because they take room from the output.
     let shows = (last, view.client, offered.len());
     use_effect_with((log.clone(), shows), |(log, _)| {
         if let Some(log) = log.cast::<Element>() {

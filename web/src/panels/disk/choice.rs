@@ -12,7 +12,8 @@ pub(crate) struct DiskChoice {
     pub(crate) list: bool,
     /// Whether bytes are shown instead of fields, if there is no room for both.
     pub(crate) bytes: bool,
-    /// The inspector's item that this selection last jumped to. It prevents a second jump to the same item.
+    /// The log entry or file that was last selected here because it was opened in the inspector. Remembering it keeps the
+    /// panel from jumping to the same item again.
     pub(crate) inspected: Option<Target>,
     /// The index of the first visible row in the list of parts, or `None` until the user pages through that list.
     pub(crate) first: Option<usize>,

@@ -192,7 +192,7 @@ fn field_row(lang: Lang, at: usize, field: &FieldView, open: bool, pointer: &Poi
         Tone::Bad => Some("bad"),
         Tone::Key => Some(if open { "key lens2" } else { "key" }),
     };
-    // Show six bytes of a long field, which leaves room for the count of the rest.
+    // For a long field, show only the first six bytes, which leaves room for the number of remaining bytes, as in `+58`.
     let (bytes, more) = match field.len > field.head.len() as u64 {
         true => (&field.head[..6], Some(format!("+{}", field.len - 6))),
         false => (&field.head[..], None),

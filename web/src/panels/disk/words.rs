@@ -34,7 +34,7 @@ crate::words::words! {
 }
 
 crate::words::phrases! {
-    /// The epochs that recovery finds.
+    /// The accepted epoch and the current epoch that a recovering server would find on its disk.
     epochs(accepted: i64, current: i64): "epoch accepted {accepted}, current {current}", "epoch accepted {accepted}，current {current}";
     lost(range: &str): "lost: {range}", "丢失：{range}";
     /// The length and offset of a record.
@@ -55,7 +55,7 @@ pub(super) const fn safety(lang: Lang, safety: Safety) -> &'static str {
     }
 }
 
-/// A note on a file in addition to its sizes, if there is one.
+/// An extra note that is shown with a file's sizes, such as "name not on disk", or `None` if there is nothing to add.
 pub(super) fn file_note(lang: Lang, file: &FileRow) -> Option<String> {
     let FileRow {
         lost, back, zeros, ..

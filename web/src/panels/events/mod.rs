@@ -28,13 +28,14 @@ pub(crate) struct Props {
     pub(crate) differs: Option<u64>,
 }
 
-/// How many lines are rendered immediately after a jump so long that no line of the previous list can be reused.
+/// After a jump to a distant step, none of the rendered lines can be reused. Only this many lines are then rendered at
+/// first.
 const FEW: usize = 12;
-/// After a jump, the older lines are rendered only after this many milliseconds, which keeps repeated jumps fast.
+/// After such a jump, the older lines are rendered only after this many milliseconds, which keeps repeated jumps fast.
 const STAYS_MS: u32 = 200;
 
-/// How many of the `past` lines to render. After a jump so long that no rendered line can be reused, this is `FEW` until
-/// `STAYS_MS` have passed.
+/// How many of the `past` lines to render. This is normally all of them, but only `FEW` for the first `STAYS_MS` after a
+/// jump to a distant step.
 #[hook]
 fn use_lines(past: &[EventLine]) -> usize {
     let step = |line: Option<&EventLine>| line.map_or(0, |line| line.step);
@@ -148,7 +149,7 @@ fn row(context: &PageContext, line: &EventLine, props: &Props) -> Html {
     }
 }
 
-/// Scrolls only the list, so that the current step is in its lower half.
+/// Scrolls the list, but not the page around it, so that the current step is in the list's lower half.
 fn keep_now_in_view(list: &HtmlElement) {
     let found = list.query_selector(".now, .here").ok().flatten();
     if let Some(row) = found.and_then(|row| row.dyn_into::<HtmlElement>().ok()) {

@@ -84,8 +84,8 @@ fn button(
     html! { <button type="button" {class} {onclick} {disabled} data-kind={kind} data-id={id}>{ text }</button> }
 }
 
-/// For each server, the index of the imported disk chosen for it; and the names of all imported disks at the time of that
-/// choice, so that a new import resets it.
+/// The user's assignment of imported disks to servers. The first list holds the index of the disk chosen for each server.
+/// The second holds the names of all disks at the time of that choice, so that the choice is discarded after a new import.
 type Plan = UseStateHandle<(Vec<Option<usize>>, Vec<String>)>;
 
 /// The imported disks, and the controls that start an ensemble from them.

@@ -35,7 +35,7 @@ crate::words::words! {
 crate::words::phrases! {
     disk_of(server: ServerId, step: u64): "Disk of {server} at step {step}", "第 {step} 步时 {server} 的磁盘";
     disk_for(server: usize): "Disk for S{server}", "S{server} 的磁盘";
-    /// Why a server with the epochs on this disk would refuse to start in an ensemble.
+    /// Says that a server with this disk would refuse to start in an ensemble because of the epochs stored on the disk.
     epochs_refused(why: &str): "In an ensemble this server does not start: {why}", "作为集群成员时无法启动：{why}";
     next(step: &str): "What to do: {step}.", "处理办法：{step}。";
 }

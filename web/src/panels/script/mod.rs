@@ -153,7 +153,7 @@ fn behind(text: &str, line: Option<u32>, mark: &NodeRef, node: &NodeRef) -> Html
     }
 }
 
-/// The error message with its position, and the line with a caret below the column.
+/// Renders a script error: the message with its line and column, and the faulty script line with a `^` below that column.
 fn error_box(context: &PageContext, error: &Notice, text: &str) -> Html {
     let shown = error.place.and_then(|(line, column)| {
         let line = text.lines().nth(line.checked_sub(1)? as usize)?;

@@ -96,7 +96,8 @@ fn head(context: &PageContext, props: &Props, view: &VaultView) -> Html {
     }
 }
 
-/// The backup policy, log shipping, restores, and what a disaster would lose or has lost.
+/// Renders the panel's summary: the backup policy, log shipping, restores, recoveries, and what a disaster would lose or has
+/// lost.
 fn facts(context: &PageContext, view: &VaultView) -> Html {
     let lang = context.lang;
     let policy = view.policy.as_ref();

@@ -61,7 +61,8 @@ pub(super) fn ruler(lang: Lang, view: &VaultView) -> Html {
     }
 }
 
-/// The period that a backup covers: the time since its parent if it is incremental, and otherwise the time spent copying it.
+/// The period that a backup covers, as start and end in microseconds. An incremental backup covers the time since its parent
+/// backup was taken. Any other covers the time during which it was copied.
 fn covers(view: &VaultView, backup: &VaultBackup) -> (u64, u64) {
     let parent = backup.parent.as_ref();
     let parent = parent.and_then(|name| view.backups.iter().find(|b| b.name == *name));

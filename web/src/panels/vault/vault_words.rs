@@ -74,7 +74,8 @@ crate::words::plurals! {
         "找回此前丢失的 {n} 次写入，没有新的丢失";
     /// Writes that the restore loses.
     gets_lost(n: u64): "{n} write with OK is lost" | "{n} writes with OK are lost", "丢失 {n} 次已返回成功的写入";
-    /// Confirmed writes that the restore discards on purpose, having listed them beforehand.
+    /// Writes that were confirmed to clients and that the restore discards on purpose. The restore lists them before it
+    /// starts.
     given_up(n: u64): "{n} write with OK is given up, as listed" | "{n} writes with OK are given up, as listed", "按清单放弃 {n} 次已返回成功的写入";
     differs(n: u64): "{n} znode differs: before and after" | "{n} znodes differ: before and after", "数据树有 {n} 个 znode 不同：前后对比";
     backups(n: usize, bytes: &str): "{n} backup, {bytes} B" | "{n} backups, {bytes} B", "{n} 份备份，{bytes} B";
@@ -207,7 +208,7 @@ pub(super) fn policy(lang: Lang, policy: &PolicyView) -> String {
     text
 }
 
-/// Describes a server's recovery: automatic or manual, by which means, how many bytes and how long.
+/// Describes a server's recovery: whether it was automatic or manual, its method, the number of bytes and the duration.
 pub(super) fn recovery(lang: Lang, recovery: &RecoveryView) -> String {
     let (server, means) = (recovery.server, recovery.means.words());
     let took = crate::words::seconds(recovery.took_us);

@@ -113,7 +113,7 @@ pub(super) fn Wizard(props: &Props) -> Html {
     let runs = shown.is_some_and(DrillView::runs);
     let tried = use_node_ref();
     let any = shown.is_some_and(|drill| !drill.done.is_empty() || drill.refused.is_some());
-    // Scroll to the results, which would be out of sight in a low window.
+    // Scroll to the trial results, which would be out of sight in a short window.
     use_effect_with((tried.clone(), any), |(tried, any)| {
         let found = tried.cast::<Element>().filter(|_| *any);
         let first = found.and_then(|all| all.query_selector(".trial, .warn").ok()?);

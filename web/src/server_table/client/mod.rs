@@ -62,8 +62,8 @@ fn lines(clients: &[&ClientView], room: usize, now_us: u64, context: &PageContex
     </>}
 }
 
-/// Splits the clients into those shown, in order of creation, and the rest. Clients are preferred if they hold a fencing
-/// token, are frozen or just got a watch event, and after that by how recent their last request is.
+/// Splits the clients into at most `room` that are shown, in order of creation, and the rest. Priority goes to clients that
+/// hold a fencing token, are frozen or just got a watch event, and then to those with the most recent request.
 fn most_telling<'a>(
     clients: &[&'a ClientView],
     room: usize,
@@ -87,7 +87,8 @@ fn line(client: &ClientView, now_us: u64, context: &PageContext) -> Html {
         { bell(client, lang) }<div class="cm">{ bar(client, now_us, lang) }</div>
     </>};
     let (looked, onclick) = context.closely(Target::Client(client.id));
-    // This line is too small for a button. Keyboard users reach the client through its server.
+    // This line is too small to be a button, so it is a clickable `<div>`. Keyboard users reach the client through its
+    // server.
     html! {
         <div class={classes!("client", "mini", looked.then_some("on"), client.paused.then_some("paused"))} {onclick}
             title={say::about(context, client, now_us)} data-kind="client" data-id={client.name.clone()}>{ inside }</div>
@@ -171,7 +172,8 @@ fn bell(client: &ClientView, lang: Lang) -> Html {
     }
 }
 
-/// The icon for an outcome, which can be recognized without its colour.
+/// The icon for a request's outcome, such as a tick or a cross. Each has its own shape, so it can be recognized without its
+/// colour.
 pub(in crate::server_table) fn shape(class: &'static str) -> Html {
     let path = match class {
         "done" => "M1.5 5.5 4 8 8.5 2",
@@ -251,7 +253,7 @@ fn outcome(client: &ClientView, request: &RequestView, context: &PageContext) ->
     }
 }
 
-/// A client in one line, where there is no client column.
+/// Renders a client as a single line, for layouts in which the server table has no client column.
 pub(in crate::server_table) fn client_line(
     client: &ClientView,
     now_us: u64,
