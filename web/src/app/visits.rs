@@ -54,7 +54,7 @@ pub(super) struct Left {
 
 /// Where Back, Forward or a link within the page has led.
 pub(super) enum HistoryMove {
-    /// Only the URL fragment has changed.
+    /// The URL has a new fragment, which the caller must follow. It may name a position or another lesson.
     Fragment,
     /// Nothing is left for the caller to do: the lesson list has opened or closed, or the page is reloading.
     Done,

@@ -96,11 +96,11 @@ pub struct StoryView {
     pub back_to: Option<Text>,
     /// Whether a second run, with the demonstrated bug fixed, is shown beside this one. `None` if the lesson has no such run.
     pub compares: Option<bool>,
-    /// At the last chapter, the lesson that follows.
+    /// The lesson that follows. It is set at the last chapter, and when the lesson's task is solved.
     pub then: Option<Card>,
     /// The course of the next lesson (`then`), if it differs from the course of this lesson.
     pub next_course: Option<Group>,
-    /// Whether this is the last chapter of a bundled lesson that has no next lesson.
+    /// Whether the reader has finished a bundled lesson that has no next lesson, and is offered the lesson list instead.
     pub leads_to_list: bool,
     /// At the last chapter, a note that the simulation included ZabLab's bug fixes, which no ZooKeeper release has.
     pub corrections_note: Option<Text>,

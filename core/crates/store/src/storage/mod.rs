@@ -13,9 +13,7 @@
 //!   epochs   acceptedEpoch, currentEpoch
 //!   recovery snapshot + log ──► database, with a report
 //!   fields   field names for the parsed bytes                            anatomy   a file's parts and fields
-//!   image    the files of a real directory, brought into a run
-//!   myid     the id of a real server    pairing   which server a log directory belongs to
-//!   archive  files in a tar archive, read and written piece by piece
+//!   data_dir the directories of a real server, brought into a run        (image, myid, pairing, archive)
 //!   backup   taken, verified, restored
 //!   purge    deleting old files         damage   deliberate corruption
 //! ```
