@@ -5,7 +5,6 @@ use std::path::Path;
 use std::time::{Duration, Instant};
 
 use fantoccini::actions::{InputSource, KeyAction, KeyActions};
-use fantoccini::error::CmdError;
 use fantoccini::{Client, Locator};
 use serde_json::{Value, json};
 
@@ -116,31 +115,34 @@ impl Page {
     /// If the page does not become ready in time. The message includes the console log.
     pub async fn wait_ready(&self) {
         let ready = "document.documentElement.dataset.ready === 'true'";
-        if !self.comes_true(ready).await {
+        if self.comes_true(ready).await.is_err() {
             let console = self.console().await;
             panic!("the page does not become ready; its console: {console:#?}");
         }
     }
 
-    /// Waits until a JavaScript expression is true.
+    /// Waits until a JavaScript expression is true. It may throw until then, because the elements that it reads may not be
+    /// rendered yet.
     ///
     /// # Panics
     /// When it does not come true.
     pub async fn wait_until(&self, expression: &str) {
-        assert!(
-            self.comes_true(expression).await,
-            "did not come true in {PATIENCE:?}: {expression}"
-        );
+        if let Err(last) = self.comes_true(expression).await {
+            panic!("did not come true in {PATIENCE:?}, and ended with {last}: {expression}");
+        }
     }
 
-    async fn comes_true(&self, expression: &str) -> bool {
+    /// Polls an expression until it is true. After [`PATIENCE`], returns its last value or exception as the error.
+    async fn comes_true(&self, expression: &str) -> Result<(), String> {
         let start = Instant::now();
         loop {
-            if let Ok(Value::Bool(true)) = self.evaluate(expression).await {
-                return true;
-            }
+            let last = match self.evaluate(expression).await {
+                Ok(Value::Bool(true)) => return Ok(()),
+                Ok(value) => value.to_string(),
+                Err(error) => error,
+            };
             if start.elapsed() > PATIENCE {
-                return false;
+                return Err(last);
             }
             // Each poll costs the browser milliseconds, so poll less often as the wait gets longer.
             let pause =
@@ -159,21 +161,22 @@ impl Page {
     }
 
     /// Evaluates an expression through DevTools. WebDriver's own command would send a large script with every expression,
-    /// which costs more than most expressions do. An error means that the browser gave no answer, for example because it
-    /// navigated away meanwhile.
-    async fn evaluate(&self, expression: &str) -> Result<Value, CmdError> {
+    /// which costs more than most expressions do. An error means that the expression threw, or that the browser gave no
+    /// answer, for example because it navigated away meanwhile.
+    async fn evaluate(&self, expression: &str) -> Result<Value, String> {
         let script = format!("(async () => JSON.stringify(await ({expression}) ?? null))()");
         let wish = json!({ "expression": script, "awaitPromise": true });
         let asked = self
             .client
             .issue_cmd(Extra::devtools("Runtime.evaluate", &wish));
         let answer = tokio::time::timeout(SCRIPT_PATIENCE, asked).await;
-        let answer = answer.unwrap_or_else(|_| panic!("does not end: {expression}"))?;
+        let answer = answer.unwrap_or_else(|_| panic!("does not end: {expression}"));
+        let answer = answer.map_err(|error| error.to_string())?;
         if let Some(thrown) = answer.get("exceptionDetails") {
-            panic!("{expression}: {}", thrown["exception"]);
+            return Err(thrown["exception"].to_string());
         }
         let json = answer["result"]["value"].as_str().unwrap_or("null");
-        Ok(serde_json::from_str(json)?)
+        serde_json::from_str(json).map_err(|error| error.to_string())
     }
 
     /// An attribute of `<html>`, such as `data-step`.
