@@ -106,12 +106,20 @@ pub(crate) fn run_reading(command: &mut Command, mut read: impl FnMut(&str)) -> 
         for line in BufReader::new(reader).split(b'\n').map_while(Result::ok) {
             let line = String::from_utf8_lossy(&line).trim_end().to_owned();
             read(&line);
-            last_lines.push_back(line);
+            // A backtrace would push the message of a failed test out of the last lines.
+            last_lines.extend((!is_stack_frame(&line)).then_some(line));
             last_lines.drain(..last_lines.len().saturating_sub(LAST_LINES));
         }
         child.wait()
     };
     outcome(&words, run()).map_err(|why| [vec![why], last_lines.into()].concat().join("\n"))
+}
+
+/// Whether a line has the form `  12: function` or `  at file:line` of Rust's backtraces.
+fn is_stack_frame(line: &str) -> bool {
+    let text = line.trim_start();
+    let is_numbered = (text.split_once(": ")).is_some_and(|(it, _)| it.parse::<u32>().is_ok());
+    line.starts_with(' ') && (is_numbered || text.starts_with("at "))
 }
 
 /// Runs a command quietly and returns its standard output, or `None` if it failed.
@@ -149,6 +157,14 @@ mod tests {
         let args = locked(&["test", "-p", "x", "--", "--nocapture"]);
         assert_eq!(args.join(" "), "test --locked -p x -- --nocapture");
         assert_eq!(locked(&["fmt", "--check"]), ["fmt", "--check"]);
+    }
+
+    #[test]
+    fn a_panic_message_is_no_stack_frame() {
+        assert!(is_stack_frame("  24: zablab_tests::browser::in_browser"));
+        assert!(is_stack_frame("             at ./src/browser/mod.rs:31:5"));
+        assert!(!is_stack_frame("thread 'a' panicked at src/a.rs:1:2:"));
+        assert!(!is_stack_frame("  left: 3"));
     }
 
     #[test]
