@@ -149,13 +149,14 @@ fn go(context: &PageContext, icon: Icon, word: Word, id: &'static str, to: Optio
     icon_button("btn quiet i", icon, name, "inspect", id, onclick)
 }
 
-/// The last step before the current moment that involves the inspected item.
+/// The last step before the current moment that involves the inspected item. The result is a 0-based step index, while
+/// `step` is the number of steps done, so the current step has the index `step - 1`.
 fn earlier(history: &[PastStep], step: u64) -> Option<u64> {
     let steps = history.iter().map(|past| past.step);
     steps.filter(|at| at + 1 < step).max()
 }
 
-/// The first step after the current moment that involves the inspected item.
+/// The 0-based index of the first step after the current moment that involves the inspected item.
 fn later(found: &Inspection, step: u64) -> Option<u64> {
     let steps = found.history.iter().map(|past| past.step);
     let ahead = steps.chain(found.next);

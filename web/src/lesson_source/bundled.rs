@@ -30,7 +30,8 @@ pub(crate) fn card(id: &str) -> Option<Card> {
     library().cards().iter().find(|it| it.id == id).cloned()
 }
 
-/// Loads the lesson index and the lesson that the page starts with. Returns false on failure.
+/// Loads the lesson index, the lesson of the autosaved run if there is one, and the lesson that the URL names (or else the
+/// default lesson). Returns false if the index or that last lesson cannot be loaded.
 pub(crate) async fn load_for_address() -> bool {
     if library().cards().is_empty() {
         let Some(library) = text("index").await.and_then(|it| Library::from_index(&it)) else {
@@ -70,7 +71,8 @@ pub(crate) async fn load_side_by_side(ids: impl Iterator<Item = &str>) {
     let _ = JsFuture::from(Promise::all(&loading.collect::<Array>())).await;
 }
 
-/// All lessons as one text, for the search and for saving the page as a single file.
+/// All bundled lessons as one text, for the search and for saving the page as a single file. Returns `None` if the text
+/// cannot be fetched or parsed.
 pub(crate) async fn all() -> Option<String> {
     text("all")
         .await

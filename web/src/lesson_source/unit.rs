@@ -19,7 +19,8 @@ pub(crate) struct Unit {
     pub(crate) course: Course,
     /// The unit encoded as the end of a URL fragment. It is cached because compressing is too slow for every render.
     pub(crate) fragment: String,
-    /// The URL that the unit's file was fetched from.
+    /// The URL that the unit's file was fetched from, or `None` if the unit was not fetched from the site, as when a link
+    /// contains it.
     address: Option<String>,
 }
 
@@ -39,7 +40,8 @@ impl Unit {
         format!("unit.{name}")
     }
 
-    /// The URL that the lesson with index `part` was fetched from or, for `None`, the URL of the unit's own file.
+    /// The URL that the lesson with index `part` was fetched from or, if `part` is `None`, the URL of the unit's own file.
+    /// Returns `None` for a bundled lesson, and if the unit was not fetched from the site.
     pub(crate) fn address_of(&self, part: Option<usize>) -> Option<String> {
         let unit = self.address.as_ref()?;
         match part.map(|at| &self.course.parts[at].target) {

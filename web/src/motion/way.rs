@@ -45,7 +45,7 @@ impl Leg {
 }
 
 impl Way {
-    /// A vertical path at a fixed `x`, with its ends in thousandths of a percent of the height.
+    /// A vertical path at `x` pixels, with its ends in thousandths of a percent of the height.
     pub(crate) const fn vertical(x: u32, from: u32, to: u32) -> Self {
         Self {
             across: Leg::px(x, x),
@@ -53,7 +53,7 @@ impl Way {
         }
     }
 
-    /// A horizontal path at half the height.
+    /// A horizontal path at half the height, with its ends in pixels.
     pub(crate) const fn horizontal(from: u32, to: u32) -> Self {
         Self {
             across: Leg::px(from, to),

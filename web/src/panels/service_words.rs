@@ -118,7 +118,7 @@ pub(super) fn data_head(lang: Lang, data: Option<&DataView>) -> String {
     say!(lang, "Data, {bytes}{hex}", "数据，{bytes}{hex}"; bytes = bytes(lang, data.length), hex)
 }
 
-/// The number of data bytes that are not shown.
+/// Says how many bytes of a znode's data are not shown: `40 bytes more`.
 pub(super) fn rest(lang: Lang, rest: u64) -> String {
     say!(lang, "{rest} more", "另有 {rest}"; rest = bytes(lang, rest))
 }
@@ -138,7 +138,7 @@ pub(super) fn about(lang: Lang, view: &TreeView) -> String {
     said
 }
 
-/// A server's name and whether it is available: `S2`, or `S2, down`.
+/// A server's name, with a note if its process is not running: `S2`, or `S2, down`. A paused server gets no note.
 pub(super) fn server(lang: Lang, row: &ServerRow) -> String {
     let id = row.id;
     if row.power.has_memory() {
@@ -253,7 +253,8 @@ pub(super) fn summary(lang: Lang, view: &LedgerView) -> (String, String, Option<
     (confirmed, lost, unknown)
 }
 
-/// Says what answer the client got to its write, from which server and when.
+/// Says which server gave the client its OK and when, or else since when the result of the write has been unknown to the
+/// client.
 pub(super) fn who_was_told(lang: Lang, row: &LedgerRow) -> String {
     let (name, at) = (&row.name, words::instant(row.at_us));
     match row.told {

@@ -32,11 +32,11 @@ const BUTTONS: usize = 5;
 /// The selection in the tree panel. It is kept while another panel is shown.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct TreeChoice {
-    /// The server to compare with.
+    /// The server to compare the selected one with, or `None` to show the selected server's tree alone.
     pub(crate) against: Option<ServerId>,
     /// The paths of the nodes that the user has toggled: expanded if they are collapsed by default, or the other way round.
     pub(crate) toggled: BTreeSet<String>,
-    /// The node whose details are shown.
+    /// The path of the node that the user has selected, whose details are shown. With `None`, a default node is shown.
     pub(crate) path: Option<String>,
 }
 

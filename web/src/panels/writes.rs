@@ -90,7 +90,8 @@ fn write(context: &PageContext, row: &LedgerRow) -> Html {
     }
 }
 
-/// The CSS class for a write's outcome. Losing a confirmed write differs from losing one that no client got an OK for.
+/// The CSS class for a write's outcome. Only a write that was confirmed to its client gets `lost`. A lost write without an
+/// OK gets `never`, like one that never took effect.
 const fn class(row: &LedgerRow) -> &'static str {
     match (row.fate, row.told.is_some()) {
         (Fate::Kept, _) => "kept",

@@ -105,7 +105,8 @@ pub(super) fn LogHead(props: &Props) -> Html {
     }
 }
 
-/// A callback that scrolls to older or newer columns, or back to the newest.
+/// A callback that scrolls the log columns: -1 or 1 by one column, -2 or 2 by about a page, and 0 back to the newest.
+/// Negative values go to older columns.
 fn turn(context: &PageContext, strip: &Strip) -> Callback<i32> {
     let half = (strip.columns.len() as i32 / 2).max(1);
     context.act.reform(move |to: i32| {
@@ -404,7 +405,8 @@ fn older_name(fold: Fold) -> String {
     }
 }
 
-/// The part of a range up to `last`.
+/// The part of a range up to `last`, for use as a label only: its `count` is 1 for a single write and 2 for any larger
+/// number.
 fn part_of(fold: Fold, last: Zx) -> Fold {
     Fold {
         last,

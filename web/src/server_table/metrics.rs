@@ -92,7 +92,7 @@ impl Metrics {
         }
     }
 
-    /// Width of the log column.
+    /// The total width in pixels of the area for log columns.
     pub(crate) const fn log_width(self) -> u32 {
         self.pitch * self.slots as u32
     }

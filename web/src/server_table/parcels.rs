@@ -33,7 +33,8 @@ pub(super) fn parcels(context: &PageContext, frame: &Frame) -> Html {
     html! { <div class="cargo">{ keyed(drawn) }</div> }
 }
 
-/// Draws one transfer between the backup storage and the server whose row is centred at `y` percent.
+/// Draws one transfer between the backup storage and the server whose row is centred at `y` percent. `bracket` is how many
+/// pixels below the last row the backup's bracket is drawn.
 fn parcel(context: &PageContext, cargo: &CargoView, y: Thousandths, bracket: u32) -> Html {
     let title = cargo.title.get(context.lang).to_owned();
     let (class, label, state) = match cargo.course {

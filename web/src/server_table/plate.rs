@@ -102,7 +102,7 @@ pub(super) fn Plate(props: &Props) -> Html {
 }
 
 /// A short summary of the current phase, for plates with a single line: `→ S3 · 2/9` (it votes for S3, and 2 of 9 voters
-/// agree) or `DIFF e1·7`.
+/// agree) or `DIFF e1·7`. It is `None` if the server has no vote or synchronization to show.
 fn short(row: &ServerRow) -> Option<String> {
     let ballot = row.ballot.as_ref().zip(row.vote).filter(|_| !row.read_only);
     let vote = ballot.map(|(b, vote)| format!("→ {} · {}/{}", vote.leader, b.agree, b.heard.len()));
@@ -132,8 +132,8 @@ pub(crate) fn lines(row: &ServerRow, lang: Lang) -> Vec<String> {
     lines
 }
 
-/// Adds "read-only" or "no vote" as the first line, because there may be no room for later lines. If the server's own list
-/// of voters differs from the ensemble's, that list is added as the last line.
+/// Replaces the first line with "read-only", or inserts "no vote" before it, because there may be no room for later lines.
+/// If the server's own list of voters differs from the ensemble's, that list is added as the last line.
 fn mark_membership(lines: &mut Vec<String>, row: &ServerRow, lang: Lang) {
     let has_no_vote = row.power == Power::Up && !row.counts && !row.observer;
     if row.read_only {

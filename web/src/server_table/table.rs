@@ -45,8 +45,8 @@ pub(crate) fn ServerTable(props: &Props) -> Html {
     let strip = Rc::new(Strip::fit(&frame.columns, metrics.slots));
     let density = if rows > 5 { "many" } else { "few" };
     let narrow = context.layout != Layout::Cockpit;
-    // A narrow layout has room for only one footer line. If a client has a request with an unknown outcome, the footer
-    // shows that client.
+    // In a narrow layout, the progress of an election or synchronization shares one footer line with the clients. With up to
+    // five servers, a client whose request has an unknown outcome takes priority.
     let waits = narrow && rows <= 5 && frame.clients.iter().any(|client| client.unknown > 0);
     let spot = Spot::of(&context, frame, &props.spotlight);
     let whole = &props.frame;

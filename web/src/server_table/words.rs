@@ -27,9 +27,9 @@ phrases! {
     older(range: &str): "Show older entries, {range}", "显示更早的条目，{range}";
     /// The label of the collapsed log columns on the right.
     newer(range: &str): "Show newer entries, {range}", "显示更新的条目，{range}";
-    /// `, 2 more`: the number of backups for which there is no room to draw a bracket.
+    /// `, 2 more`: the number of complete backups for which there is no room to draw a bracket.
     more(count: usize): ", {count} more", "，另 {count} 份";
-    /// `round 2 · 2 of 3`: how many of the votes received match the server's own.
+    /// `round 2 · 2 of 3`: the election round, and how many of all voters are known to vote as this server does.
     agree(round: u64, agree: u8, of: usize): "round {round} · {agree} of {of}", "第 {round} 轮 · {agree}/{of} 票";
     /// `14 not backed up`: the number of writes that no backup contains.
     gap(n: u64): "{n} not backed up", "{n} 个未备份";
@@ -71,7 +71,8 @@ pub(super) fn cell(lang: Lang, cell: Cell) -> String {
     }
 }
 
-/// The accessible description of a column: `e1·7: on disk on S1 S2, 2 are needed`.
+/// The accessible description of a log column. If its write is undecided (`open`), it is like `e1·7: on disk on S1 S2, 2 are
+/// needed`. Otherwise it is only the zxid.
 pub(super) fn column(lang: Lang, zx: Zx, holders: &[ServerId], majority: u8, open: bool) -> String {
     if !open {
         return zx.to_string();

@@ -92,7 +92,7 @@ struct Outcome {
     id: &'static str,
     /// The button's new label.
     word: Word,
-    /// Why it failed.
+    /// Why the action failed, or `None` if it has not.
     reason: Option<String>,
 }
 

@@ -12,7 +12,8 @@ use crate::browser::place;
 use crate::lesson_source::escaped_path;
 use crate::story::InUnit;
 
-/// A link to the current moment. If it would be too long, the error holds its length.
+/// A link to the current moment. If it holds an edited run or a teacher's lesson and would be too long, the error holds its
+/// length.
 pub(crate) fn link(lab: &Lab, unit: Option<&InUnit>, lang: Lang) -> Result<String, usize> {
     let wanted = Wanted {
         lang: Some(lang),
@@ -34,7 +35,8 @@ pub(crate) fn length_max(lab: &Lab, unit: Option<&InUnit>) -> usize {
     }
 }
 
-/// Whether the lab shows a teacher's lesson, or any lesson of a teacher's unit.
+/// Whether the lab shows a lesson that a teacher wrote, or any lesson that was opened as part of a unit (a sequence of
+/// lessons).
 pub(crate) fn is_teachers(lab: &Lab, unit: Option<&InUnit>) -> bool {
     lab.lesson_files().is_some() || unit.is_some()
 }
@@ -90,7 +92,7 @@ pub(crate) struct Wanted {
     pub(crate) offline: bool,
 }
 
-/// A URL for what is shown. An edited run is always encoded in full. The result is empty if the run uses imported
+/// A URL for what is shown. Unlike `link`, this does not check the length. The result is empty if the run uses imported
 /// disks, which no URL can hold.
 pub(crate) fn address(lab: &Lab, unit: Option<&InUnit>, wanted: Wanted) -> String {
     if lab.has_disks() {

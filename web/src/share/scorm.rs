@@ -55,8 +55,8 @@ fn scenario(saved: &Saved) -> &str {
     id.split(['&', '#']).next().unwrap_or_default()
 }
 
-/// The package's identifier. It depends only on the run and the language, so that a platform can tell an update from a
-/// different package.
+/// The package's identifier. It depends only on the language and on the URL's query and fragment, not on the host. A
+/// learning platform can therefore tell an update from a different package.
 fn identifier(saved: &Saved) -> String {
     let name = match scenario(saved) {
         "" => "script",

@@ -1,5 +1,5 @@
-//! The bands above the space-time plot. Each names the leader and its epoch, or the protocol phase while there is no
-//! leader.
+//! The bands above the space-time plot. Each names the leader and its epoch, or else what the ensemble is doing: discovery,
+//! synchronization, or "no leader" during an election.
 
 use std::ops::Range;
 

@@ -46,8 +46,8 @@ pub(super) struct Props {
     pub(super) lanes: Rc<Vec<Lane>>,
     pub(super) axis: Axis,
     pub(super) lang: Lang,
-    /// The current moment, if one of the tile's messages is in flight. Otherwise it is `None`, so that advancing the
-    /// simulation does not re-render the tile.
+    /// The position of the current moment in half columns, if this is the layer of messages and one of them is in flight.
+    /// Otherwise it is `None`, so that advancing the simulation does not re-render the layer.
     pub(super) now: Option<u64>,
     pub(super) focus: Option<Rc<Focus>>,
 }

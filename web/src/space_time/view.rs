@@ -38,7 +38,8 @@ const EASY: (u64, u64) = (12, 80);
 pub(crate) struct Props {
     /// The handle to the run and the moment to draw.
     pub(crate) run: Run,
-    /// The transaction that the toolbar has a button for. The button highlights all steps of that transaction.
+    /// The transaction that the toolbar has a button for, or `None` for no such button. The button highlights all steps of
+    /// that transaction.
     pub(crate) offers: Option<Zx>,
 }
 

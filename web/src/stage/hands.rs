@@ -23,8 +23,8 @@ use crate::lab_handle::LabHandle;
 use crate::widgets::icon::Icon;
 use crate::widgets::popover::holds;
 
-/// The minimum width and height of a button, in pixels. `REACH` is the diameter of the click area around the small round
-/// handle that marks an object as clickable.
+/// The minimum width and height of a button, in pixels. The next constant, `REACH`, is the diameter of the click area around
+/// the small round handle that marks an object as clickable.
 const LEAST: f32 = 24.0;
 const REACH: i32 = 44;
 

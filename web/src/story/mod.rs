@@ -44,8 +44,8 @@ pub(crate) use unit::{InUnit, UnitSheet};
 /// Information about the current lesson, apart from its texts.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct LessonContext {
-    /// The lesson's language, if it has no translation. The page's own texts, such as button labels, may be in another
-    /// language.
+    /// The lesson's language if it has no translation, and otherwise `None`. The page's own texts, such as button labels,
+    /// may be in another language.
     pub(crate) lang: Option<Lang>,
     /// The URL that the lesson's file was fetched from. Relative links in the lesson are resolved against it.
     pub(crate) address: Option<String>,

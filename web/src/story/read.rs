@@ -34,8 +34,8 @@ pub(super) fn nodes(lang: Lang, story: &StoryView) -> &[Node] {
     }
 }
 
-/// The Yew key of the text's element. It differs for each text that may overflow, so that such a text gets a new element and
-/// starts scrolled to the top.
+/// The Yew key of the text's element. If the text may overflow, the key changes with the chapter and when its question is
+/// answered. The new text then gets a new element, which starts scrolled to the top.
 pub(super) fn key(story: &StoryView, nodes: &[Node]) -> usize {
     match needs_box(nodes) {
         false => 0,

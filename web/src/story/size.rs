@@ -3,11 +3,11 @@
 /// A size class, from which the style sheet takes its dimensions.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Size {
-    /// A window that is at least 1,000 pixels high.
+    /// A window that is at least 1,000 pixels high and more than 860 wide.
     Tall,
     /// A laptop window.
     Desk,
-    /// A window that is at most 820 pixels high.
+    /// A window that is at most 820 pixels high, but too large for `Frame`.
     Low,
     /// An `<iframe>` in an article, or a window zoomed to 200%. It may be as small as 640 by 360 pixels.
     Frame,

@@ -120,7 +120,8 @@ pub(super) fn label(lang: Lang, branch: &Branch) -> String {
     say!(lang, "{name}: {title}", "{name}：{title}"; name, title)
 }
 
-/// The descendants of `parent` in depth-first order, each with its depth.
+/// The descendants of `parent`, or all branches for `None`, in depth-first order. Each is given as its index and its depth
+/// in the tree.
 fn order(branches: &[Branch], parent: Option<usize>, depth: usize) -> Vec<(usize, usize)> {
     let mut all = Vec::new();
     for at in (0..branches.len()).filter(|at| branches[*at].parent == parent) {

@@ -143,7 +143,7 @@ fn shown(context: &PageContext, said: &ConsoleLine, instead: &Callback<String>) 
 /// The keyboard state of the input field.
 #[derive(Default)]
 struct Keys {
-    /// How far back in the command history the field is.
+    /// Which command of the history the field shows: 1 is the newest, 2 the one before it, and 0 none.
     back: usize,
     /// Escape was pressed last, so the next Tab moves the focus.
     leaves: bool,
@@ -191,7 +191,7 @@ impl Keys {
     }
 }
 
-/// Completes the text before the cursor. Does nothing if that is empty.
+/// Completes the text before the cursor. If that text is blank, the Tab key is left to the browser, which moves the focus.
 fn complete(input: &HtmlInputElement, lab: &LabHandle<u64>) -> Pressed {
     let line: Vec<u16> = input.value().encode_utf16().collect();
     let cursor = input.selection_start().ok().flatten();

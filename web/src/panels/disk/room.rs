@@ -6,7 +6,7 @@ use crate::context::{Layout, PageContext};
 const AROUND: u32 = 200;
 /// The panel height, in pixels, that is not available for rows of data in the `Embed` layout.
 const AROUND_LOW: u32 = 30;
-/// Below this height, the recovery preview is hidden.
+/// In the `Embed` layout, the recovery preview is hidden if the panel's height in pixels is below this.
 const LOW: u32 = 100;
 /// Height of a row of files.
 const FILE: u32 = 24;

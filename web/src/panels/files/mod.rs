@@ -146,7 +146,8 @@ fn brought(context: &PageContext, view: &Arc<ImportView>, plan: &Plan) -> Html {
     </>}
 }
 
-/// The card of one imported disk: whether a server could start from it, the recovery report, and the disk's files.
+/// The card of one imported disk: whether a server could start from it, the recovery report, and the disk's files. `alone`
+/// is true if no other disk was imported.
 fn card(context: &PageContext, disk: &DiskView, alone: bool) -> Html {
     let lang = context.lang;
     let bytes = disk.files.iter().map(|file| file.len).sum();

@@ -46,7 +46,8 @@ crate::words::plurals! {
     mismatches(n: usize): "{n} digest mismatch" | "{n} digest mismatches", "{n} 处摘要不符";
 }
 
-/// What recovery found: `snapshot.86, 13 transactions replayed, 0 digest mismatches, accepted epoch 1, current epoch 1`.
+/// What recovery found, and the disk's `myid` if it has one: `snapshot.86, 13 replayed, 0 digest mismatches, acceptedEpoch
+/// 1, currentEpoch 1, myid 2`.
 pub(super) fn facts(lang: Lang, disk: &DiskView, verdict: &VerdictView) -> String {
     let [accepted, current] = verdict.epochs.each_ref().map(Option::as_deref);
     let mut parts = Vec::new();

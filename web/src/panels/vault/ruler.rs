@@ -70,7 +70,8 @@ fn covers(view: &VaultView, backup: &VaultBackup) -> (u64, u64) {
     (from, backup.taken_us)
 }
 
-/// When the newest usable backup was taken.
+/// The time in microseconds at which the newest usable backup was taken, or 0 if there is none. A backup is usable if it is
+/// complete and has not failed a verification.
 fn reached(view: &VaultView) -> u64 {
     let good = view.backups.iter().filter(|b| {
         let refused = b.verdict.as_ref().is_some_and(|v| v.range.is_none());

@@ -110,7 +110,9 @@ pub(super) fn variation(lang: Lang, variation: Variation) -> String {
     }
 }
 
-/// Summarizes which writes a trial lost or brought back, such as `2 writes with OK are lost`.
+/// Summarizes which writes a trial lost or brought back, such as `2 writes with OK are lost`. `declared` is the number of
+/// confirmed writes that the restore discards on purpose. If the trial lost exactly that many, they are called "given up"
+/// instead.
 pub(super) fn lost(lang: Lang, outcome: &Outcome, declared: Option<u64>) -> String {
     match (outcome.lost, outcome.back, outcome.still) {
         (0, 0, 0) => Word::NothingLost.get(lang).to_owned(),
@@ -168,7 +170,7 @@ pub(super) fn trial(lang: Lang, done: usize, all: usize) -> String {
     say!(lang, "trial {now} of {all}", "第 {now}/{all} 次"; now, all)
 }
 
-/// The number and total size of the backups: `3 backups, 77,934 B of 128,000 B`.
+/// The number and total size of the backups, and the vault's capacity if it is limited: `3 backups, 77,934 of 128,000 B`.
 pub(super) fn total(lang: Lang, view: &VaultView) -> String {
     let (n, bytes) = (view.backups.len(), grouped(view.bytes));
     match view.capacity.map(grouped) {
@@ -353,7 +355,7 @@ pub(super) fn extent(lang: Lang, backup: &VaultBackup) -> String {
     text
 }
 
-/// The number of bytes copied so far: `12,288 of 41,890 B`.
+/// The progress of a copy: `12,288 of 41,890 B, 29 %`, or "starting" while `all` is 0.
 pub(super) fn copied(lang: Lang, done: u64, all: u64) -> String {
     if all == 0 {
         return lang.pick("starting", "正在开始").to_owned();

@@ -271,7 +271,7 @@ fn backups(context: &PageContext, props: &Props, choice: &Chosen<Choice>) -> Htm
 }
 
 impl Way {
-    /// The restore method's id, used by tests and by pages that embed the app, and its label.
+    /// The restore method's id, which becomes the `data-id` of its radio button, and its label.
     const fn names(self) -> (&'static str, Word) {
         match self {
             Self::Joint => ("joint", Word::WayJoint),

@@ -132,8 +132,8 @@ fn mark(client: &ClientView, size: u32) -> Html {
     }
 }
 
-/// A bar for the time left until the session expires. Without a leader the timeout does not run, and the bar shows only a
-/// pattern.
+/// A bar for the time left until the session expires. While the ensemble has no leader, the timeout does not run, and the
+/// bar shows only a pattern.
 fn bar(client: &ClientView, now_us: u64, lang: Lang) -> Html {
     let Some(session) = &client.session else {
         return Html::default();
@@ -206,7 +206,7 @@ pub(in crate::server_table) fn headline(client: &ClientView, lang: Lang) -> Stri
     }
 }
 
-/// The lines below the headline, the most important first.
+/// The lines below a client's headline, the most important first.
 fn details(client: &ClientView, now_us: u64, context: &PageContext) -> Vec<Html> {
     let lang = context.lang;
     let line = |said: String| html! { <span>{ said }</span> };

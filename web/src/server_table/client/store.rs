@@ -11,7 +11,8 @@ pub(crate) struct Props {
     pub(crate) store: StoreView,
 }
 
-/// Shows an icon for the last write, and how many writes were accepted and refused.
+/// Shows how many writes the store has accepted and refused. The icon is a cross if the last write was refused or the store
+/// has accepted a stale fencing token, and otherwise a tick.
 #[component]
 pub(crate) fn StoreLine(props: &Props) -> Html {
     let lang = use_page_context().lang;

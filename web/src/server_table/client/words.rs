@@ -166,7 +166,8 @@ pub(in crate::server_table) fn about(
     said.join("\n")
 }
 
-/// The status line of the external store: `External store: 4 writes, 1 refused`.
+/// The status line of the external store: how many writes it has accepted and refused. Once it has accepted a stale fencing
+/// token, the line says that instead.
 pub(in crate::server_table) fn store(lang: Lang, store: &StoreView) -> String {
     let StoreView {
         accepted, refused, ..
