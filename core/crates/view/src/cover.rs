@@ -64,7 +64,7 @@ pub struct BackupView {
 /// The committed writes that no backup covers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct GapView {
-    /// The last transaction that a backup holds.
+    /// The last transaction that any usable backup holds, or zero if no backup is usable.
     pub after: Zx,
     /// The newest committed transaction.
     pub to: Zx,
@@ -72,7 +72,8 @@ pub struct GapView {
     pub count: u64,
 }
 
-/// The snapshots of a server, newest first.
+/// The newest snapshots of a server, newest first, including one that is still being written. `found` has the snapshots on
+/// its disk.
 pub(super) fn spans(host: &Host, found: &[Snapshot], recall: Recall<'_>) -> Vec<SpanView> {
     let fuzzy = recall.fuzzy(host.id);
     let walk = host.process.as_ref().and_then(Peer::walk);
@@ -149,7 +150,8 @@ fn fuzzy_to(backup: &Backup) -> Option<Zx> {
     seen.map(Zx::from)
 }
 
-/// The committed writes that no backup covers, or `None` if there are none. `behind` counts the committed writes after a zxid.
+/// The committed writes that no usable backup covers, or `None` if there are none. A backup is not usable if it is
+/// incomplete or has failed verification. `behind` counts the committed writes after a zxid.
 pub fn gap(world: &World, committed: Zxid, behind: &dyn Fn(Zxid) -> u64) -> Option<GapView> {
     let good = world.vault().iter().filter(|(_, backup)| backup.counts());
     let reached = good.map(|(_, backup)| backup.zxid).max();

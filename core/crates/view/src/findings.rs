@@ -1,5 +1,5 @@
-//! A sentence for each thing that recovery can find on a disk. The sentences begin with a verb, so that the caller can put the
-//! server's name in front.
+//! A text for each thing that recovery can find on a disk, and for each reason to refuse a disk. The text of a finding
+//! begins with a verb, so that the caller can put the server's name in front.
 
 use zablab_store::base::Text;
 use zablab_store::storage::epochs::EpochRefusal;

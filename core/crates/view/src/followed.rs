@@ -50,6 +50,7 @@ pub struct FollowedView {
     /// The write's zxid, once a leader has assigned one.
     pub zxid: Option<Zx>,
     /// The index of the write's column in the UI's table of logs, which has a row per server and a column per transaction.
+    /// `None` if the write has no column of its own.
     pub column: Option<usize>,
     /// Whether the write is so old that the UI's table of logs has collapsed its column.
     pub folded: bool,
@@ -152,7 +153,8 @@ impl Follow {
         number.is_some_and(|n| n.is_empty() || n.len() == 10 && n.parse::<u32>().is_ok())
     }
 
-    /// Whether `request` asks for this write.
+    /// Whether `request` has this write's path and, if specified, its data. A delete never matches, but a read can, so the
+    /// caller must check that the request is a write.
     pub fn is_of(&self, request: &Request) -> bool {
         let data = || written(request).map(|data| String::from_utf8_lossy(data));
         !matches!(request, Request::Delete { .. })
@@ -169,7 +171,7 @@ fn written(request: &Request) -> Option<&Data> {
 }
 
 /// For each client, the result of its newest read of any znode that the writes in `of` name. A client is left out if that
-/// read has no reply.
+/// read has no reply, or a reply with neither data nor children. A reply that the znode does not exist is included.
 pub fn reads(world: &World, of: &[Follow]) -> Vec<ReadView> {
     let read = |client: &Client| {
         let of_it = |asked: &&Arc<Invocation>| {
@@ -213,7 +215,8 @@ pub fn reads(world: &World, of: &[Follow]) -> Vec<ReadView> {
 }
 
 impl Followed {
-    /// Follows the write with this zxid, and also looks up the later write, if any, that deleted its znode.
+    /// Follows the write with this zxid, and also looks up the later write, if any, that deleted its znode. Returns `None`
+    /// if there is no such write, or if it belongs to no client.
     pub fn named_by(zxid: Zxid, writes: &Writes<'_>) -> Option<Self> {
         let found = Self::of(writes.named_by(zxid), writes)?;
         let body = &writes.record(found.id)?.txn.body;

@@ -33,7 +33,7 @@ use zablab_store::storage::{Content, Disk, FileName, LogFile, Packing, ReadFiles
 /// The offset of the zxid in a record, after checksum, length, session and cxid.
 const ZXID_AT: u64 = 12 + 8 + 4;
 
-/// Snapshots up to this size are read completely to check them. Of a larger one, only the end is checked.
+/// Snapshots of up to this many bytes are read completely to check them. Of a larger one, only the end is checked.
 const MOST_READ: u64 = 1 << 18;
 
 /// The indexes of all logs.
@@ -139,7 +139,7 @@ impl Tail {
         found.ok().map(|at| &self.records[at])
     }
 
-    /// The newest readable snapshot, whether or not it is fsynced.
+    /// The zxid of the newest readable snapshot, whether or not it is fsynced.
     pub fn snapshot(&self) -> Option<Zxid> {
         let sound = self.snapshots.iter().rfind(|found| found.sound);
         sound.map(|found| found.zxid)
@@ -212,7 +212,8 @@ impl LogIndex {
         WholeLog { files, snapshots }
     }
 
-    /// The newest `most` records of a server that are not newer than `until`.
+    /// The newest `most` records of a server that are not newer than `until`, together with its snapshots and the state of
+    /// its newest log file. Damaged records count towards `most`.
     pub fn tail(&mut self, server: ServerId, disk: &Disk, most: usize, until: Zxid) -> Tail {
         let logs = log_files(disk);
         let mut tail = Tail {

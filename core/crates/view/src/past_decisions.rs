@@ -96,7 +96,8 @@ pub struct Recall<'a> {
 }
 
 impl PastDecisions {
-    /// Records the decisions of a step. `world` is the state after that step.
+    /// Records the decisions of a step. `world` is the state after that step. `notable` says that the step is a major event,
+    /// which can end the display of truncated records (see `fade`).
     pub fn note(&mut self, step: &Step, world: &World, notable: bool) {
         let at = step.id.0 + 1;
         self.fade(at, step, world, notable);
@@ -303,8 +304,8 @@ impl<'a> Recall<'a> {
     }
 }
 
-/// The zxids removed by truncating a log that ends at `had` back to `to`. Only those in the epoch of `had` are returned,
-/// because the two zxids do not say where earlier epochs ended.
+/// The zxids removed by truncating a log that ends at `had` back to `to`, at most `GHOSTS` of them. Only those in the epoch
+/// of `had` are returned, because the two zxids do not say where earlier epochs ended.
 fn cut_away(had: Zxid, to: Zxid) -> Vec<Zxid> {
     // If the truncation reaches into an earlier epoch, it removes all writes of the epoch of `had`, starting at counter 1.
     let first = match had.epoch() == to.epoch() {

@@ -29,7 +29,7 @@ pub struct ServerRow {
     pub role: Option<Role>,
     /// `None` while the server is down.
     pub phase: Option<Phase>,
-    /// The leader that the server follows.
+    /// The leader that the server follows, or the server itself if it leads.
     pub leader: Option<ServerId>,
     /// Whether the server acts as leader although no quorum follows it any more.
     pub claims: bool,
@@ -49,7 +49,7 @@ pub struct ServerRow {
     pub quorum: Option<u8>,
     /// The snapshot that the server is writing, if any.
     pub snapshot: Option<SnapshotView>,
-    /// The server's snapshots, newest first.
+    /// The server's newest few snapshots, newest first.
     pub spans: Vec<SpanView>,
     /// The server's state for each transaction that has a column in the table.
     pub cells: Vec<Cell>,
@@ -163,7 +163,7 @@ pub struct SnapshotView {
     pub zxid: Zx,
     /// The number of znodes written so far.
     pub done: u64,
-    /// Nodes in the tree now.
+    /// The number of znodes in the tree now.
     pub total: u64,
 }
 
@@ -238,7 +238,7 @@ pub struct DiskRow {
     pub pending: u64,
     /// While the server is down, the number of log bytes that its power loss discarded.
     pub lost: u64,
-    /// The end offsets of the records, in ascending order.
+    /// The end offsets of the file's last records, in ascending order.
     pub ends: Vec<u64>,
     /// An fsync is running.
     pub syncing: bool,

@@ -322,7 +322,7 @@ impl Sheet<'_> {
         stretches
     }
 
-    /// The bytes within `range` that a power loss would discard.
+    /// The bytes within `range` that are not durable yet, so that a power loss may discard them.
     fn pending(&self, range: &Range<u64>) -> Vec<Range<u64>> {
         let name = self.anatomy.name();
         if !self.disk.name_is_durable(name) {
@@ -339,7 +339,7 @@ const fn is_record(part: &Part) -> bool {
     matches!(part.kind, PartKind::Record(_) | PartKind::Cut)
 }
 
-/// Whether the part comes after the last record.
+/// Whether the part is preallocated zeros or bytes that recovery does not read. Both come after the last record.
 const fn is_tail(part: &Part) -> bool {
     matches!(part.kind, PartKind::Unread | PartKind::Zeros)
 }

@@ -40,11 +40,11 @@ pub struct FileRow {
     pub kind: FileKind,
     /// The number of bytes that survive a power loss.
     pub durable: u64,
-    /// The number of bytes that a power loss would discard.
+    /// The number of bytes that are not durable yet, so that a power loss may discard them.
     pub pending: u64,
     /// The number of preallocated zeros at the end.
     pub zeros: u64,
-    /// The number of bytes lost in this step.
+    /// The number of bytes that a power loss discarded in this step.
     pub lost: u64,
     /// The number of bytes removed by a truncation that is not fsynced yet. A power loss would bring them back.
     pub back: u64,
@@ -53,7 +53,7 @@ pub struct FileRow {
 }
 
 impl DiskView {
-    /// The disk of a server after a step.
+    /// The disk of a server after a step, or `None` if the server does not exist or is a spare that has not been added yet.
     pub fn of(world: &World, server: ServerId, step: Option<&Step>) -> Option<Self> {
         let host = machines::find(world, server)?;
         let loss = step.and_then(|step| loss(server, step));

@@ -151,7 +151,7 @@ fn story(recovery: &Recovery, files: &impl ReadFiles) -> Text {
     Text::joined(told, ", ", "，")
 }
 
-/// The number of bytes after the offset at which reading a log stopped.
+/// If `finding` says that reading a log stopped before the end of its data, the number of bytes left unread.
 fn dropped(finding: &Finding, files: &impl ReadFiles) -> Option<u64> {
     let Finding::LogEnds(stop) = finding else {
         return None;

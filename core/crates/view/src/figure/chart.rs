@@ -52,8 +52,8 @@ pub(super) fn of(figure: &Figure, moments: &[Moment]) -> Option<Svg> {
     let (left, right) = chart.edges;
     let (mut words, width) = (Canvas::default(), right - left + 2.0 * MARGIN);
     let mut top = figure.head(&mut words, width) + MARGIN / 2.0;
-    // Of two compared runs, only the first is charted. Always draw its name, even in a figure without a caption, because that run
-    // may use a protocol that differs from ZooKeeper's.
+    // If two runs are compared, only the first is charted. Always draw its name, even in a figure without a caption, because
+    // that run may use a protocol that differs from ZooKeeper's.
     if let Some(([name, _], _)) = &moments[0].beside {
         top += LEGEND.write(
             &mut words,

@@ -14,7 +14,7 @@ const END_MS: u32 = 1_500;
 pub struct Film {
     figure: Figure,
     size: (f32, f32),
-    /// Each move with its start time. There is at least one, and the first starts at 0.
+    /// Each move with its start time in milliseconds. There is at least one, and the first starts at 0.
     moves: Vec<(u32, Placed)>,
     duration_ms: u32,
     description: String,

@@ -95,8 +95,8 @@ impl Rule {
 }
 
 impl Element {
-    /// Parses a compound selector like `text.hue-loss`. `:root` means the stage, which is the root
-    /// of a figure.
+    /// Parses a compound selector like `text.hue-loss`, or returns `None` for an unsupported one like `a:hover`. `:root` is
+    /// read as `.stage`, the class of a figure's root element.
     fn read(compound: &str) -> Option<Self> {
         let compound = compound.replace(":root", ".stage");
         let is_plain = |c: char| c.is_ascii_alphanumeric() || "-_.".contains(c);
@@ -132,7 +132,7 @@ fn without_comments(css: &str) -> String {
     [first].into_iter().chain(others).collect()
 }
 
-/// Splits at the separators outside of brackets and strings, and trims the pieces.
+/// Splits at each separator that is outside of parentheses, braces and strings, and trims the pieces.
 pub(super) fn split(text: &str, separator: char) -> Vec<&str> {
     let (mut pieces, mut start, mut depth, mut quote) = (Vec::new(), 0, 0, None);
     for (at, c) in text.char_indices() {

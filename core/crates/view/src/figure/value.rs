@@ -8,7 +8,8 @@ const DEPTH_MAX: usize = 16;
 /// Red, green and blue.
 type Colour = [u32; 3];
 
-/// Converts a declaration to an attribute value. Later `variables` override earlier ones.
+/// Converts a CSS declaration to an attribute value, or returns `None` if it cannot be resolved, as with an undefined
+/// variable. Later `variables` override earlier ones.
 pub(super) fn plain(
     (name, value): (&str, &str),
     variables: &[(&str, &str)],

@@ -76,7 +76,8 @@ pub const fn id(step: u64) -> u64 {
     CARGO | step
 }
 
-/// All transfers in progress, and the instantaneous ones that happened in `step`.
+/// All transfers to show: those in progress, the log copies that wait for their next turn, and the instantaneous ones that
+/// happened in `step`.
 pub(crate) fn cargo(world: &World, step: Option<&Step>) -> Vec<CargoView> {
     let now = step.into_iter().flat_map(|step| {
         let whole = |outcome| at_once(outcome, step);

@@ -62,8 +62,8 @@ impl Frame {
             let at = zxids.binary_search(&writes.record(it.id)?.zxid()).ok()?;
             Some((at, writes.state(it.id, logs)))
         });
-        // If the lesson tracks a write, highlight that write's column or none, because `verdict` (the summary below the
-        // table) describes that write.
+        // If the lesson tracks a write that has a column, no other column may be highlighted, because `verdict` (the summary
+        // below the table) describes that write. Its own column is highlighted only while the write is undecided.
         if let Some((at, _)) = named.as_ref().filter(|_| columns.lens.is_some()) {
             columns.lens = columns.open.contains(at).then_some(*at);
         }
@@ -143,8 +143,9 @@ fn ensemble(world: &World) -> EnsembleView {
 
 /// The zxids that get a column in the UI's table of logs, ascending.
 ///
-/// A write that the page tracks, or that was confirmed to a client, keeps its column even when no log holds it any more. If all
-/// logs are empty, as after a restore, the newest snapshot's zxid gets a column.
+/// A write that the page tracks, or that was recently confirmed to a client, keeps its column even when no log holds it any
+/// more, unless it is older than all other columns. If all logs are empty, as after a restore, the newest snapshot's zxid
+/// gets a column.
 fn newest(
     input: &FrameInput<'_>,
     sources: &[Source<'_>],
@@ -177,7 +178,8 @@ fn newest(
         kept.chain(strays)
             .filter(|zxid| counts(zxid) && *zxid > first),
     );
-    // Also show confirmed writes that were lost and whose zxids lie between the snapshots and the first log record.
+    // Also show confirmed writes that were lost and lie just before the first column, with no logged write or snapshot in
+    // between.
     let before = older(sources, first).last().copied();
     for (id, zxid) in told {
         if before < Some(zxid) && zxid < first && writes.state(id, logs).fate.gone().is_some() {
@@ -331,8 +333,8 @@ fn older(sources: &[Source<'_>], first_shown: Zxid) -> BTreeSet<Zxid> {
     let known = sources.iter().flat_map(Source::zxids);
     let oldest = sources.iter().filter_map(|s| s.tail.first);
     let snapshots = sources.iter().filter_map(|s| s.tail.snapshot());
-    // A snapshot from this epoch or a later one contains the epoch's first write, so include that zxid even if it was purged
-    // from the logs.
+    // A snapshot from the first column's epoch or a later one contains that epoch's first write, so include that zxid even
+    // if it was purged from the logs.
     let first = Zxid::new(first_shown.epoch(), 1);
     let begins = snapshots.clone().any(|zxid| zxid >= first).then_some(first);
     let all = known.chain(oldest).chain(snapshots).chain(begins);

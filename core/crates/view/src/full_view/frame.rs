@@ -60,7 +60,8 @@ pub struct Frame {
     pub groups: Vec<Vec<ServerId>>,
     /// The newest backups, oldest first.
     pub backups: Vec<BackupView>,
-    /// The committed writes that no backup covers.
+    /// The committed writes that no backup covers. `None` if there are no such writes, or if the vault holds no backup at
+    /// all.
     pub gap: Option<GapView>,
     /// The transfers between the servers and the vault (the backup storage).
     pub cargo: Vec<CargoView>,
@@ -70,7 +71,8 @@ pub struct Frame {
     pub store: Option<StoreView>,
     /// The six safety invariants that the page lists, each with whether it holds.
     pub lamps: Vec<InvariantView>,
-    /// Which servers hold the highlighted transaction.
+    /// Which servers hold the tracked write, or else the newest one, and what became of it. `None` if there is no write yet,
+    /// or if the protocol has no leader.
     pub verdict: Option<WriteVerdict>,
     /// The write whose progress the page tracks for the reader.
     pub followed: Option<FollowedView>,
@@ -91,7 +93,8 @@ impl Frame {
             .get(self.columns.shown.binary_search(&zx).ok()?)
     }
 
-    /// Whether the transaction has a column, on its own or collapsed with others.
+    /// Whether the transaction has its own column, or is among the older columns that are collapsed into one. The collapsed
+    /// newer columns do not count.
     pub fn has(&self, zx: Zx) -> bool {
         let folded = |fold: &Fold| fold.first <= zx && zx <= fold.last;
         self.columns.shown.contains(&zx) || self.columns.fold.as_ref().is_some_and(folded)
@@ -134,11 +137,12 @@ pub struct Columns {
     pub open: Vec<usize>,
     /// The index in `shown` of the highlighted column. It is always one of `open`.
     pub lens: Option<usize>,
-    /// The indexes of the columns whose writes were confirmed to a client and then lost.
+    /// The indexes in `shown` of the writes that were confirmed to a client and then lost.
     pub lost: Vec<usize>,
     /// The subset of `lost` that a restore discarded on purpose.
     pub given_up: Vec<usize>,
-    /// The leader of each epoch, as far as any running server knows.
+    /// Pairs of an epoch and its leader, as reported by the running servers that are in the broadcast phase. Epochs that all
+    /// servers have left are not listed.
     pub leaders: Vec<(i64, ServerId)>,
     /// An epoch that has begun and has no transaction yet.
     pub next_epoch: Option<i64>,
@@ -166,9 +170,9 @@ pub struct Fold {
 pub struct ByteScale {
     /// The name of the log file, if it is the same on all servers.
     pub file: Option<String>,
-    /// First byte shown.
+    /// The file offset at the left end of the bar.
     pub from: u64,
-    /// Last byte shown.
+    /// The file offset at the right end of the bar. It lies beyond the end of the data, so that no bar looks full.
     pub to: u64,
 }
 
@@ -197,7 +201,7 @@ pub struct Broken {
     pub witness: Vec<u64>,
 }
 
-/// Which servers hold the highlighted transaction.
+/// Which servers hold the tracked write (by default the newest one), and what became of it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct WriteVerdict {
     pub zxid: Zx,
@@ -210,7 +214,7 @@ pub struct WriteVerdict {
     pub reason: Text,
 }
 
-/// The state of the highlighted transaction on one voter.
+/// The state of a transaction on one voter.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub struct Slot {
     pub server: ServerId,
@@ -240,7 +244,8 @@ impl Slot {
         }
     }
 
-    /// Builds a voter's slot from the transaction's cell in the UI's table of logs.
+    /// Builds a voter's slot from the transaction's cell in the UI's table of logs. If the voter has a different write under
+    /// the same zxid, the slot is empty.
     pub fn new(server: ServerId, cell: Cell, down: bool) -> Self {
         let Cell { state, durable, .. } = if cell.rival { Cell::default() } else { cell };
         Self {

@@ -109,7 +109,7 @@ struct Bundle {
 }
 
 impl Bundle {
-    /// The first and last server row that these messages connect.
+    /// The topmost and the bottommost server row that these messages connect.
     fn rows(&self) -> (usize, usize) {
         let rows = self.to.iter().map(|(_, to)| *to).chain([self.from]);
         let first = rows.clone().min().unwrap_or(self.from);

@@ -88,7 +88,7 @@ pub(crate) fn phase(world: &World, rows: &[ServerRow], recall: Recall<'_>) -> Op
     }
 }
 
-/// The votes that a LOOKING server has received, and the reason for its own.
+/// The votes that a LOOKING server has received, and the reason for its own vote.
 pub(crate) fn ballot(peer: &Peer, recall: Recall<'_>) -> Option<Ballot> {
     let election = peer.election()?;
     let mut voters: Vec<ServerId> = peer.membership().voters().collect();
@@ -186,7 +186,8 @@ impl Scene<'_> {
         }
     }
 
-    /// Describes a running election. `leader` is a leader that is already in broadcast, if there is one.
+    /// Describes a running election, or returns `None` if no server is LOOKING or nobody has voted. `leader` is a leader
+    /// that is already in broadcast, if there is one.
     fn election(&self, leader: Option<ServerId>) -> Option<PhaseView> {
         let looking = self
             .rows

@@ -8,7 +8,7 @@ use zablab_sim::protocol::zab::state::{Phase, Role};
 use zablab_sim::world::{Step, World};
 use zablab_store::base::{ServerId, Text};
 
-/// The sentences of a step.
+/// The caption for a step: a heading with the state of the ensemble, and the sentences that describe the step.
 pub(crate) fn caption(world: &World, step: Option<&Step>) -> CaptionView {
     let said: Vec<Caption> = step
         .map(|s| caption::captions(s, world))

@@ -100,7 +100,7 @@ impl Strip {
         }
     }
 
-    /// The cells of a row under `columns`.
+    /// The cells of a server's row without the collapsed older ones. The first cell belongs to the first of `self.columns`.
     pub fn cells<'a>(&self, row: &'a ServerRow) -> &'a [Cell] {
         row.cells.get(self.skip..).unwrap_or_default()
     }

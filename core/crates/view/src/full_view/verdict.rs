@@ -1,4 +1,4 @@
-//! The summary (verdict) of the highlighted transaction: which servers hold it, and whether it is committed, at risk or lost.
+//! The summary (verdict) of one transaction: which servers hold it, and whether it is committed, at risk or lost.
 
 use super::frame::{CellState, Deciders, Slot, WriteVerdict};
 use crate::quorum::{self, count_in, disks_needed_in};
@@ -42,7 +42,8 @@ pub(crate) fn verdict(world: &World, zxid: Zxid, write: &WriteState) -> WriteVer
     }
 }
 
-/// The text for a write that the leader does not have, but that is still in some server's data tree.
+/// The text for a write that is in some server's data tree although it is not committed, or although it is committed but
+/// lost or on no voter's disk. `None` for any other write.
 fn stray(world: &World, write: &WriteState) -> Option<Text> {
     let committed = write.fate.was_committed();
     let shows = |it: &&Place| it.state == CellState::Stray || !committed && it.is_served(world);

@@ -1,5 +1,5 @@
-//! Selects the steps for the history that the inspector panel shows of its target (the inspected item, such as a server), and the
-//! protocol decisions that explain the target's state.
+//! Selects what the inspector panel lists for its target (the inspected item, such as a server): the steps of the target's
+//! history, and the protocol decisions that explain its state.
 //!
 //! Routine steps, such as pings and idle timers, are in no target's history.
 

@@ -278,8 +278,8 @@ impl Stock<'_> {
     }
 }
 
-/// The server to back up: the source of the newest backup, so that incremental backups can continue it, or else a serving
-/// follower.
+/// The server to back up. Running servers in the broadcast phase come first. Among those, `last` (the source of the newest
+/// backup) is preferred, so that an incremental backup can continue that backup, and then any follower.
 fn source(look: &Look<'_>, last: Option<ServerId>) -> Option<ServerId> {
     let rows = look.frame.servers.iter();
     let best = rows.min_by_key(|it| {

@@ -60,7 +60,8 @@ fn way(it: &mut Inspection, look: &Look<'_>, trace: &MessageTrace) {
     }
 }
 
-/// The message's position among the messages in flight in the same direction and connection, and the number of those messages.
+/// The message's position, counted from 1, among the messages in flight in the same direction and connection, and the number
+/// of those messages. `None` if the message is not in flight.
 fn place(world: &World, message: &Message) -> Option<(usize, usize)> {
     let channel = |m: &&std::sync::Arc<Message>| {
         (m.from, m.to, m.conn) == (message.from, message.to, message.conn)

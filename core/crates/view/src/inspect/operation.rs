@@ -52,7 +52,8 @@ pub struct Offer {
     /// The operation's effect, if the label does not make that clear.
     pub effect: Text,
     pub operation: Operation,
-    /// Whether the operation destroys data irreversibly.
+    /// Whether the page marks the operation as dangerous. This is set for operations that can lose data, and for any crash
+    /// of a server.
     pub destructive: bool,
     /// The operation as a line of script. Empty while the operation cannot be done.
     pub line: String,
@@ -99,7 +100,7 @@ impl Offer {
         Self { effect, ..self }
     }
 
-    /// Marks the operation as one that destroys data irreversibly.
+    /// Marks the operation as dangerous, so that the page shows a warning sign on it.
     pub(super) fn destructive(self) -> Self {
         Self {
             destructive: true,

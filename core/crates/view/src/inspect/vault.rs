@@ -291,7 +291,7 @@ pub(super) fn backup(name: &str, look: &Look<'_>) -> Vec<Offers> {
     ]
 }
 
-/// The complete backups with their source servers.
+/// The names of the complete backups, newest first, each with its source server.
 pub(super) fn newest_first(look: &Look<'_>) -> Vec<(String, ServerId)> {
     let all = look.world.vault().iter();
     let mut whole: Vec<_> = all.filter(|(_, it)| it.manifest.is_whole()).collect();
@@ -326,7 +326,8 @@ pub fn undone(declared: &Declared, world: &World) -> Text {
     }
 }
 
-/// Offers two ways to restore all servers: to the end of a backup, and to just before the newest deletion that the backup holds.
+/// Offers to restore all servers to the end of a backup. If the backup holds a confirmed deletion that its parent backup
+/// does not, also offers to restore them to just before the newest such deletion.
 fn restores(name: &str, servers: &[ServerId], look: &Look<'_>) -> Vec<Offer> {
     let world = look.world;
     let offer = |id, label, until| {

@@ -43,7 +43,7 @@ pub(super) struct Facts {
     /// The followers and observers in this move that were not serving clients yet. `serving` lists those that begin to serve.
     pub(super) learners: Vec<End>,
     pub(super) serving: Vec<End>,
-    /// Clients that get a session.
+    /// The clients that get a session in this move.
     pub(super) connected: Vec<End>,
     /// Whether any step is by a server that is not in broadcast yet.
     pub(super) catches_up: bool,

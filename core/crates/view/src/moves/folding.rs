@@ -58,8 +58,9 @@ impl Focus {
         is_strict: true,
     };
 
-    /// Returns a `Focus` with one step less detail for the moves in `way`, or `None` if there is no detail left to drop. If
-    /// several writes are shown in detail, all but the first lose their detail first.
+    /// Returns a `Focus` with slightly less detail for the moves in `way`, or `None` if there is no detail left to drop.
+    /// Detail is dropped in this order: the setup, all writes but the first, reads, synchronisations, elections, and the
+    /// remaining write.
     fn narrowed(&self, way: &[Draft]) -> Option<Self> {
         let mut next = self.clone();
         let is_start =
@@ -207,7 +208,7 @@ fn grouped(way: &[Draft], focus: &Focus) -> Vec<(Treatment, usize)> {
             (_, treatment) => groups.push((treatment, 1)),
         }
     }
-    // Skip a merged group of write moves that neither proposes nor commits anything, such as a late ACK.
+    // Skip a merged group of write moves that proposes nothing, commits nothing and opens no session, such as a late ACK.
     let mut start = 0;
     for (treatment, count) in &mut groups {
         let is_news = |it: &Draft| {

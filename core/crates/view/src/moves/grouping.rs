@@ -17,8 +17,8 @@ use zablab_sim::world::{Actor, Cause, Command, Outcome, Step, World};
 use zablab_store::base::{ClientId, Duration, Instant, Order, StepId};
 use zablab_store::model::Zxid;
 
-/// Showing a server's recovery stage by stage adds moves. It may exceed the limit of `WAY_MAX` moves between two playback
-/// stops (such as chapters) by this many. A recovery that needs more is shown as one move.
+/// The number of extra moves, beyond `WAY_MAX`, that are allowed between two playback stops (such as chapters) in order to
+/// show recoveries stage by stage. A recovery that does not fit is shown as one move, unless the `Focus` is strict.
 const RECOVERY_ROOM: usize = 6;
 
 /// Builds the moves of a run, one step at a time.
@@ -85,8 +85,8 @@ impl Draft {
         matches!(self.kind, Kind::Fault | Kind::BeforeFault)
     }
 
-    /// The topic under which the move can be merged with others, or `None` for a fault or a membership change, which are never
-    /// merged.
+    /// The topic under which the move can be merged with others, or `None` if it is never merged, as for a fault, a read or
+    /// a membership change.
     pub(super) fn topic(&self) -> Option<Topic> {
         self.subject
             .topic(&self.facts)

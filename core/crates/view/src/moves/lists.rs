@@ -12,7 +12,8 @@ pub(super) struct ListsInStep {
     pub(super) after: Membership,
 }
 
-/// How a step changes the member lists of its server. A new version with the same members does not count as a change.
+/// How a step changes the member lists of its server: it stores a proposed list as pending (`Noted`), activates a list, or
+/// drops the pending one. A new version with the same members does not count as a change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum ListChange {
     Noted,

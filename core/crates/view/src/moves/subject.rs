@@ -69,7 +69,8 @@ pub(super) enum Subject {
     Expiry(ClientId),
     /// Servers start an election by voting for themselves. If they have just left a leader, the field says why.
     Looking(Option<LeaveReason>),
-    /// Servers adopt a vote for this candidate, which wins by the criterion `by`.
+    /// Servers adopt a vote for this candidate, which wins by the criterion `by`. `is_enough` is true if they count a quorum
+    /// of votes in the same step.
     Adopted {
         candidate: ServerId,
         by: Criterion,

@@ -56,7 +56,7 @@ pub struct Behind {
     pub by: u64,
 }
 
-/// A path in which two trees differ.
+/// A path at which two trees differ.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DifferenceRow {
     pub path: String,

@@ -20,9 +20,9 @@ use zablab_store::tree::Database;
 pub struct DiskView {
     /// The name by which scripts refer to the disk.
     pub name: String,
-    /// The id of the server that the disk was taken from.
+    /// The id of the server that the disk was taken from, if it is known.
     pub myid: Option<u8>,
-    /// The files on the disk, by name.
+    /// The files on the disk, sorted by name.
     pub files: Vec<FileView>,
     /// The result of recovery, or `None` while that is still running.
     pub verdict: Option<VerdictView>,
@@ -53,11 +53,13 @@ pub struct VerdictView {
     pub replayed: u64,
     /// The number of digest mismatches, where the recovered tree differs from the leader's.
     pub mismatches: usize,
-    /// `acceptedEpoch` and `currentEpoch`, where there are such files.
+    /// The contents of the files `acceptedEpoch` and `currentEpoch`, in this order. An entry is `None` if its file is
+    /// missing.
     pub epochs: [Option<String>; 2],
     /// Why a member of an ensemble would refuse to start with these epoch files, if it would.
     pub epochs_refused: Option<Text>,
-    /// Advice for the operator if the server does not start.
+    /// Advice for the operator if the server does not start, cannot join an ensemble because of its epoch files, or starts
+    /// with writes missing.
     pub next: Option<Text>,
     /// The findings of the recovery, in order.
     pub report: Vec<ReportLine>,

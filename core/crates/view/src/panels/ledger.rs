@@ -64,7 +64,7 @@ pub struct LedgerRow {
     pub slots: Vec<Slot>,
     /// The number of voters that hold the write durably.
     pub durable: u8,
-    /// The number of voters in the ensemble.
+    /// The number of voters in the member lists that apply to this write.
     pub voters: u8,
     /// The servers that have the write in their tree.
     pub applied: Vec<ServerId>,

@@ -50,7 +50,7 @@ fn after(why: &Refusal) -> Text {
     }
 }
 
-/// Advice for a directory in which nothing can be trusted.
+/// Advice for when no simple repair applies: replace the server's data with the leader's or with a backup.
 fn other_data() -> Text {
     text!(
         "if most members are well, move version-2 away and start: the leader sends its data. If not, restore a backup",

@@ -35,7 +35,7 @@ pub struct TreeView {
     pub serves: bool,
     /// The number of znodes in the whole tree.
     pub nodes: u64,
-    /// The visible nodes, in tree order.
+    /// The visible znodes, in tree order. A znode is visible if all its ancestors are expanded.
     pub rows: Vec<TreeRow>,
     /// The number of rows that were left out.
     pub more: u64,

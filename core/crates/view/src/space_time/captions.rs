@@ -48,7 +48,8 @@ pub(super) fn who(step: &Step, actor: Actor, world: &World) -> Option<EndView> {
     Some(EndView::Client(client.id))
 }
 
-/// The symbol for a step.
+/// The symbol for a step. `on_a_line` says whether the step belongs to a single server or client, and so is drawn on its
+/// line.
 pub(super) fn mark(step: &Step, on_a_line: bool) -> Mark {
     let by_outcome = step.outcomes.iter().filter_map(|o| of_outcome(step, o));
     by_outcome

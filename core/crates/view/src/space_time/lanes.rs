@@ -25,7 +25,7 @@ const MARGIN: u32 = 6;
 /// A client's endpoint and name.
 type Who = (EndView, String);
 
-/// The lanes for the servers and clients of `world`.
+/// The lanes for the servers and clients of `world`, from top to bottom.
 pub fn lay_out(world: &World) -> Vec<Lane> {
     let servers: Vec<ServerId> = machines::in_service(world).map(|host| host.id).collect();
     let upper = servers.len().div_ceil(2);

@@ -64,7 +64,7 @@ pub enum StationKind {
 }
 
 impl Life {
-    /// Whether this message carried the write.
+    /// Whether this message carries the write's request or refers to its zxid, as a proposal, ACK or commit does.
     pub fn has_arrow(&self, arrow: &Arrow) -> bool {
         arrow.zxid == Some(self.zxid) || self.messages.contains(&arrow.id)
     }

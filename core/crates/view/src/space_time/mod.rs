@@ -73,9 +73,9 @@ pub struct Lane {
     pub name: String,
     /// The other clients that share this line with `who`.
     pub others: Vec<EndView>,
-    /// The vertical position of the line.
+    /// The vertical position of the line, from 0 at the top of the diagram to 100,000 at the bottom.
     pub at: u32,
-    /// For a server, the vertical position of the track that shows its disk activity.
+    /// For a server, the vertical position of the track that shows its disk activity, in the same unit as `at`.
     pub disk: Option<u32>,
 }
 
@@ -129,11 +129,11 @@ pub enum Mark {
     Paused,
     /// A frozen process continues.
     Resumed,
-    /// A client was told that its request is done.
+    /// A client was told that its request is done, or the external store accepted a write.
     Told,
-    /// A snapshot began or is done, or a backup was taken.
+    /// A snapshot began or is done, or something happened to a backup, such as being taken or verified.
     Snapshot,
-    /// A client was told of an error.
+    /// A client got an error or learned that its session has expired, or the external store rejected a write.
     Denied,
     /// A quorum holds a transaction: it is committed.
     Quorum,
@@ -174,7 +174,7 @@ pub struct Band {
 pub struct Era {
     /// The phase of the leader or prospective leader.
     pub phase: Phase,
-    /// The leader or prospective leader, or `None` during an election.
+    /// The leader or prospective leader, or `None` if no server leads, as during an election.
     pub leader: Option<ServerId>,
     /// The leader's epoch, once it is established.
     pub epoch: Option<i64>,

@@ -10,7 +10,8 @@ const PLACES: [u32; 7] = [500, 380, 620, 270, 730, 440, 560];
 /// thousandths of a lane.
 const APART: (i64, i64) = (1_200, 520);
 
-/// A point of the picture.
+/// A point in the diagram: `along` the time axis in thousandths of a half cell, and `across` the lanes in thousandths of a
+/// lane.
 #[derive(Clone, Copy, Debug)]
 struct Point {
     along: i64,

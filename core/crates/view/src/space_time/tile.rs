@@ -38,7 +38,7 @@ struct Since {
 }
 
 impl Weaver {
-    /// Starts a tile. `world` is the world before its first step.
+    /// Starts the tile with the number `tile`. `world` is the state before the tile's first step.
     pub fn new(tile: u64, world: &World, index: &StepIndex) -> Self {
         Self::with(tile, State::of(world, index))
     }
@@ -266,7 +266,8 @@ fn arrow(flying: &Flying, ends: u64, end: ArrowEnd) -> Arrow {
     }
 }
 
-/// How far a message had travelled, in thousandths. It is clamped, so that the arrow stays visible.
+/// How much of its way a message had travelled at time `at`, in thousandths. It is clamped to 300–820, so that the arrow is
+/// visible but clearly stops short of the receiver.
 fn done(message: &Message, at: Instant) -> u32 {
     let way = message.due.since(message.sent).as_us().max(1);
     let gone = at.since(message.sent).as_us().min(way);

@@ -156,8 +156,8 @@ impl Animation {
         if self.pan.is_empty() { 0.0 } else { PAN }
     }
 
-    /// The time at which the message from `from` reaches `to`. If `from` sends none, the time at which the last message reaches
-    /// `to`.
+    /// The time at which the message from `from` reaches `to`. If `from` sends none, the time at which the last message
+    /// reaches `to`. `None` if no message reaches `to` in this move.
     fn arrival(&self, to: End, from: Option<ServerId>) -> Option<f32> {
         let arriving = self.wires.iter().filter(|it| {
             it.send.to == to && it.send.course == Course::Arrives && !it.send.is_earlier

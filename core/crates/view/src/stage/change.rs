@@ -171,7 +171,7 @@ impl Change {
             .is_some_and(|(from, to)| !from.is_durable && to.is_durable && !to.look.is_gone())
     }
 
-    /// Whether this is a record that is lost in this move.
+    /// Whether the mark is a log record that gets lost in this move. Such a record is animated as being thrown away.
     pub(crate) fn is_thrown(&self) -> bool {
         self.entries()
             .is_some_and(|(from, to)| !from.look.is_gone() && to.look.is_gone())

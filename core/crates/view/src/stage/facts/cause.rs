@@ -31,7 +31,7 @@ pub(crate) struct Cause {
 }
 
 impl Cause {
-    /// One cause for each guarantee that breaks, in the order in which they break.
+    /// The causes of the broken guarantees, in the order in which the guarantees break.
     pub(crate) fn all(timeline: &Timeline) -> Vec<Self> {
         let mut violations: Vec<_> = timeline.monitor().verdicts().violations().collect();
         let by_hand = vault::restores_by_hand(timeline);
@@ -56,8 +56,8 @@ impl Cause {
         causes
     }
 
-    /// The cause to show after `steps` steps: the first that has occurred and is not repaired yet. If all are repaired, the first
-    /// one.
+    /// The cause to show after `steps` steps: the first that has occurred and is not repaired yet, or the very first if all
+    /// are repaired. Only a wiped disk can be repaired, by copying a backup to it.
     pub(crate) fn shown(all: &[Self], steps: u64) -> Option<&Self> {
         let mut begun = all.iter().filter(|it| it.steps <= steps);
         let first = begun.clone().next();

@@ -242,7 +242,8 @@ fn begin_step(server: &mut Server, step: &Step, writes: &Writes<'_>) {
     }
 }
 
-/// Builds a dummy "previous scene" for the first scene. It has the same state, and lists the most recently written znodes first.
+/// Builds a dummy "previous scene" for the first scene. It has the same state, and lists the most recently written znodes
+/// first.
 fn opening(state: &State) -> Scene {
     let records = state.servers.iter().flat_map(|it| &it.records);
     let mut records: Vec<&Arc<Record>> = records.filter_map(|it| it.record.as_ref()).collect();
