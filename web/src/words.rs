@@ -213,7 +213,8 @@ phrases! {
 plurals! {
     voters(n: u8): "{n} voter" | "{n} voters", "{n} 台投票";
     and_observers(n: u8): ", {n} observer" | ", {n} observers", "，{n} 台 Observer";
-    /// `3 voters in sync`: the number of voters that are in the broadcast phase, including the leader.
+    /// `3 voters in sync`: the number of voters that are synchronized with the leader and reachable, including the leader
+    /// itself.
     in_step(n: u8): "{n} voter in sync" | "{n} voters in sync", "{n} 台已同步";
 }
 
@@ -289,7 +290,8 @@ pub(crate) fn session(lang: Lang, timeout_ms: u64) -> String {
     say!(lang, "session {s} s", "会话 {s} s"; s = timeout_ms / 1_000)
 }
 
-/// Summarizes the servers' roles, for layouts that cannot show all servers at once: `1 leads, 6 follow, 2 down`.
+/// Summarizes the servers' roles, for layouts that cannot show all servers at once: `1 leads, 6 follow, 2 stopped`. A paused
+/// server counts as stopped.
 pub(crate) fn counts(lang: Lang, rows: &[ServerRow]) -> String {
     let count = |role: Role| {
         let up = rows.iter().filter(|row| row.power == Power::Up);
@@ -458,7 +460,7 @@ pub(crate) fn held_part(lang: Lang, part: &Part) -> String {
     say!(lang, "committed up to {zxid}, the rest {rest}", "已提交至 {zxid}，其余{rest}"; zxid, rest)
 }
 
-/// `committed`, the accessible name of a log cell.
+/// The accessible name of a log cell's state, such as `proposed` or `committed, not on this disk`.
 pub(crate) fn cell(lang: Lang, cell: Cell) -> String {
     let state = cell_state(lang, cell.state);
     if cell.durable || cell.state < CellState::Committed {

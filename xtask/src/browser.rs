@@ -75,7 +75,8 @@ impl Other {
     }
 }
 
-/// Makes sure that Chromium and chromedriver are installed.
+/// Makes sure that Chromium and chromedriver are installed. As root on Debian, it also installs `rsvg-convert`, a Chinese
+/// font and Chromium's headless shell.
 pub(crate) fn chromium() -> Result<(), Stop> {
     if root_on_debian() && places::on_path("rsvg-convert").is_none() {
         apt_get(&["librsvg2-bin"])?;

@@ -1,11 +1,12 @@
-//! Installs system packages when run as root on Debian.
+//! Installs Debian packages.
 //!
-//! Anywhere else nothing is installed, and the command that would do it is printed.
+//! The callers do so only as root on Debian. Anywhere else they print the command that would install the packages.
 
 use crate::test::Stop;
 use crate::{places, shell};
 
-/// Whether this is root on Debian, as in CI or a container, where packages may be installed.
+/// Whether this runs as root on a Linux with `apt-get`, such as Debian in CI or a container. Only then may packages be
+/// installed.
 pub(crate) fn root_on_debian() -> bool {
     let root = || shell::output(shell::command("id").arg("-u")).as_deref() == Some("0");
     cfg!(target_os = "linux") && places::on_path("apt-get").is_some() && root()

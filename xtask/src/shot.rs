@@ -7,7 +7,8 @@ use std::env;
 use crate::tools::Toolbox;
 use crate::{browser, page, places, shell};
 
-/// Builds the page if there is none (or if `--build` asks), then runs `bin` on it.
+/// Runs the program `bin` of the test crate. The page is built first if `--build` is given, or if `dist/` holds none and
+/// neither `--url` nor `--help` is given.
 pub(crate) fn run(bin: &str, args: &[String]) -> Result<(), String> {
     start(bin, "test", args)
 }

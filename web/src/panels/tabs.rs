@@ -37,7 +37,7 @@ impl Panel {
         Self::Inspect,
     ];
 
-    /// The panel's id, used by tests and by pages that embed the app, and the label of its tab.
+    /// The panel's id, which is also the `data-id` of its tab, and the tab's label.
     pub(crate) const fn names(self) -> (&'static str, Word) {
         match self {
             Self::Caption => ("caption", Word::Caption),

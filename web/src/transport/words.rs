@@ -74,7 +74,8 @@ pub(super) fn unit(lang: Lang, unit: Unit) -> (&'static str, &'static str) {
     (name.get(lang), about.get(lang))
 }
 
-/// Where a branch begins, and its length: `from step 35, 120 steps`.
+/// The step at which a branch forks from its parent, and its total length from the start of the run: `from step 35, 120
+/// steps`. A branch without a parent gets only its length.
 pub(super) fn extent(lang: Lang, branch: &Branch) -> String {
     let (from, total) = (branch.from, branch.total);
     match branch.parent {
@@ -85,7 +86,7 @@ pub(super) fn extent(lang: Lang, branch: &Branch) -> String {
     }
 }
 
-/// Says at which step two branches first differ.
+/// Says at which step two branches first differ. `step` is the number of steps that they have in common.
 pub(super) fn part(lang: Lang, [left, right]: &[String; 2], step: u64) -> String {
     say!(
         lang,

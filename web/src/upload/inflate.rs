@@ -45,7 +45,8 @@ impl Inflating {
         Ok(packed.len() - rest.len())
     }
 
-    /// Returns the last bytes, or an error if a gzip member is cut off or has a wrong checksum.
+    /// Ends the decompression. Returns the output that the decoder still held, or an error if a gzip member is cut off or
+    /// has a wrong checksum.
     pub(super) fn finish(&mut self) -> io::Result<Vec<u8>> {
         let out = match self {
             Self::Deflate(decoder) => decoder.try_finish().map(|()| decoder.get_mut())?,
@@ -108,7 +109,8 @@ pub(super) mod tests {
         encoder.finish().expect("in memory")
     }
 
-    /// Returns the decompressed bytes, and whether there were trailing bytes.
+    /// Decompresses `packed` in pieces of `piece` bytes. Returns the output and whether there were trailing bytes, or `None`
+    /// if the data is damaged.
     fn unpacked(packed: &[u8], piece: usize) -> Option<(Vec<u8>, bool)> {
         let (mut inflating, mut all, mut rest) = (Inflating::gzip(), Vec::new(), packed);
         while !rest.is_empty() {

@@ -96,8 +96,8 @@ pub(crate) fn bring_back(lab: &Rc<RefCell<Lab>>, saved: String, on_progress: Cal
 struct Source<'a> {
     path: &'a str,
     file: &'a Blob,
-    /// Whether this is the only file of the import. If it is an archive, the paths inside it then cannot collide with those
-    /// of another.
+    /// Whether this is the only file of the import, not counting `.zab` scripts. If it is an archive, the paths inside it
+    /// then cannot collide with those of another.
     alone: bool,
 }
 
@@ -106,8 +106,8 @@ impl Source<'_> {
         self.file.size() as u64
     }
 
-    /// The path of an archive member. Unless the archive is the only file, the path starts with the archive's name, because
-    /// archives from different servers all contain `data/`.
+    /// The path of an archive member. Unless `alone` is set, the path starts with the archive's name, because archives from
+    /// different servers all contain `data/`.
     fn path_of(&self, member: &str) -> String {
         match self.alone {
             true => member.to_owned(),
@@ -194,7 +194,7 @@ impl Upload {
         Ok(wanted)
     }
 
-    /// Decompresses a range of an archive and passes the result to `see` piece by piece. Returns false if the data is
+    /// Decompresses a range of an archive and passes the result to `see` piece by piece. Returns `Ok(false)` if the data is
     /// damaged.
     async fn unpack(
         &mut self,

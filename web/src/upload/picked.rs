@@ -47,7 +47,8 @@ impl Picked {
         Self::Files(files.map(of).unwrap_or_default())
     }
 
-    /// Whether all files are Markdown. If only some are, they are probably notes among a server's files, not a lesson.
+    /// Whether there is at least one file and all are Markdown. If only some are, they are probably notes among a server's
+    /// files, not a lesson.
     pub(crate) fn is_markdown(&self) -> bool {
         let names: Vec<String> = match self {
             Self::Entries(entries) => entries.iter().map(FileSystemEntry::name).collect(),
@@ -94,9 +95,9 @@ fn path_of(file: &File) -> String {
 struct Names(BTreeSet<String>);
 
 impl Names {
-    /// Makes a name unique. A second `data` or `zk.tar.gz` is taken to come from another server, and is renamed as in
-    /// `data (2)`. A second `log.1` is skipped: ZooKeeper would not read it under another name, and it is unknown which
-    /// server it belongs to.
+    /// Makes a name unique. A second `data` or `zk.tar.gz` is taken to come from another server, and is renamed as in `data
+    /// (2)`. A second `log.1` is skipped, with the result `None`: ZooKeeper would not read it under another name, and it is
+    /// unknown which server it belongs to.
     fn unique(&mut self, name: &str, is_file: bool, skips: &mut Skips) -> Option<String> {
         let mut unique = name.to_owned();
         for number in 2.. {

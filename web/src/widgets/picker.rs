@@ -9,7 +9,7 @@ use crate::widgets::icon::Icon;
 pub(crate) struct Props {
     pub(crate) label: AttrValue,
     pub(crate) class: AttrValue,
-    /// `data-id` of the control.
+    /// The `data-id` of the control. Despite the name, this is not its `data-kind`, which is always `picker`.
     pub(crate) kind: AttrValue,
     /// The value and the label of each option.
     pub(crate) options: Vec<(String, String)>,

@@ -29,7 +29,8 @@ impl Kind {
         }
     }
 
-    /// The path at which the file is published, relative to the folder of the built ZabLab page.
+    /// The path at which the file is published, relative to the folder of the built ZabLab page, or `None` if it is not
+    /// published.
     pub(super) fn published(self, path: &str) -> Option<String> {
         let stem = path.strip_suffix(".md").unwrap_or(path);
         match self {
@@ -47,7 +48,8 @@ pub(super) struct Links<'a> {
     root: &'a Path,
     /// The base URL under which the repository's source files can be read on GitHub, if it is known.
     sources: Option<String>,
-    /// The files that links lead to.
+    /// The published files that links lead to, as paths in the repository. The caller takes them from this list to render or
+    /// copy them.
     pub(super) reached: Vec<String>,
     /// The links whose target does not exist, each with the file that contains the link.
     pub(super) missing: Vec<String>,

@@ -64,7 +64,7 @@ fn site_zip(dist: &Path, staging: &Path, file: &Path) -> Result<(), String> {
     archive::zip(staging, "zablab", file)
 }
 
-/// Packs the page in `dist` into `file`.
+/// Packs the page in `dist` as an npm package, a `.tgz` at the path `file`.
 pub(crate) fn npm_package(dist: &Path, file: &Path) -> Result<(), String> {
     let staging = staging("npm");
     files::clear(&staging)?;

@@ -43,7 +43,7 @@ pub(crate) fn run(args: &[String]) -> Result<(), String> {
     Ok(())
 }
 
-/// Adds a page as a release, or as the newest page.
+/// Adds the page in `dist` to the site: as the release with this version or, for `None`, as the newest page at the root.
 fn add(dist: &Path, site: &Path, release: Option<&str>) -> Result<(), String> {
     match release {
         Some(version) if site.join(version).exists() => {
@@ -81,7 +81,8 @@ fn replace_root(dist: &Path, site: &Path) -> Result<(), String> {
     files::write(&site.join(BUILDS), builds.join("\n") + "\n")
 }
 
-/// The sort key of a version such as `1.2.3` or `1.2.3-rc.1`, or `None` for any other name.
+/// The sort key of a version such as `1.2.3` or `1.2.3-rc.1`, or `None` for any other name. The flag is true if there is no
+/// suffix, so that a final release sorts after its pre-releases.
 fn precedence(name: &str) -> Option<([u64; 3], bool)> {
     let (numbers, suffix) = name.split_once('-').unwrap_or((name, ""));
     let numbers: Option<Vec<u64>> = numbers.split('.').map(|it| it.parse().ok()).collect();
