@@ -204,7 +204,8 @@ fn string(out: &mut Writer, args: &Args, key: &str) -> Result<(), BodyError> {
     Ok(())
 }
 
-/// The bytes of a JSON string. In a recorded trace, a lone surrogate is written as `\ud800`.
+/// The bytes of a string argument, or `None` if it is null. It may also be given as `{"b64": ...}`. A lone surrogate, which
+/// a trace writes as `\ud800`, becomes three bytes.
 fn text_bytes(value: &Value, what: &str) -> Result<Option<Vec<u8>>, BodyError> {
     match value {
         Value::Null => Ok(None),
@@ -241,7 +242,7 @@ fn unescape(text: &str) -> Vec<u8> {
     out
 }
 
-/// The bytes of an argument `{"b64": ...}`, or null.
+/// The bytes of the argument `key`, which is written as `{"b64": ...}`. `None` if it is null or missing.
 pub(super) fn bytes(args: &Args, key: &str) -> Result<Option<Vec<u8>>, BodyError> {
     match args.get(key) {
         None | Some(Value::Null) => Ok(None),

@@ -38,8 +38,8 @@ pub enum Target {
 }
 
 impl Target {
-    /// Parses the name by which a lesson refers to a target. Returns `None` if the target does not exist in `frame`. The forms
-    /// are:
+    /// Parses the name by which a lesson refers to a target. Returns `None` if `frame` has no such server, transaction,
+    /// client, invariant or backup. File names are not checked. The forms are:
     ///
     /// ```text
     ///   S2                 a server

@@ -26,10 +26,11 @@ pub enum Glyph {
     Diff,
     Trunc,
     Snap,
-    /// A request, sent by a client or forwarded by a server.
+    /// A request, sent by a client or forwarded by a server. Protocols without a leader also use it for the writes that
+    /// servers pass to each other.
     Request,
     Reply,
-    /// A PING, its answer, or another background message.
+    /// A PING or its answer. It is also used between servers for SYNC and for revalidating a session.
     Ping,
 }
 

@@ -135,7 +135,7 @@ impl DataView {
     }
 }
 
-/// The beginning of a node's data.
+/// The first `PREVIEW` bytes of a znode's data, or `None` if the data is null.
 pub(super) fn preview(node: &Znode) -> Option<DataView> {
     Some(DataView::short(node.data.as_deref()?, PREVIEW))
 }

@@ -46,7 +46,8 @@ fn add_log(dir: &Path, from: i64) {
     fs::write(dir.join(&*name), log_bytes(from)).expect("written");
 }
 
-/// The bytes of a log that creates a quarter of the `NODES` znodes, followed by preallocated zeros as a server leaves them.
+/// The bytes of a log that creates a quarter of the `NODES` znodes, starting with znode number `from`. It ends with
+/// preallocated zeros, as a server leaves them.
 fn log_bytes(from: i64) -> Vec<u8> {
     let mut bytes = log_writer::header().to_vec();
     for n in from..from + NODES / 4 {

@@ -19,8 +19,8 @@ pub struct Pressable {
     pub name: String,
     /// The area that responds to a press.
     pub area: Area,
-    /// The center of the knob, the small button that opens the target's menu. The znodes of a tree share one knob, and backups
-    /// use the vault's.
+    /// The center of the knob, the small button that opens the target's menu. It is `None` if the target has no knob of its
+    /// own: the znodes of a tree share one, and backups use the vault's.
     pub knob: Option<(f32, f32)>,
 }
 

@@ -304,7 +304,8 @@ pub(crate) const fn disk_fault(fault: DiskFault, lang: Lang) -> [&'static str; 2
     }
 }
 
-/// The label on the top edge of a disk while its files are read or written.
+/// The label on the top edge of a disk while its files are read or written, in a long and a short form. `None` if this kind
+/// of work has no label.
 pub(crate) const fn disk_work(work: DiskWork, lang: Lang) -> Option<[&'static str; 2]> {
     Some(match work {
         DiskWork::Recovers(RecoveryPart::LoadsSnapshot) => [lang.pick("↑ load", "↑ 加载"), "↑"],

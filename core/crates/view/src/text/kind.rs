@@ -21,15 +21,15 @@ pub enum Kind {
     Commit,
     /// What a client was told.
     Client,
-    /// A server crashed. The line also says what it lost.
+    /// A server crashed or halted. After a power loss, further lines say what its disk lost.
     Crash,
-    /// A connection broke.
+    /// A connection broke, or a message other than a heartbeat was lost.
     Link,
     /// An invariant or another property was broken.
     Violation,
     /// An election message.
     Vote,
-    /// A message between servers.
+    /// A message between servers, other than an election message or a heartbeat.
     Message,
     /// A file changed, or became durable.
     Disk,

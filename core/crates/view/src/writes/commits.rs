@@ -83,7 +83,8 @@ impl Commits {
         self.sessions[sessions..].reverse();
     }
 
-    /// The newest committed transaction as of step count `steps`.
+    /// The newest transaction that is committed as of step count `steps` and not discarded by a restore. Zero if there is
+    /// none.
     pub fn newest(&self, steps: u64) -> Zxid {
         let newest = self.commits.up_to(steps).iter().rev();
         let mut standing = newest.map(|(_, zxid)| *zxid);
@@ -106,7 +107,7 @@ impl Commits {
         self.committed_in(zxid).is_some_and(|at| at <= steps) && !self.has_ended(zxid, steps)
     }
 
-    /// The step count at which this transaction was committed.
+    /// The step count at which this transaction was committed, or `None` if it was not committed in this run.
     pub fn committed_in(&self, zxid: Zxid) -> Option<u64> {
         let found = self.commits.binary_search_by_key(&zxid, |(_, z)| *z);
         found.ok().map(|at| self.commits[at].0)
@@ -122,7 +123,8 @@ impl Commits {
         standing.count() as u64
     }
 
-    /// Whether this transaction is a data write, as opposed to opening or closing a session.
+    /// Whether this committed transaction is a data write, as opposed to opening or closing a session. Returns true for any
+    /// zxid that is not committed.
     pub fn is_write(&self, zxid: Zxid) -> bool {
         let found = self.sessions.binary_search_by_key(&zxid, |(_, z)| *z);
         found.is_err()

@@ -71,7 +71,7 @@ pub enum Fate {
     /// The write is committed but not durable on a quorum of the current member list, so a power loss or another leader may lose
     /// it.
     AtRisk,
-    /// The write is committed and durable on a majority of disks.
+    /// The write is committed and durable on a quorum of the current member list.
     Kept,
     /// The write was committed and has since been lost.
     Lost(Gone),

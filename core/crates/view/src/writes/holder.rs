@@ -32,7 +32,8 @@ pub(super) struct Holder<'a> {
     pub(super) log: &'a WholeLog,
     /// The snapshot that a recovery after a power loss would begin with.
     pub(super) durable_snapshot: Option<Zxid>,
-    /// The transactions that the server's process has received and not yet applied or appended.
+    /// The transactions that the server's process is still working on, because they wait to be logged, committed or applied.
+    /// Some may already be in the log.
     pub(super) queued: &'a BTreeMap<Zxid, Arc<Record>>,
     /// The zxids that the server recently truncated from its log.
     pub(super) cut: &'a [Zxid],

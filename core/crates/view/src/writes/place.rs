@@ -29,7 +29,7 @@ pub struct Place {
     pub state: CellState,
     /// Whether the write survives a power loss on this server, in the log or in a snapshot.
     pub durable: bool,
-    /// Whether the write's log record is intact, damaged, or replaced by a snapshot.
+    /// Whether the write's log record is intact, damaged, replaced by a snapshot, or absent.
     pub record: InLog,
     /// Whether the tree in memory contains the write. After a restart this can be true before the server learns of the commit.
     pub in_data: bool,
@@ -45,7 +45,7 @@ pub struct Place {
 pub struct ServerLog {
     /// The writes, in ascending order of zxid.
     pub entries: Vec<HeldWrite>,
-    /// The first and last zxid of the log records that are older than `entries`.
+    /// The first and last zxid of the log records that are older than `entries`, or `None` if there are no such records.
     pub older: Option<(Zxid, Zxid)>,
     /// The zxid of the server's newest readable snapshot.
     pub snapshot: Option<Zxid>,
@@ -58,7 +58,7 @@ pub struct HeldWrite {
     pub id: WriteId,
     /// The write's zxid on this server.
     pub zxid: Zxid,
-    /// The write's transaction, or `None` for a record on an imported disk that no server has read yet.
+    /// The write's transaction, or `None` if no server has read it, as with a damaged record on an imported disk.
     pub record: Option<Arc<Record>>,
     /// The write's state on this server.
     pub place: Place,
@@ -167,7 +167,8 @@ impl<'a> Writes<'a> {
         })
     }
 
-    /// The zxids that a server has only in memory, or has recently truncated from its log.
+    /// The zxids that reading a server's log may miss: those that its process is still working on, and those that it
+    /// recently truncated from the log.
     pub(crate) fn outside_log(&self, server: ServerId, logs: &mut LogIndex) -> Vec<Zxid> {
         let holder = &self.holder(server, logs);
         holder.queued.keys().chain(holder.cut).copied().collect()

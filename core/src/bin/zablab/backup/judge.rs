@@ -38,7 +38,8 @@ struct Listed<'a> {
     unreadable: &'a [Unreadable],
 }
 
-/// Returns true if every backup can be restored, and can reach `--until` if that is given.
+/// Verifies the named backup or, if none is named, all backups except one that is being taken right now. Returns true if
+/// each of them can be restored, and can reach `--until` if that is given.
 pub fn verify(options: &VerifyOptions) -> Result<bool, Failure> {
     let vault = Vault::read(&options.vault)?;
     let mut all = JudgedAll {

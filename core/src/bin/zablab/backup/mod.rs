@@ -31,7 +31,7 @@ use crate::output::Failure;
 /// The bytes that are processed between two progress updates.
 const PIECE: u64 = 256 << 10;
 
-/// Returns true if the backup was completed, verified or restored.
+/// Runs the subcommand. Returns false if a backup was given up, failed its verification or could not be restored.
 pub fn run(verb: &BackupVerb) -> Result<bool, Failure> {
     match verb {
         BackupVerb::Full { options, order } => take::run(options, Kind::Full, *order, None),

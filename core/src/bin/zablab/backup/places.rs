@@ -87,8 +87,8 @@ pub fn is_there(path: &Path) -> bool {
     fs::symlink_metadata(path).is_ok()
 }
 
-/// Refuses a vault inside a source, because the backup would then write into the source. Also refuses a source inside
-/// the vault, where it could be mistaken for a backup.
+/// Refuses a vault inside one of `sources`, the directories being backed up, because the backup would then write into that
+/// directory. Also refuses a source inside the vault, where it could be mistaken for a backup.
 pub fn apart(vault: &Path, sources: &[&Path]) -> Result<(), Failure> {
     let place = to_be(vault)?;
     for source in sources {

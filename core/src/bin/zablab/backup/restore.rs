@@ -55,7 +55,8 @@ pub fn restore(options: &RestoreOptions) -> Result<bool, Failure> {
     Ok(done.is_ok())
 }
 
-/// The newest backup. It fails if the vault has backups of several data directories, because the choice is then unclear.
+/// The newest complete backup. It fails if the vault has complete backups of several data directories, because the choice is
+/// then unclear.
 fn newest(vault: &Vault) -> Result<BackupId, Failure> {
     let sources = vault.sources();
     let all = sources.iter().filter_map(|source| vault.newest(source));
@@ -88,7 +89,8 @@ fn is_free(to: &Path, vault: &Path) -> Result<(), Failure> {
 }
 
 /// Restores the backup into a staging directory, and renames that to `version-2`. If the restore fails, it removes what it
-/// has written.
+/// has written. The inner error says why the backup cannot give the requested state. The outer error is for other problems,
+/// such as a full disk.
 fn place(
     options: &RestoreOptions,
     vault: &Vault,

@@ -23,8 +23,9 @@ use crate::output::{self, Failure};
 use crate::server_files::data_dir::version_2;
 use crate::server_files::layout;
 
-/// How many bytes are copied between two saves of the manifest. The save waits until the current file is complete. Saving
-/// regularly limits how much a resumed backup has to copy again.
+/// How many bytes are copied between two saves of the manifest. The save waits until the current file is complete. With
+/// `--rate`, the manifest is saved after every file instead. Saving regularly limits how much a resumed backup has to copy
+/// again.
 const NOTED_EVERY: u64 = 256 << 20;
 
 /// What is printed with `--json`.

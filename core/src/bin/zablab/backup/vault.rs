@@ -35,7 +35,8 @@ const TAKING: &str = ".taking";
 const BEGINNING: &str = ".beginning";
 const LOCK: &str = ".lock";
 const NAME_MAX: usize = 64;
-/// How often a writer tries to get the vault's lock. Retrying helps because a reader holds the lock only for a moment.
+/// How many times a process that wants to change the vault tries to get its lock. Retrying helps because a process that only
+/// reads the vault holds the lock just for a moment.
 const LOCK_TRIES: u32 = 4;
 const LOCK_WAIT: Duration = Duration::from_millis(25);
 
@@ -189,7 +190,7 @@ impl Vault {
         self.backups.iter().find(|kept| &*kept.manifest.id == id)
     }
 
-    /// The newest complete backup of this source.
+    /// The newest complete backup of the data directory `source`.
     pub fn newest(&self, source: &str) -> Option<&Manifest> {
         let whole = self
             .backups()
@@ -206,7 +207,7 @@ impl Vault {
         Some(newest)
     }
 
-    /// The sources that have a complete backup.
+    /// The data directories of which the vault has a complete backup.
     pub fn sources(&self) -> BTreeSet<&str> {
         let whole = self.backups().filter(|backup| backup.is_whole());
         whole.map(|backup| &*backup.source).collect()

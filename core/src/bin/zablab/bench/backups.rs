@@ -213,7 +213,7 @@ fn run(command: &mut Command) -> std::io::Result<()> {
     }
 }
 
-/// Megabytes a second.
+/// Times `work`, which processes `SIZE` bytes, and returns its speed in MB/s.
 fn rate(work: impl FnOnce() -> std::io::Result<()>) -> std::io::Result<f64> {
     let start = Instant::now();
     work()?;

@@ -27,7 +27,7 @@ enum Better {
 }
 
 impl Figure {
-    /// A figure that must be at least its budget.
+    /// A figure that must be at least its budget. `limits` holds the budget and the goal, in that order.
     pub fn at_least(
         (name, what): (&'static str, &'static str),
         (value, unit): (f64, &'static str),
@@ -36,7 +36,7 @@ impl Figure {
         Self::new((name, what), (value, unit), limits, Better::More)
     }
 
-    /// A figure that must be at most its budget.
+    /// A figure that must be at most its budget. `limits` holds the budget and the goal, in that order.
     pub fn at_most(
         (name, what): (&'static str, &'static str),
         (value, unit): (f64, &'static str),

@@ -40,7 +40,7 @@ const FLOOD: u64 = 2_000;
 const LOOKS: usize = 1_000;
 /// The number of edits that are measured. An edit inserts a command at a past step, so the run forks there into a new branch.
 const EDITS: usize = 100;
-/// How often each seek and each edit is repeated.
+/// How many times each seek and each edit is measured. The fastest time counts.
 const REPEATS: usize = 3;
 
 /// The required limit and the goal for the memory that a run's recorded history takes, in bytes per event.

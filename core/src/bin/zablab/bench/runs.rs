@@ -16,7 +16,7 @@ use zablab_core::world::{Command, CrashKind};
 
 /// The client that writes.
 const CLIENT: &str = "a";
-/// The number of events between two writes of a steady writer, enough for each write to commit.
+/// The number of events between two writes in `holding`, enough for each write to commit.
 const PACE: u64 = 60;
 /// The number of data bytes in each znode that the client writes.
 const DATA: usize = 32;

@@ -170,7 +170,8 @@ fn never_deleted(path: &str, old: &NodeStat, now: &DataTree) -> bool {
 }
 
 impl History {
-    /// Whether the leader has this transaction, or `None` if it falls in a range that only a snapshot covers.
+    /// Whether the leader has this transaction. Returns `None` if its files cannot tell, because the zxid falls in a range
+    /// that only a snapshot covers, or in a gap in the log.
     fn has(&self, zxid: Zxid, time_ms: i64) -> Option<bool> {
         if let Some(time) = self.records.get(&zxid) {
             return Some(*time == time_ms);

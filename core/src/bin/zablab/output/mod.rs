@@ -17,7 +17,7 @@ use crate::lesson::file::{LessonPaths, is_markdown};
 /// Why a command ends early.
 #[derive(Debug)]
 pub enum Failure {
-    /// The input is bad.
+    /// The input is bad, or a file cannot be read or written. The text is the error message, and the exit code is 2.
     Input(String),
     /// Standard output was closed by its reader.
     Closed,

@@ -173,8 +173,8 @@ pub fn release(profile: Profile) -> Rules {
     .recover_options()
 }
 
-/// The database that the server serves once it has started. By then it has dropped the ephemeral znodes whose sessions it
-/// does not know.
+/// The database that the server serves once it has started, or `None` if recovery failed. By then the server has dropped the
+/// ephemeral znodes whose sessions it does not know. If `extended_types` is false, that includes TTL znodes.
 pub fn served(recovery: &Recovery, extended_types: bool) -> Option<Database> {
     let mut db = recovery.outcome.clone().ok()?;
     if extended_types {
@@ -200,7 +200,8 @@ fn deleted(recovery: &Recovery, served: Option<&Database>) -> Vec<String> {
     now.into_iter().chain(then).collect()
 }
 
-/// Describes the znodes that are in `before` but not in `after`. It names a few and counts the rest.
+/// Describes the znodes that are in `before` but not in `after`, or returns `None` if there are none. It names a few and
+/// counts the rest.
 fn lost(before: &Database, after: &Database) -> Option<String> {
     let count = before.tree.len() - after.tree.len();
     let gone = before.tree.iter().map(|(path, _)| path.to_string());

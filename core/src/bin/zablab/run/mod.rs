@@ -23,7 +23,8 @@ struct Reports {
     runs: Vec<Report>,
 }
 
-/// Runs the script or the folder of scripts in `options`. Returns true if all expectations and guarantees held.
+/// Runs the script or the folder of scripts in `options`. If the folder contains a `run.zab`, only that script is run.
+/// Returns true if all expectations held and no guarantee was broken unexpectedly.
 pub fn run(options: &RunOptions) -> Result<bool, Failure> {
     if !options.path.is_dir() {
         let (held, report) = run_file(&options.path, options)?;
@@ -43,7 +44,7 @@ pub fn run(options: &RunOptions) -> Result<bool, Failure> {
     run_all(&options.path, options)
 }
 
-/// Every script below a directory, in order of names.
+/// Runs every script below a directory, in the order of their paths.
 fn run_all(dir: &Path, options: &RunOptions) -> Result<bool, Failure> {
     let mut scripts = Vec::new();
     collect(dir, &mut scripts).map_err(|e| Failure::Input(format!("{}: {e}", dir.display())))?;

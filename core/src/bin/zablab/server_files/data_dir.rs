@@ -291,7 +291,8 @@ fn belongs(name: &str) -> bool {
         .any(|prefix| name.starts_with(prefix))
 }
 
-/// Reads a file, and adds its size to `taken`, the total over all files.
+/// Reads a file, and adds the memory that it takes (runs of zeros take none) to `taken`, the total over all files. Fails if
+/// that total exceeds `CONTENT_MAX`.
 pub fn content(path: &Path, taken: &mut u64) -> Result<Content, Failure> {
     let mut file = File::open(path).map_err(|e| bad(path, &e))?;
     let mut content = Content::default();

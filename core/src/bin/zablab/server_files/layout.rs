@@ -1,5 +1,5 @@
-//! Locates a server's snapshots and logs, which are in one directory or in two. There are three ways to name them on the command
-//! line:
+//! Locates a server's snapshots and logs, which are in one directory or in two. There are three ways to name them on the
+//! command line:
 //!
 //! ```text
 //!   zk1                     contains version-2 or data/version-2
@@ -7,8 +7,8 @@
 //!   zk1/data                contains only snapshots, so the log is searched for nearby
 //! ```
 //!
-//! If a `zoo.cfg` names the directories and the recovery settings, nothing is searched for. Whatever a search finds is reported
-//! in a note. Nothing is written.
+//! A `zoo.cfg` can also name the directories and the recovery settings. If it is given without a directory, nothing is
+//! searched for. Whatever a search finds is reported in a note. Nothing is written.
 
 use std::fs;
 use std::path::{self, Path, PathBuf};
@@ -167,7 +167,8 @@ impl ServerDirs {
         }
     }
 
-    /// Uses only the directories in `zoo.cfg`, as a server does.
+    /// Uses the directories in `zoo.cfg` without searching, as a server does. `log_dir` overrides the configured log
+    /// directory.
     fn configured(config: &ZooCfg, log_dir: Option<&Path>) -> Result<Self, Failure> {
         let path = config.path.display();
         let dir = config.data_dir.clone().unwrap_or_default();

@@ -150,7 +150,8 @@ fn split(line: &str) -> (&str, &str) {
     (key, value.trim_start_matches(BLANKS))
 }
 
-/// Returns `None` if a `\u` escape is malformed. Two such escapes may form a surrogate pair.
+/// Replaces the backslash escapes in `text`. Returns `None` if a `\u` escape is malformed. Two `\u` escapes may form a
+/// surrogate pair.
 fn unescaped(text: &str) -> Option<String> {
     let mut units = Vec::with_capacity(text.len());
     let mut signs = text.chars();
