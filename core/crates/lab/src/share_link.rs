@@ -42,7 +42,8 @@ impl Shared {
         format!("at={at}&digest={digest:08x}&run={}", encoded(&self.script))
     }
 
-    /// Decodes a URL fragment. Returns `None` if it holds no run, and an error if its run cannot be read.
+    /// Decodes a URL fragment. Returns `None` if it has no `run` parameter. Returns an error if that script cannot be
+    /// decoded, or if the step number or the digest is missing or invalid.
     pub fn read(fragment: &str, scenario: Option<String>) -> Option<Result<Self, Unreadable>> {
         let of = |key: &str| value(fragment, key);
         let script = decoded(of("run")?);

@@ -62,8 +62,9 @@ impl Tool {
         }
     }
 
-    /// Returns the tools for these script commands, such as `crash`. If any command has no button, the result is empty, because
-    /// the reader then has to use the menus in the picture.
+    /// Returns the tools for these script commands, such as `crash`. `restart` and `heal` are skipped, because the buttons
+    /// for `crash` and `partition` do those too. If any other command has no button, the result is empty, because the reader
+    /// then has to use the menus in the picture.
     pub(crate) fn for_verbs(verbs: &[String]) -> Vec<Self> {
         let verbs = verbs.iter().map(|it| it.to_lowercase());
         let verbs = verbs.filter(|it| !matches!(&**it, "restart" | "heal"));

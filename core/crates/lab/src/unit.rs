@@ -7,8 +7,8 @@
 //!   notable   a leader, a commit, a truncation, a death, an expiry, a snapshot, a violation
 //!   beat      a named moment of the script
 //! ```
-//! Every stop of a unit is also a stop of the finer ones. A step's importance, its [`Weight`], is computed once, so finding a stop
-//! later needs no replay.
+//! `message`, `phase` and `notable` each stop after every step of at least a certain importance. A step's importance, its
+//! [`Weight`], is computed once, so finding a stop later needs no replay.
 
 use zablab_sim::history::classify::Weight;
 

@@ -1,11 +1,12 @@
-//! What-if branches: one past event is changed, and the user's later commands are replayed.
+//! What-if branches: one past event is changed, and the later commands, whether from the script or from the user, are
+//! replayed.
 //!
-//! For example, to show what happens if an ACK is lost, a new branch forks just before that message is sent, and begins with a
-//! command such as `lose 2 1 ack 1.7`. The later commands of the original branch are then repeated on the new one.
+//! For example, to show what happens if an ACK is lost, a new branch forks just before that message is sent, and begins with
+//! a command such as `lose 2 1 ack 1.7`. The later commands of the original branch are then repeated on the new one.
 //!
-//! A replayed command keeps its simulated time. If it came after n events at that same time, it again comes after n of them, or
-//! after all if there are now fewer. Commands that have become impossible are skipped and reported to the user. The branch is
-//! simulated a limited number of steps at a time, up to the time at which the old one ends.
+//! A replayed command keeps its simulated time. If it came after n events at that same time, it again comes after n of them,
+//! or after all if there are now fewer. Commands that have become impossible are skipped and reported to the user. The
+//! branch is simulated a limited number of steps at a time, up to the time at which the old one ends.
 //!
 //! The result is an ordinary branch, which its script describes completely.
 //!
@@ -54,7 +55,8 @@ struct Later {
     command: Arc<Command>,
 }
 
-/// The start of a what-if branch: the step after which it forks from the original branch, and the command that makes the change.
+/// The start of a what-if branch: the number of steps after which it forks from the original branch, and the command that
+/// makes the change. `command` is `None` if the change is to leave out the original branch's next command.
 pub(crate) struct Fork {
     pub(crate) after: u64,
     pub(crate) command: Option<Command>,
@@ -204,7 +206,7 @@ impl WhatIfReplay {
         true
     }
 
-    /// Simulates the next event if it is due by `limit`.
+    /// Simulates the next event if it is due by `limit`, and returns whether it did.
     fn step_until(&mut self, limit: Instant) -> bool {
         let went = self.branch.step_until(limit);
         if went {
@@ -213,7 +215,7 @@ impl WhatIfReplay {
         went
     }
 
-    /// Replays the user's next command, or records why it is refused.
+    /// Replays the next command of the original branch, or records why it is refused.
     fn redo(&mut self) {
         let Some(next) = self.left.pop_front() else {
             return;
@@ -244,7 +246,7 @@ impl WhatIfReplay {
     }
 }
 
-/// Returns the user's commands after the first `steps` steps.
+/// Returns the branch's commands after the first `steps` steps, whether they came from the script or from the user.
 fn later(branch: &BranchState, steps: u64) -> impl Iterator<Item = Later> + '_ {
     let recording = branch.timeline.recording();
     let commands = recording.commands[recording.commands_before(steps)..].iter();

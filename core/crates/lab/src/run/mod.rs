@@ -189,8 +189,9 @@ impl Run {
         }
     }
 
-    /// Deletes a branch unless it is the only one. Its children become children of its parent. If the deleted branch was shown,
-    /// its parent is shown instead, and the result is the step that the caller should seek to.
+    /// Deletes a branch unless it is the only one. Its children become children of its parent. If the deleted branch was
+    /// shown, its parent (or else the first branch) is shown instead, and the result is the step that the caller should seek
+    /// to. In all other cases the result is `None`.
     pub(crate) fn delete_branch(&mut self, index: usize) -> Option<u64> {
         if index >= self.branches.len() || self.branches.len() == 1 {
             return None;

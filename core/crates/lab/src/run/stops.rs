@@ -21,8 +21,8 @@ const STEPS_MAX: u64 = 4_000;
 const ECHO: Duration = Duration::from_ms(600);
 
 impl BranchState {
-    /// Returns the position that one forward step of size `unit` reaches from `at`. Only steps that are already simulated are
-    /// searched.
+    /// Returns the position that one forward step of size `unit` reaches from `at`, or `None` if the steps simulated so far
+    /// contain no such stop.
     pub(crate) fn next_stop(&self, unit: Unit, at: u64) -> Option<u64> {
         let beats = || self.timeline.recording().beats.iter().map(|b| b.at_step);
         match unit {
@@ -79,8 +79,8 @@ impl BranchState {
         briefs.first_at(last.at)..briefs.first_at(Instant(last.at.0 + 1))
     }
 
-    /// Returns the first step after `at` in which one of these happens: a quorum is lost or regained, a server starts serving, or
-    /// a client gets a reply or loses its connection.
+    /// Returns the first step after `at` in which one of these happens: a quorum is lost or regained, a server starts
+    /// serving, or a client gets a reply or loses its connection while it waits for one.
     pub(crate) fn next_news(&self, at: u64) -> Option<u64> {
         let news = |milestone| self.index.milestones.places(milestone, at).next();
         let news = [
@@ -91,8 +91,8 @@ impl BranchState {
         news.into_iter().flatten().min()
     }
 
-    /// Returns the step at which the activity that follows `at` dies down. It simulates a copy of the branch ahead to find that
-    /// step.
+    /// Returns the step at which the activity that follows `at` dies down. It simulates a copy of the branch ahead to find
+    /// that step. If the run stays busy, it returns the step of a notable event instead, or `None` if there is none.
     pub(crate) fn quiet_after(&self, at: u64) -> Option<u64> {
         let (mut ahead, begin) = (self.clone(), self.time_after(at));
         let (mut end, mut changed, mut heard) = (at, begin, begin);

@@ -120,7 +120,7 @@ impl Traces {
         trace.is_some_and(|trace| trace.size >= Unit::Message)
     }
 
-    /// Returns the steps in a range in which a message of this type arrived.
+    /// Returns the position just after each step of `range` in which a message of type `word` arrived.
     pub(crate) fn arrivals(&self, word: &str, range: std::ops::Range<u64>) -> Vec<u64> {
         let Some(code) = words().position(|known| known == word) else {
             return Vec::new();
@@ -135,12 +135,13 @@ impl Traces {
         steps == 0 || self.digest(steps).is_some() && self.digest(steps) == other.digest(steps)
     }
 
-    /// Returns the digest of the first `steps` steps, or `None` if the run is shorter.
+    /// Returns the digest of the first `steps` steps, or `None` if `steps` is 0 or the run is shorter.
     pub(crate) fn digest(&self, steps: u64) -> Option<u32> {
         Some(self.steps.get(steps.checked_sub(1)? as usize)?.digest)
     }
 
-    /// Finds the first step in which two runs differ, by binary search. A run that is a prefix of the other differs at its end.
+    /// Finds the index of the first step in which two runs differ, by binary search, or `None` if they are equal. A run that
+    /// is a prefix of the other differs at its end.
     pub(crate) fn first_difference(&self, other: &Self) -> Option<u64> {
         let shared = self.steps.len().min(other.steps.len());
         let same = |at: usize| self.steps[at].digest == other.steps[at].digest;

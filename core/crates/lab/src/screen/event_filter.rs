@@ -25,8 +25,8 @@ const TEXT_MAX: usize = 100;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct EventFilter {
     pub kind: EventKind,
-    /// Words that must all occur in the step's captions (its descriptions, in English or Chinese), or in the name of the server
-    /// or client that acts.
+    /// Words that must all occur in the step's captions (its descriptions, in English or Chinese), in the name of the server
+    /// or client that acts, or in that server's change of state, such as `following → looking`.
     pub text: String,
 }
 
@@ -47,7 +47,7 @@ pub enum EventKind {
     NoSmallTalk,
     /// Turning points, such as a new leader, a commit or a crash.
     Turning,
-    /// A message arrived or was dropped.
+    /// A message arrived or was dropped. Background messages such as pings do not count.
     Message,
     /// Data on a disk was written, fsynced, truncated or lost.
     Disk,

@@ -184,7 +184,7 @@ impl<'a> Query<'a> {
                     self.add(own | other, vec![Form::new(pair, weight)]);
                 }
             }
-            // If both neighbours of a character are ignored words, the character is searched for by itself.
+            // If neither neighbour of a character counts as a part of the query, the character is searched for by itself.
             if *own != 0 && part(at.checked_sub(1)) | part(Some(at + 1)) == 0 {
                 self.add(*own, vec![Form::new(&run[place.clone()], UNFINISHED)]);
             }

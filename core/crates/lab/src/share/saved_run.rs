@@ -58,7 +58,8 @@ pub(crate) struct SavedBranch {
     pub(crate) script: String,
 }
 
-/// Returns the run as text for [`crate::Action::Restore`], or `None` if it is an unchanged lesson.
+/// Returns the run as text for [`crate::Action::Restore`], or `None` if it is an unchanged lesson without further branches,
+/// bookmarks or breakpoints.
 pub(crate) fn saved(player: &Player) -> Option<String> {
     let source = &player.run.branch().whole().source;
     let untouched = |it: &Arc<Lesson>| source.as_deref() == Some(it.script());

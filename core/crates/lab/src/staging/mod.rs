@@ -62,7 +62,7 @@ pub(crate) struct Staging {
     /// Whether the run has jumped to another step, so that `at` is out of date.
     is_stale: bool,
     timer: Timer,
-    /// The index of the move (animation) at which automatic playback ends.
+    /// The index of the move (animation) at which automatic playback ends, or `None` outside automatic playback.
     way_end: Option<usize>,
     shot: Option<Arc<Shot>>,
     other_shot: Option<Arc<Shot>>,
@@ -223,8 +223,9 @@ impl Staging {
         (self.timer, self.way_end) = (Timer::default(), None);
     }
 
-    /// Starts showing the move (animation) with index `at`. If `skims` is set, playback does not wait for the user to read a
-    /// caption that was shown recently.
+    /// Starts showing the move (animation) with index `at`. `way_end` is the index of the move at which automatic playback
+    /// ends. Without `watch`, the move is not animated. With `skims`, playback does not wait for the user to read a caption
+    /// that was shown recently.
     pub(crate) fn begin_move(
         &mut self,
         at: usize,

@@ -73,7 +73,8 @@ pub struct StoryView {
     pub lesson: bool,
     /// Whether the reader is free to experiment, which is true in two cases:
     /// - They have changed the run with a command or a fork of their own.
-    /// - They are past the last chapter of a run that has no questions and tracks no write.
+    /// - They have reached the last chapter, and no `Guide` (a lesson's questions and tracked writes) is in use in the
+    ///   current view.
     pub plays: bool,
     /// A suggestion of what to try, shown when the reader becomes free to experiment.
     pub turn: Option<Text>,
@@ -124,7 +125,8 @@ pub struct ChapterCaption {
 }
 
 impl StoryView {
-    /// Returns the text followed by the question, for a screen reader.
+    /// Returns what a screen reader should say: the effect of the reader's own commands if there is one, or else the
+    /// explanation of the answer that the reader chose, or else the text followed by any question.
     pub fn plain(&self) -> Text {
         let parts: Vec<&Text> = match (&self.consequence, &self.answer, &self.question) {
             (Some(it), ..) => vec![&it.head, &it.text],

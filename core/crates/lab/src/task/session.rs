@@ -35,7 +35,8 @@ pub struct TaskView {
     pub is_at_start: bool,
     /// Whether the last step was a client's request that has not reached a server yet.
     pub is_request_waiting: bool,
-    /// Whether the run has come to rest, so that nothing more happens unless the student acts.
+    /// Whether the current step is the last one recorded on this branch. The page takes this to mean that the run has come
+    /// to rest.
     pub is_quiet: bool,
     /// Whether the task is solved: all goals held together at this step or an earlier one. The run stops at that step.
     pub is_solved: bool,
@@ -99,8 +100,8 @@ impl Session {
         Arc::ptr_eq(self.judge.task(), task)
     }
 
-    /// Checks the exercise's goals at the steps of `timeline` and during one more simulated minute without commands, unless the
-    /// result is cached. Returns the step at which the exercise is solved.
+    /// Checks the exercise's goals at the steps of `timeline` and during one more simulated minute without commands, unless
+    /// the result is cached. Returns the step at which the exercise is solved, or `None` if it stays unsolved.
     pub(crate) fn judge_run(&mut self, timeline: &Timeline) -> Option<u64> {
         let run = Some((timeline.len(), timeline.world().digest()));
         if self.judged != run {

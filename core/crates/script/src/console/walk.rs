@@ -98,7 +98,7 @@ impl Walk {
         }
     }
 
-    /// Visits these znodes and returns the next request.
+    /// Visits these znodes. Returns the lines to print and the next request, if there is one.
     fn visit(&mut self, nodes: Vec<String>) -> Turn {
         let mut print = Vec::new();
         match &self.visit {

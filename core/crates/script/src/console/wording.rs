@@ -83,8 +83,8 @@ fn code_message(error: ErrorCode) -> String {
     message.to_owned()
 }
 
-/// The lines of a watch event. A change of the connection state has the kind `None` and no path. Releases from 3.9 on
-/// also print the `zxid`.
+/// The lines of a watch event. For a change of the connection state, `kind` is the string `"None"` and there is no path.
+/// Releases from 3.9 on also print the `zxid`.
 pub fn watched(state: &str, kind: &str, path: Option<&str>, zxid: Option<i64>) -> Vec<String> {
     let path = path.unwrap_or("null");
     let zxid = zxid

@@ -5,7 +5,8 @@ use super::*;
 use crate::drill::Plan;
 use crate::risk::Risk;
 
-/// S1 and S2 have the writes that were acknowledged to `a`, S3 lags, and the backup is older than both.
+/// A script after which S1 and S2 have all acknowledged writes. S3 is down and lacks `/q` and `/r`, and so does the backup
+/// `b1`.
 const OLD_BACKUP: &str = "zablab 1
 ensemble servers=3 seed=7
 until leader 3 within=10s
