@@ -44,7 +44,8 @@ pub struct World {
 }
 
 impl World {
-    /// Creates the world at the start of a run: every server is about to boot on an empty disk.
+    /// Creates the world at the start of a run, with empty disks. Every server is about to boot, except the spare ones and
+    /// those that the configuration lists as stopped.
     pub fn new(config: Arc<Config>) -> Self {
         let first = Membership::from_zoo_cfg(config.ensemble.clone());
         let mut world = Self {
@@ -193,12 +194,13 @@ impl World {
         self.now = self.now.max(at);
     }
 
-    /// Runs the next event. Returns `None` if the event queue is empty.
+    /// Runs events until one produces a step. Returns `None` if the event queue runs empty first.
     pub fn step(&mut self) -> Option<Step> {
         self.step_until(Instant(u64::MAX))
     }
 
-    /// Runs the next event if it is due at `limit` or earlier. Returns `None` otherwise.
+    /// Runs the next event that produces a step, if it is due at `limit` or earlier. Returns `None` otherwise. Events before
+    /// it that produce no step are processed on the way.
     pub fn step_until(&mut self, limit: Instant) -> Option<Step> {
         self.pass_silent(limit);
         self.next_at().filter(|at| *at <= limit)?;

@@ -179,7 +179,7 @@ impl<K: Ord + Clone, V: Clone> Ordered<K, V> {
         Some(&mut Arc::make_mut(&mut self.chunks[chunk])[place].1)
     }
 
-    /// Iterates mutably over all values, in unspecified order.
+    /// Iterates mutably over all values, in unspecified order. Each shared chunk that it reaches is copied.
     pub fn values_mut(&mut self) -> impl Iterator<Item = &mut V> {
         let chunks = self.chunks.iter_mut();
         chunks.flat_map(|chunk| Arc::make_mut(chunk).iter_mut().map(|(_, value)| value))

@@ -36,7 +36,7 @@ pub struct Acl {
 }
 
 impl Acl {
-    /// An entry of the `world` scheme.
+    /// The entry `world:anyone`, which grants `perms` to everyone.
     pub fn world(perms: i32) -> Self {
         Self {
             perms,

@@ -81,7 +81,7 @@ impl CreateMode {
     }
 }
 
-/// Whether a request that cannot be decoded consumes a zxid.
+/// Whether a request that cannot be decoded consumes a zxid on the leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Taken {
     /// The leader fails to decode the request before it assigns a zxid, so none is used.
@@ -125,7 +125,8 @@ pub enum Request {
         /// The expected version of the ACL (`aversion`), or -1 for any.
         version: i32,
     },
-    /// Succeeds if the node has the given version. It is allowed only inside a multi.
+    /// Succeeds if the node has the given version. It is meant for use inside a multi; releases with the fix for
+    /// ZOOKEEPER-2623 refuse it elsewhere.
     Check {
         path: String,
         /// Expected version; -1 for any.

@@ -85,7 +85,8 @@ pub enum TxnBody {
         /// Full path, always `/zookeeper/config`.
         path: String,
         data: Option<Data>,
-        /// The version after the change.
+        /// The znode's version after the change. The leader always writes -1, because the member list carries its own
+        /// version.
         version: i32,
     },
     /// Replaces a znode's ACL (op code 7).
@@ -108,7 +109,8 @@ pub enum TxnBody {
     /// Checks a znode's version (op code 13). Outside a multi, only servers without the fix for ZOOKEEPER-2623 accept it.
     Check {
         path: String,
-        /// Version that was expected.
+        /// The znode's version plus one, as if the znode had been changed. The leader does the check when it prepares the
+        /// transaction, so applying it ignores this value.
         version: i32,
     },
     /// Several operations that are applied atomically (op code 14).
@@ -172,7 +174,7 @@ impl TxnBody {
         }
     }
 
-    /// The data that it writes to a znode, or `None` if this type writes no data.
+    /// The data that it writes to a znode. `None` means that this type writes no data, and `Some(None)` that it writes null.
     pub const fn data(&self) -> Option<&Option<Data>> {
         match self {
             Self::Create { data, .. }

@@ -59,11 +59,11 @@ pub struct Part {
 pub enum PartKind {
     /// The header of a log.
     Header,
-    /// A record of a log.
+    /// A record of a log, with its zxid. `None` if the record is too short to hold one.
     Record(Option<Zxid>),
     /// An incomplete record.
     Cut,
-    /// An item of a snapshot.
+    /// An item of a snapshot, with the position from which it can be read again.
     Item(ItemKind, ItemCursor),
     /// Bytes after the point at which readers stop.
     Unread,
@@ -252,7 +252,7 @@ impl Anatomy {
         })
     }
 
-    /// The part that holds a byte.
+    /// The index of the part that holds the byte at `offset`. An offset beyond the known parts gives the last of them.
     pub fn part_at(&self, offset: u64) -> Option<usize> {
         self.starts
             .partition_point(|(start, _)| *start <= offset)
@@ -265,7 +265,8 @@ impl Anatomy {
         self.starts.iter().rposition(|(_, kind)| *kind == wanted)
     }
 
-    /// The index of the last record, or of the first part if there are no records.
+    /// The index of the last record, even an incomplete one, or of the first part if there are no records. `None` if no part
+    /// is known.
     pub fn newest(&self) -> Option<usize> {
         let is_record =
             |(_, kind): &(u64, PartKind)| matches!(kind, PartKind::Record(_) | PartKind::Cut);

@@ -10,7 +10,7 @@ use crate::base::Text;
 /// Bytes that cannot be read.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Corrupt {
-    /// The file, or `None` for bytes that came from the network.
+    /// The file, or `None` if the bytes came from the network or the caller has not named the file yet.
     pub file: Option<FileName>,
     /// The byte offset at which reading failed.
     pub offset: u64,
@@ -25,7 +25,7 @@ pub enum Why {
     End,
     /// The file does not start with the expected magic number.
     Magic([u8; 4]),
-    /// A length is negative or larger than any that ZooKeeper writes.
+    /// A length is negative or larger than the reader accepts.
     Length(i32),
     /// A required value is null.
     Null,

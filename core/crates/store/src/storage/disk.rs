@@ -138,7 +138,7 @@ pub enum Unsynced {
     None,
     /// Everything survives, as if the OS had already written it back.
     All,
-    /// Everything survives except the second half of each file's last write.
+    /// Each file's last unsynced write is cut in half. The changes before it survive, and so do all name changes.
     Torn,
 }
 

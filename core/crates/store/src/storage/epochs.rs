@@ -1,12 +1,12 @@
-//! Reads and writes the files `acceptedEpoch` (the newest epoch that a server has promised to follow) and `currentEpoch` (the
-//! newest epoch that it has joined).
+//! Reads and writes the files `acceptedEpoch` (the newest epoch that a server has promised to follow) and `currentEpoch`
+//! (the newest epoch that it has joined).
 //!
-//! Each file holds one decimal number. A new value is written to `<name>.tmp`, synced, and renamed over the old file,
-//! so that a crash leaves either the old or the new value. The rename is durable only once the directory is synced.
+//! Each file holds one decimal number. A new value is written to `<name>.tmp`, synced, and renamed over the old file, so
+//! that a crash leaves either the old or the new value. The rename is durable only once the directory is synced.
 //!
-//! At start-up the files must agree with the log. If the log is ahead of `currentEpoch`, the server took part in an
-//! epoch that it has no record of joining. It then uses the `currentEpoch.tmp` that a crash left behind, or refuses to
-//! start if there is none.
+//! At start-up the files must agree with the log. If the log is ahead of `currentEpoch`, the server took part in an epoch
+//! that it has no record of joining. It then uses the `currentEpoch.tmp` that a crash left behind, or refuses to start if
+//! there is none. The `resume` parameter of `read` allows one exception.
 //!
 //! In ZooKeeper: `QuorumPeer.loadDataBase`, `AtomicFileOutputStream`.
 
@@ -25,7 +25,7 @@ pub enum EpochFile {
     Current,
 }
 
-/// The epochs read from the files, with defaults for missing files.
+/// The epochs read from the files. A missing file counts as holding the epoch of the last transaction.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Epochs {
     /// The newest epoch that the server promised to follow.

@@ -49,7 +49,7 @@ pub enum Name {
     ParentCversion,
     /// Time to live.
     Ttl,
-    /// The version after the change.
+    /// The version of the znode's data or, in a `setACL` transaction, of its ACL.
     Version,
     /// A session's timeout.
     Timeout,
@@ -78,11 +78,13 @@ pub enum Name {
     Ctime,
     /// When the znode's data was last changed.
     Mtime,
-    /// The number of changes to the znode's children.
+    /// The number of children that were ever created under the znode. Unlike the `cversion` that clients see, it does not
+    /// count deletions.
     Cversion,
     /// The number of changes to the znode's access control list.
     Aversion,
-    /// The session that owns an ephemeral znode.
+    /// The znode's `ephemeralOwner`: the session that owns an ephemeral znode, or a value that marks a container or TTL
+    /// znode.
     Owner,
     /// The transaction that last changed the znode's children.
     Pzxid,
@@ -190,7 +192,7 @@ impl<'a, 'n> Named<'a, 'n> {
         }
     }
 
-    /// A reader that records fields. `base` is the file offset of `bytes`.
+    /// A reader that records its fields in `notes`, if given. `base` is the file offset of `bytes`.
     pub fn noting(bytes: &'a [u8], base: u64, notes: Option<&'n mut Notes>) -> Self {
         Self {
             reader: Reader::new(bytes),

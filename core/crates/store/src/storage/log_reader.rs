@@ -68,7 +68,7 @@ pub struct Passed {
     pub ended: bool,
 }
 
-/// The result of reading a record: the record, the end of the log, or corruption.
+/// The result of reading a record: `Ok(Ok(_))` is the record, `Ok(Err(_))` the end of the file, and `Err(_)` corruption.
 pub type Read = Result<Result<Found, StopWhy>, Corrupt>;
 
 /// The conditions that count as the end of a log file.
@@ -84,7 +84,7 @@ pub enum StopWhy {
     NoEndByte,
     /// A record has a valid checksum, but its payload is too short for its transaction.
     Short,
-    /// The file has no bytes at all: it was created, and never written.
+    /// The file has no complete header: it was created, but nothing or only a few bytes were written.
     Empty,
 }
 
@@ -315,7 +315,8 @@ impl LogFile {
         })
     }
 
-    /// Verifies the checksum of an unusually long record. If this fails, the length field is considered corrupt.
+    /// Whether the record at `at`, whose length field is unusually large, fits in the file and has a valid checksum. If not,
+    /// the length field is considered corrupt.
     fn is_right(&self, at: u64, stored: i64, size: u64) -> bool {
         let payload = at + 12..at + 12 + size;
         payload.end < self.content.len()

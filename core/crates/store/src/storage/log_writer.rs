@@ -75,7 +75,7 @@ impl LogWriter {
         }
     }
 
-    /// Appends a record; opens a new file first when the log is closed.
+    /// Returns the file operations that append a record. If no file is open, they first create a new one.
     pub fn append(&mut self, record: &Record) -> Vec<FileOp> {
         let mut ops = Vec::new();
         let prealloc = self.prealloc;
@@ -131,7 +131,8 @@ impl LogWriter {
     }
 }
 
-/// The size to preallocate the file to before a record is written at `position`.
+/// The size that the file should have before a record is written at `position`. This is the present `size` if enough
+/// preallocated space is left.
 fn padded_size(position: u64, size: u64, prealloc: u64) -> u64 {
     if prealloc == 0 || position + GROW_AHEAD < size {
         size

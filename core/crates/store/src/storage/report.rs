@@ -15,7 +15,7 @@ pub enum Finding {
     SnapshotUnfinished { file: FileName },
     /// A snapshot looked complete but is corrupt. The next older one is tried.
     SnapshotCorrupt(Corrupt),
-    /// A snapshot cannot be used for a point-in-time restore, because it contains changes after the target zxid.
+    /// A snapshot cannot be used for a point-in-time restore, because the zxid in its name is after the target zxid.
     SnapshotTooNew { file: FileName },
     /// The log cannot make this fuzzy snapshot consistent, because the log ends too early or continues a different history. The
     /// tree in the snapshot may never have existed.
@@ -115,8 +115,9 @@ pub enum Refusal {
     Gap(Misplaced),
     /// Transactions are out of order.
     Disorder(Misplaced),
-    /// Readable transactions follow a damaged one.
+    /// A log is damaged, not merely cut short by a crash: a valid record follows a bad one, or a record is too short for its
+    /// transaction.
     Damaged(Stop),
-    /// The log holds a transaction, with this zxid, that no server can apply.
+    /// The log holds a transaction, with this zxid, that makes the simulated release exit when it is applied.
     Poison(Zxid),
 }

@@ -220,7 +220,7 @@ impl Iterator for LogScan {
 /// What a truncation does with the first record after the target zxid, if the target itself is not in the log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum CutRule {
-    /// Keeps that record although its zxid is larger, as ZooKeeper does.
+    /// Keeps that record although its zxid is larger than the target, as ZooKeeper does.
     AfterStop,
     /// Removes that record, so nothing after the target zxid remains.
     NothingBeyond,

@@ -61,11 +61,11 @@ pub struct PolicyOrder {
     pub name: Arc<str>,
     /// The interval between full backups.
     pub full: Duration,
-    /// The interval between incremental backups.
+    /// The interval between incremental backups, or `None` to take only full ones.
     pub incremental: Option<Duration>,
-    /// The number of full backups to keep, each with its incremental backups.
+    /// The number of full backups to keep, each with its incremental backups. `None` sets no limit.
     pub keep: Option<u32>,
-    /// Backups older than this are deleted.
+    /// Backups older than this are deleted, but only once there is a newer complete full backup. `None` sets no limit.
     pub age: Option<Duration>,
     /// The copy rate in bytes per second.
     pub rate: u64,
@@ -124,7 +124,7 @@ impl RestoreOrder {
 }
 
 impl VaultOrder {
-    /// The name of the backup that this command concerns.
+    /// The name of the backup or log shipping that this command concerns, if there is one.
     pub fn backup(&self) -> Option<&str> {
         match self {
             Self::Take(order) => Some(&order.name),
@@ -138,7 +138,7 @@ impl VaultOrder {
         }
     }
 
-    /// The server that this command acts on, if there is exactly one.
+    /// The server that this command takes backups from, if the command names one.
     pub const fn server(&self) -> Option<ServerId> {
         match self {
             Self::Take(order) => Some(order.from),

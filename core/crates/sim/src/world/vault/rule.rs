@@ -24,9 +24,10 @@ use zablab_store::storage::backup::{CopyOrder, Kind, Way};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Rule {
     pub order: PolicyOrder,
-    /// The parent of the next incremental backup.
+    /// The parent of the next incremental backup. `None` means that the next backup must be a full one.
     pub last: Option<Arc<str>>,
-    /// The number of backups taken so far.
+    /// The number in the name of the latest backup. It continues from any backups that an earlier policy of the same name
+    /// left.
     pub count: u32,
     /// When the next backup is due.
     pub next: Instant,
@@ -187,7 +188,8 @@ impl World {
         jobs.any(|job| job.rule.as_ref() == Some(owner))
     }
 
-    /// Updates a policy or log shipping after one of its backups has completed or failed.
+    /// Updates the policy or log shipping `owner` after its backup `name` has completed (`whole` is true) or failed. After a
+    /// completed one, it also deletes the backups that the policy no longer keeps.
     pub(super) fn rule_hears(
         &mut self,
         owner: &Option<Arc<str>>,

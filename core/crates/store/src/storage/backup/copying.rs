@@ -311,7 +311,7 @@ impl LogCopy {
         Ok(Some(part))
     }
 
-    /// Scans the buffered bytes for complete records.
+    /// Scans the buffered bytes for complete records. `no_more` says that the last read reached the end of the file.
     fn look(
         &self,
         source: &impl Source,
@@ -373,7 +373,8 @@ impl LogCopy {
 }
 
 impl LogCopy {
-    /// Checks the file header. Returns its length, or what to do next if it is not valid yet.
+    /// Checks the file header. For a valid one, returns its length and `None`. For one that is not fully there yet, returns
+    /// 0 and what to do next.
     fn header(
         &self,
         source: &impl Source,

@@ -194,8 +194,8 @@ pub(super) fn record_at(
     }
 }
 
-/// Whether more records follow the point where reading stopped. If so, the log is damaged at that point and does not really end
-/// there.
+/// Whether the log is damaged at the point where reading stopped, instead of really ending there. It is if the record there
+/// is too short for its transaction, or lacks its end-of-record byte although a valid record follows at offset `behind`.
 pub(super) fn hides(
     source: &impl Source,
     name: &FileName,

@@ -57,7 +57,8 @@ pub enum Way {
 pub enum Tail {
     /// The server had applied every transaction in the backup.
     Applied,
-    /// The backup ends with log records, which a quorum may never have acknowledged.
+    /// The backup may end with transactions that a quorum never acknowledged, because a server logs a transaction before it
+    /// is committed.
     MayBeUncommitted,
 }
 
@@ -156,7 +157,7 @@ pub struct Records {
     /// The zxid of the first record.
     #[serde(with = "hex")]
     pub first: Zxid,
-    /// The timestamp of the first record, on the clock of the leader that proposed it.
+    /// The timestamp of the first record in milliseconds since 1970, on the clock of the leader that proposed it.
     pub first_ms: i64,
     /// The time of the last record.
     pub last_ms: i64,
@@ -201,7 +202,7 @@ pub struct LogRange {
     pub last: Zxid,
     /// The checksum of the last record.
     pub last_checksum: u32,
-    /// The timestamp of the first record, on the clock of the leader that proposed it.
+    /// The timestamp of the first record in milliseconds since 1970, on the clock of the leader that proposed it.
     pub first_ms: i64,
     /// The time of the last record.
     pub last_ms: i64,
@@ -328,8 +329,8 @@ impl Manifest {
         self.state == State::Whole
     }
 
-    /// Sets [`Self::tail`]. The backup may end with uncommitted transactions if it is incremental or its log goes beyond its
-    /// snapshot.
+    /// Sets [`Self::tail`]. The backup may end with uncommitted transactions if it is incremental, or if its log goes beyond
+    /// the last transaction that its snapshot is known to contain.
     pub(super) fn judge_tail(&mut self) {
         let seen = self.snapshot.as_ref().and_then(|base| base.fuzzy_to);
         let logged = self.log().map(|log| log.last);

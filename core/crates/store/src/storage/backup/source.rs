@@ -13,7 +13,7 @@ use crate::storage::content::Content;
 use crate::storage::disk::ReadFiles;
 use crate::storage::op::FileName;
 
-/// Why an operation on a source or a store failed. The operation can be retried.
+/// Why an operation on a source or a store failed. It can be retried, but a backup gives up on a file that is `Gone`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub enum SourceFault {
     /// The file does not exist, or has been deleted.

@@ -172,7 +172,7 @@ impl Taking {
         }
     }
 
-    /// Copies about `bytes` more bytes.
+    /// Copies the next piece, of about `bytes` bytes and from a single file, and reports what happened.
     pub fn advance(
         &mut self,
         source: &impl Source,

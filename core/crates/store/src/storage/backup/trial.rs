@@ -27,8 +27,8 @@ pub(super) fn rules(until: Option<Zxid>) -> RecoverOptions {
     }
 }
 
-/// Returns the recovered database, or an error if its digest differs from the one logged with its last
-/// transaction.
+/// Returns the recovered database. Fails if recovery refused the files, or if the tree's digest differs from the one logged
+/// with the last transaction.
 pub(super) fn reached(recovery: &Recovery) -> Result<&Database, NotRestorable> {
     let db = recovery
         .outcome

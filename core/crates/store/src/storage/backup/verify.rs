@@ -107,7 +107,7 @@ pub enum NotRestorable {
     Poison(Zxid),
     /// The tree's digest differs from the one that the leader logged with this transaction.
     TxnDigest { zxid: Zxid },
-    /// The files of the backup cannot be read now.
+    /// The files of the backup cannot be read at the moment. A later attempt may succeed.
     Fault(SourceFault),
 }
 
@@ -224,7 +224,8 @@ impl<S: Source> Verifying<S> {
         &self.files
     }
 
-    /// The database that the trial recovery built, at the last zxid of the backup.
+    /// The database that the trial recovery built, at the last zxid of the backup. `None` until the backup is found to be
+    /// restorable.
     pub fn database(&self) -> Option<&Database> {
         self.database.as_ref()
     }

@@ -132,7 +132,7 @@ pub struct Unpacking {
 enum Now {
     #[default]
     Header,
-    /// File content: the offset in the file, and the bytes left in this part.
+    /// File content: the offset in the file, and the bytes left in this part. A file has several parts only if it is sparse.
     File(u64, u64),
     /// A block of a sparse file's map. Holds the number of bytes that the archive still stores for this file.
     Map(u64),

@@ -37,7 +37,7 @@ impl MyId {
         }
     }
 
-    /// Why a server does not start with this file.
+    /// Why a server does not start with this file, or `None` if the file is valid.
     pub fn fault(&self) -> Option<Text> {
         let Self::Unreadable(line) = self else {
             return None;

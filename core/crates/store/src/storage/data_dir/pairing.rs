@@ -78,7 +78,7 @@ impl Folder {
         !self.has_logs && (self.has_data || self.myid.is_some())
     }
 
-    /// True for a directory that has only logs, like a `dataLogDir`.
+    /// True for a directory that has logs but no snapshot or `currentEpoch` file, like a `dataLogDir`.
     pub const fn has_only_logs(&self) -> bool {
         self.has_logs && !self.has_data
     }
@@ -116,6 +116,8 @@ impl Folder {
 
 /// For each folder without logs, finds the folder that holds them. It tries, in this order: a folder with a matching name in
 /// the same parent, one with a matching name anywhere, and a nearby folder that is named like a log directory.
+///
+/// The result has one entry per folder, which is `None` if the folder needs no log folder or none matches.
 pub fn pair(folders: &[Folder]) -> Vec<Option<Pairing>> {
     let mut found = vec![None; folders.len()];
     let mut free: Vec<usize> = (0..folders.len()).collect();

@@ -116,7 +116,8 @@ pub fn zxid_of(name: &str) -> Zxid {
 }
 
 impl SnapshotWriter {
-    /// Starts a snapshot. Its name, sessions and ACL table are taken from the current state of `db`.
+    /// Starts a snapshot. Its name, sessions and ACL table are taken from the current state of `db`. Also returns the
+    /// operations that create the file and write its beginning.
     pub fn begin(db: &Database, policy: SnapshotPolicy) -> (Self, Vec<FileOp>) {
         let name = file_name(db.last_zxid);
         let file = if policy.tmp {
@@ -144,7 +145,7 @@ impl SnapshotWriter {
         (writer, vec![create, head])
     }
 
-    /// Writes up to `nodes` more nodes of the current tree. The flag is true once the snapshot is
+    /// Returns the operations that write up to `nodes` more nodes of the current tree. The flag is true once the snapshot is
     /// complete, and the caller must then run the steps of [`Self::finish`].
     pub fn step(&mut self, db: &Database, nodes: usize) -> (Vec<FileOp>, bool) {
         if self.done {

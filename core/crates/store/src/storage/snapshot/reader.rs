@@ -22,7 +22,7 @@ pub struct ReadRules {
     pub last_processed: bool,
     /// Reject an `ephemeralOwner` with an unknown extended type. If false, it is read as a session id.
     pub extended_types: bool,
-    /// The longest value that is accepted.
+    /// The longest znode data that is accepted, in bytes.
     pub longest: i32,
 }
 

@@ -108,7 +108,8 @@ fn blocks(from: &mut impl Read, mut each: impl FnMut(&[u8])) -> Result<(), Corru
     Ok(())
 }
 
-/// Decompresses the block at offset `at` and returns its compressed size, or `None` at the end of the input.
+/// Decompresses the next block of `from` and appends it to `into`. Returns the number of bytes consumed, or `None` at the
+/// end of the input. `at` is the block's offset in the file, and is used only in errors.
 pub(super) fn unpack_block(
     from: &mut impl Read,
     at: u64,
@@ -147,7 +148,8 @@ pub(super) fn unpack_block(
 /// Reads up to `size` bytes, or fewer at the end of the input or on an error.
 pub(super) fn bytes(from: &mut impl Read, size: usize) -> Vec<u8> {
     let mut bytes = Vec::new();
-    // An I/O error can be ignored here, because `Failing` records it and the caller notices the missing bytes.
+    // An I/O error can be ignored here, because the caller notices the missing bytes. `unpack` learns of the error from
+    // `Failing`.
     let _ = from.take(size as u64).read_to_end(&mut bytes);
     bytes
 }

@@ -33,7 +33,7 @@ fn acl() -> impl Strategy<Value = Vec<Acl>> {
     )
 }
 
-/// Generates a transaction body of any type that may also appear inside a multi.
+/// Generates a transaction body that is not itself a multi.
 fn simple_body() -> impl Strategy<Value = TxnBody> {
     prop_oneof![
         (
@@ -102,7 +102,8 @@ fn body() -> impl Strategy<Value = TxnBody> {
     ]
 }
 
-/// Generates one operation of a multi.
+/// Generates one operation of a multi. The types that a multi cannot hold, `setACL` and `reconfig`, become undecodable
+/// operations.
 fn part() -> impl Strategy<Value = TxnBody> {
     simple_body().prop_map(|body| match body {
         TxnBody::SetAcl { .. } | TxnBody::Reconfig { .. } => TxnBody::Unread {

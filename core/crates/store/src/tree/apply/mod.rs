@@ -113,7 +113,7 @@ fn readable(operations: &[TxnBody], rules: TreeRules) -> &[TxnBody] {
 }
 
 impl Database {
-    /// Applies a transaction. Applying one again is harmless.
+    /// Applies a transaction. The tree may already contain its effects, as it does during replay after a fuzzy snapshot.
     pub fn apply(&mut self, txn: &Txn, rules: TreeRules) -> Applied {
         let mut changes = Vec::new();
         let (error, body) = match &txn.body {
