@@ -266,8 +266,8 @@ fn one_way(from: ServerId, to: ServerId) -> Offer {
     Offer::command(&format!("cut-{from}-{to}"), label, command)
 }
 
-/// The packet types that the user can pick for a fault on a link from server `from`: the main ones that it sends in its
-/// current role.
+/// The types of packets from server `from` that the user is offered to lose: the main ones that it sends in its current
+/// role.
 fn words(from: ServerId, look: &Look<'_>) -> &'static [&'static str] {
     let row = look.frame.servers.iter().find(|row| row.id == from);
     match row.and_then(|row| row.role) {

@@ -15,7 +15,7 @@ use zablab_store::model::{Epoch, Zxid};
 /// The events that one sentence can describe for several servers.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Alike {
-    /// The servers crash, and none of them has unsynced data on its disk.
+    /// The servers crash, and no bytes or file operations on their disks were waiting for an fsync.
     Die(CrashKind),
     AreWiped,
     GetBackup(String),

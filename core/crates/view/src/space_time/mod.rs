@@ -250,8 +250,8 @@ pub struct Arrow {
     pub zxid: Option<Zx>,
     /// The position on the time axis at which the message is sent, in half cells.
     pub leaves: u64,
-    /// The position on the time axis at which the arrow ends, in half cells. For a message that is still in flight, the end of
-    /// the run.
+    /// The position on the time axis at which the arrow ends, in half cells. For a message that is still in flight, this is
+    /// the end of the tile, or the end of the run if that comes first.
     pub ends: u64,
     pub end: ArrowEnd,
     /// The position of the message's symbol along the arrow, in thousandths.

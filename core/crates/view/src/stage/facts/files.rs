@@ -57,7 +57,7 @@ pub(crate) struct FileCache(BTreeMap<(ServerId, FileName), (Content, Decoded)>);
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Decoded {
     tree: Option<DataTree>,
-    /// The first and the last record of a log.
+    /// For a log, the zxids of its first and last readable record.
     pub(crate) records: Option<(Zxid, Zxid)>,
     pub(crate) is_corrupt: bool,
     digest_at: Option<Zxid>,

@@ -37,8 +37,7 @@ pub(crate) enum Holds {
 pub(crate) enum FileState {
     Whole,
     Unfinished,
-    /// The directory has not been fsynced since the file got its name, so a power loss may remove
-    /// it.
+    /// The directory has not been fsynced since the file got its name, so a power loss may remove the file.
     NameUnforced,
     Damaged,
     /// The file was deleted since playback last stopped, for example at a chapter.

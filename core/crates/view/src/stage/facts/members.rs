@@ -23,7 +23,7 @@ pub(crate) struct Lists {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct List {
     members: Arc<Members>,
-    /// The number of voters needed to elect and establish a leader.
+    /// The number of voters needed to elect and establish a leader. `to_commit` is the number needed to commit a write.
     to_lead: usize,
     to_commit: usize,
 }
@@ -148,14 +148,15 @@ impl State {
             .filter(|it| !it.is_spare)
     }
 
-    /// Whether the server is neither a voter nor an observer in its own lists, or in those of its leader.
+    /// Whether the server is not an observer, and either its own member lists or those of its leader do not have it as a
+    /// voter.
     pub(crate) fn is_outsider(&self, server: &Server) -> bool {
         let leader = server.follows.and_then(|it| self.server(it));
         let is_left_out = |by: &Server| !by.lists.counts(server.id);
         !server.is_observer && (is_left_out(server) || leader.is_some_and(is_left_out))
     }
 
-    /// The count of the voters that follow `leader` and can reach it.
+    /// The quorum count of `leader` and the followers that can reach it and are not frozen.
     pub(crate) fn followers(&self, leader: &Server) -> Count {
         let follows = |it: &&Server| {
             (it.role, it.follows) == (Role::Follower, Some(leader.id))

@@ -39,7 +39,7 @@ pub(crate) struct Findings {
     pub(crate) tree: Option<DataTree>,
     /// The external store that lock holders write to, if a client wrote to it in this move.
     pub(crate) store: Option<Store>,
-    /// The restore that the move completes.
+    /// The restore that the move completes, if any.
     pub(crate) restore: Option<Restore>,
     /// The length of the outage (the time without a successful write) around the run's last restore. `None` until it is over.
     pub(crate) outage: Option<Duration>,

@@ -66,7 +66,7 @@ pub(crate) struct Activity {
     /// The records that the move removed. They stay in the picture until the next move, or while
     /// they are highlighted.
     pub(crate) gone: Vec<Held>,
-    /// The zxid after which the server's log is truncated.
+    /// If the move truncates the server's log, the last zxid that is kept.
     pub(crate) cut: Option<Zxid>,
     /// How the server has caught up with its leader since playback last stopped: `DIFF`, `TRUNC` or `SNAP`. It is `None` if the
     /// server was missing nothing.
@@ -97,7 +97,8 @@ pub(crate) struct Count {
     pub(crate) lists: Lists,
 }
 
-/// What a quorum is needed for.
+/// What a quorum is needed for: matching votes in an election (`Votes`), FOLLOWERINFO messages (`Reports`), acceptances of a
+/// new epoch (`Promises`), synchronized logs (`Logs`), or ACKs of a write (`Acks`).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Counted {
     Votes(Vote),

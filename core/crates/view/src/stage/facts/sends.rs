@@ -71,7 +71,7 @@ impl Send {
 pub enum Course {
     /// The message reaches its receiver.
     Arrives,
-    /// The message is lost at a cut link or at a server that is down.
+    /// The message never reaches its receiver, for example because the link is cut or the receiver is down.
     Lost,
     /// The message is still in flight after the move.
     UnderWay,
@@ -81,11 +81,11 @@ pub enum Course {
 /// recorded first, and the messages to draw are chosen afterwards.
 #[derive(Debug, Default)]
 pub(crate) struct Traffic {
-    /// What each step sent.
+    /// The messages that each step sent, without those that are never drawn, such as pings.
     sent: BTreeMap<StepId, Vec<Arc<Message>>>,
-    /// The move in which each message arrives.
+    /// For each message id, the index of the move in which the message arrives.
     arrivals: BTreeMap<u64, usize>,
-    /// The move in which each message is found to be lost.
+    /// For each message id, the index of the move in which the message is found to be lost.
     losses: BTreeMap<u64, usize>,
     /// The messages that were lost in flight when a link was cut, with the move of that cut.
     taken: Vec<(usize, Arc<Message>)>,
@@ -243,8 +243,8 @@ impl Traffic {
     }
 }
 
-/// Whether a server refused this CONNECT because it is behind the client. It closes the connection
-/// without a reply, so the refusal is shown on the CONNECT.
+/// Whether a server refused this CONNECT because the client has seen a newer zxid than the server has. The server closes the
+/// connection without a reply, so the refusal is shown on the CONNECT.
 fn is_refused(send: &Send, input: &MoveInput<'_>) -> bool {
     let mut steps = input.told.iter();
     let step = steps.find(|it| matches!(&it.cause, Cause::Delivered(it) if it.id == send.id));

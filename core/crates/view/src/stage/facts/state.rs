@@ -120,9 +120,9 @@ pub enum Role {
     Peer,
     /// The server's machine is off.
     NoPower,
-    /// The server's process has ended.
+    /// The server's process has ended, or has not been started yet.
     Stopped,
-    /// The server's process refuses to start from the files on its disk.
+    /// The server's process refuses to start, because of the files on its disk or because it is not in its own member list.
     Refuses,
 }
 
@@ -178,9 +178,9 @@ pub enum Look {
     Torn,
     /// The log record fails its checksum.
     Corrupt,
-    /// The write was lost in this move.
+    /// The server lost the write without truncating it, for example in a power loss.
     Lost,
-    /// The write was truncated from the log in this move.
+    /// The server truncated the write from its log, or its recovery dropped the torn record.
     Dropped,
     /// A restore discarded the write on purpose.
     Undone,
@@ -240,7 +240,7 @@ pub(crate) enum DiskFault {
     Full,
     Lying,
     Slow,
-    /// The disk has no files at all.
+    /// The server is down, and its disk has no files at all.
     Empty,
 }
 

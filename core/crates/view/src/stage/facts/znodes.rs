@@ -19,7 +19,7 @@ const VALUE_MAX: usize = 24;
 pub(crate) struct Znode {
     pub(crate) path: Arc<str>,
     pub(crate) value: String,
-    /// The number of children of this znode's parent, including this znode.
+    /// The number of children of this znode's parent, including this znode. `/zookeeper` is not counted.
     pub(crate) siblings: usize,
     /// The session of an ephemeral znode.
     pub(crate) owner: Option<SessionId>,

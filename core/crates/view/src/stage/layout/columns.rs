@@ -88,8 +88,9 @@ pub(crate) fn wide(scene: &Scene, outline: &Outline) -> Vec<(ServerId, Want)> {
     opened.into_iter().chain(wants).collect()
 }
 
-/// The server whose column is widened to show its file names and the content of its snapshot. A server is only chosen if it is
-/// the only one whose files matter in this scene.
+/// The server whose column is widened to show its file names and the content of its snapshot, if any. A server is chosen if
+/// it is the only one whose snapshot the lesson points at. Failing that, it must be the only one that works on its files, or
+/// that refuses to start, or that has an unusual snapshot, in this order.
 pub(crate) fn opened(scene: &Scene, outline: &Outline) -> Option<ServerId> {
     let only = |matters: &dyn Fn(&Server, &Activity) -> bool| {
         let mut all = scene.servers().filter(|(server, it)| matters(server, it));
@@ -316,8 +317,8 @@ impl Column {
         self.x + self.width / 2.0
     }
 
-    /// The point at which a message arrow attaches to this server. Arrows of different lanes end side by side, so that their
-    /// heads do not overlap.
+    /// The point at which a message arrow attaches to this server. `other` is the x position of the arrow's other end.
+    /// Arrows of different lanes end side by side, so that their heads do not overlap.
     fn port(&self, plan: &Plan, other: f32, is_clients: bool, lane: usize) -> Point {
         let toward = within(other - self.middle(), -1.0, 1.0);
         let shift = if is_clients {

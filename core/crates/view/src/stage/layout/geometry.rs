@@ -179,7 +179,8 @@ impl Route {
         self.to
     }
 
-    /// The distance along the route at which `x` is first reached.
+    /// The distance along the route at which it first reaches the horizontal position `x`, or half the route's length if it
+    /// never does.
     pub(crate) fn distance_to(&self, x: f32) -> f32 {
         let mut distance = 0.0;
         for (a, b, length) in self.pieces() {

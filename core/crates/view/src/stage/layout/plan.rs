@@ -406,7 +406,7 @@ impl Plan {
         (self.row - between, between)
     }
 
-    /// The upper edge of the record in a row.
+    /// The y of the upper edge of the record in a log row. Rows are counted from the bottom, starting at 0.
     pub(crate) fn row_y(&self, row: usize) -> f32 {
         self.log_bottom - self.row * (row + 1) as f32 + self.record_height().1 / 2.0
     }

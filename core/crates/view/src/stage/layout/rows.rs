@@ -77,7 +77,8 @@ impl Rows {
         for (place, ((server, _), log)) in scene.servers().zip(&logs).enumerate() {
             rows.weigh(scene, outline, (server, log), 1 << place);
         }
-        // The line that marks the restore point must not run through a merged row, so try to end a row at that point.
+        // Prefer to end a row at the restore point, so that the line that marks this point does not run through a merged
+        // row.
         if let Some(height) = (scene.restore.as_ref()).and_then(|it| rows.height_of(it.point)) {
             rows.rows[height].ends_snapshot = true;
         }
@@ -119,7 +120,7 @@ impl Rows {
                 .map_or(0, |below| self.rows[below].top + 1)
     }
 
-    /// The newest zxid in a row, or `None` if the servers have different records at that position.
+    /// The newest zxid in a row, or `None` if the servers have different records at that position, or none at all.
     pub(crate) fn last_of(&self, row: usize) -> Option<Zxid> {
         let mut last = self
             .heights
@@ -139,8 +140,8 @@ impl Rows {
         self.rows.partition_point(|row| row.top < height)
     }
 
-    /// Whether some server has records below and above this log position (`height`), but none at it. Only valid before rows are
-    /// merged.
+    /// Whether some server has records directly below and above this log position (`height`), but none at it. Only valid
+    /// before rows are merged.
     fn is_skipped(&self, height: usize) -> bool {
         let holders = |at: usize| self.rows.get(at).map_or(0, |it| it.holders.0);
         height > 0 && holders(height - 1) & holders(height + 1) & !holders(height) != 0

@@ -60,8 +60,8 @@ impl Font {
         found.unwrap_or_default().to_owned()
     }
 
-    /// Returns the text, cut off with an ellipsis if it is wider than `room`. This is for names that users chose, which have no
-    /// shorter form.
+    /// Returns the text, cut off with an ellipsis if it is wider than `room`. This is for texts that have no shorter form,
+    /// such as names that users chose.
     pub(crate) fn shortened(self, room: f32, text: &str) -> String {
         if self.width(text) <= room {
             return text.to_owned();

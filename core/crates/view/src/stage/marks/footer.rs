@@ -12,8 +12,8 @@ use crate::stage::layout::width::bold;
 use crate::stage::story::Story;
 
 impl Sheet<'_> {
-    /// Adds the footer, the strip below the disks. Returns false if there is nothing to show, so that the caller can put a
-    /// legend there.
+    /// Adds the footer, the strip below the disks. Returns false if it adds nothing, so that the caller can put a legend
+    /// there. Nothing is added if there is nothing to show, or if a bracket or the servers' buttons take up the space.
     pub(super) fn footer(&mut self) -> bool {
         let (overlay, lang) = (self.overlay, self.plan.lang);
         if overlay.bracket.is_some() || self.plan.buttons > 0.0 {

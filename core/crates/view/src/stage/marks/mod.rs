@@ -190,7 +190,7 @@ impl Sheet<'_> {
         Some(mark.area)
     }
 
-    /// Adds a line of text, unless it is empty.
+    /// Adds a line of text and returns its mark. An empty text is not added, and gives `None`.
     fn label(
         &mut self,
         (owner, name): (Option<End>, &str),

@@ -108,7 +108,8 @@ impl<'a> Pile<'a> {
         }
     }
 
-    /// Merges the oldest boxes of records that are not fsynced, until only `most` are left.
+    /// Merges the oldest boxes of records that are not fsynced, until at most `most` such boxes are left. At least one is
+    /// kept.
     pub(crate) fn limit_floating(&mut self, most: usize) {
         loop {
             let floating: Vec<usize> = (0..self.stacks.len())
