@@ -490,7 +490,8 @@ fn got_ok(confirmed: bool) -> Text {
     }
 }
 
-/// The suffix "and N more" if `count` is above one.
+/// The suffix "and N more" for a sentence that names one of `count` items, so N is `count - 1`. It is empty for a single
+/// item.
 fn others(count: u32) -> Text {
     match count {
         0 | 1 => Text::default(),

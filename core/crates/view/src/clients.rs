@@ -1,11 +1,13 @@
-//! Builds the UI's view of each client: its session, requests, watches and recipe (a program such as a lock). Also builds the
-//! view of the external store, the resource that lock holders write to.
+//! Builds the UI's view of each client: its session, requests, watches and recipe (a program such as a lock). Also builds
+//! the view of the external store, the resource that lock holders write to.
 //!
-//! Everything comes from the client's own state, except when the session expires, which only the leader knows. The two may
-//! disagree: a paused client believes that it has a session and a lock long after the leader has ended both.
+//! A client's view shows what the client believes, plus some facts that it cannot know, such as when the leader will expire
+//! its session. The two may disagree: a paused client believes that it has a session and a lock long after the leader has
+//! ended both.
 //!
-//! The leader that is consulted is the newest one that is in the broadcast phase and not paused. While there is none, no session
-//! timeout runs.
+//! The leader that is consulted is the newest one that is in the broadcast phase and not paused. While there is none, no
+//! session timeout runs. If two leaders each have a quorum of their own member list, the leader of the client's server is
+//! consulted.
 //!
 //! In ZooKeeper: `ClientCnxn` on one side, `SessionTrackerImpl` on the other.
 
@@ -41,7 +43,8 @@ pub struct ClientView {
     /// failing that, the one that it will try next.
     pub server: Option<ServerId>,
     pub state: ClientState,
-    /// Whether the link to the client's server is cut, which the client may not have noticed yet.
+    /// Whether the client cannot reach its server, because the link is cut or the connection is dead. The client may not
+    /// have noticed yet.
     pub cut: bool,
     /// Whether the client's process is frozen.
     pub paused: bool,
@@ -53,7 +56,7 @@ pub struct ClientView {
     pub seen: Zx,
     /// The client's newest request.
     pub request: Option<RequestView>,
-    /// The number of requests that wait for a reply.
+    /// The number of requests that wait for a reply, including those that have not been sent yet.
     pub pending: u32,
     /// The number of recent requests whose outcome the client does not know.
     pub unknown: u32,
@@ -83,7 +86,8 @@ pub enum ClockView {
         /// When the session expires. As in ZooKeeper's session tracker, the time is rounded up to the end of an expiry interval.
         expires_us: u64,
     },
-    /// There is no leader, so the timeout does not run.
+    /// No timeout runs, because there is no active leader or because the client has a read-only session, which no leader
+    /// knows.
     Still,
     /// The leader is closing the session, but the closing transaction has not taken effect yet.
     Closing,
@@ -109,7 +113,7 @@ impl ClientView {
 pub struct RequestView {
     /// A short description, like `create /orders/2`.
     pub text: String,
-    /// When the request was sent.
+    /// When the client was given the request. It may have sent it later, for example if it was not connected.
     pub since_us: u64,
     /// When the connection broke, if that happened before the reply arrived.
     pub ended_us: Option<u64>,
@@ -218,7 +222,7 @@ pub(super) fn as_it_believes(world: &World, client: &world::Client) -> ClientVie
     view(world, client, leading(world), None, None)
 }
 
-/// If the client's newest write was confirmed and then lost, returns how it was lost.
+/// If the client's newest request is a write that was confirmed and then lost, returns how it was lost.
 fn last_loss(writes: &Writes<'_>, client: &world::Client, logs: &mut LogIndex) -> Option<Gone> {
     let last = client.history.len().saturating_sub(1);
     let id = WriteId::request(client.id, u32::try_from(last).unwrap_or(u32::MAX));

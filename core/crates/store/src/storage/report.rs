@@ -60,9 +60,9 @@ pub enum Finding {
     },
     /// The readable part of a log file ends.
     LogEnds(Stop),
-    /// Transactions are missing between two records.
+    /// Transactions are missing between two records, or between the snapshot and the first record.
     Gap(Misplaced),
-    /// A transaction's zxid is not greater than that of the previous one.
+    /// A transaction's zxid is lower than one that was already applied.
     Disorder(Misplaced),
     /// The tree's digest differs from the one that the leader logged with this transaction.
     DigestMismatch {
@@ -97,7 +97,7 @@ pub struct Misplaced {
     pub file: FileName,
     /// The offset of the transaction in bytes from the start of the file.
     pub offset: u64,
-    /// The zxid of the preceding transaction.
+    /// The highest zxid applied before it. For the first transaction after a snapshot, this is the snapshot's zxid.
     pub after: Zxid,
     pub found: Zxid,
 }

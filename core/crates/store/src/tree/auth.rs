@@ -123,7 +123,8 @@ pub(super) fn masked(entry: &Acl) -> Acl {
     entry
 }
 
-/// Checks that `list` grants the permission to one of `ids`. An empty list allows everyone.
+/// Checks that `list` grants one of the permission bits in `perm` to one of `ids`. An empty list allows everyone, and the
+/// super user is always allowed.
 pub(super) fn check(list: &[Acl], perm: i32, ids: &[AuthId]) -> Result<(), ErrorCode> {
     let allowed = list.is_empty()
         || ids.iter().any(|id| id.scheme == "super")
@@ -215,7 +216,7 @@ fn is_in_net(address: &str, expression: &str) -> bool {
     (net ^ address) & mask == 0
 }
 
-/// Parses `a.b.c.d` or `a.b.c.d/bits`.
+/// Parses `a.b.c.d` or `a.b.c.d/bits` into the address and the prefix length, which is 32 by default.
 fn net(expression: &str) -> Option<(u32, u32)> {
     let (address, bits) = match expression.split_once('/') {
         Some((address, bits)) => (address, bits.parse::<u32>().ok().filter(|b| *b <= 32)?),

@@ -250,7 +250,8 @@ impl DataTree {
         self.nodes.get_key_value(path).map(|(key, _)| key)
     }
 
-    /// Changes the node at `path` in place and brings the digest up to date. `None` when missing.
+    /// Changes the node at `path` in place and brings the digest up to date. Returns the result of `edit`, or `None` if the
+    /// node does not exist.
     pub(super) fn change<T>(
         &mut self,
         path: &str,
@@ -272,7 +273,8 @@ impl DataTree {
         }
     }
 
-    /// Inserts a node, replacing any existing node at `path`.
+    /// Inserts a node, replacing any existing node at `path`, and returns the tree's shared copy of the path. It does not
+    /// add the node to its parent's children.
     pub(super) fn put(&mut self, path: &str, mut node: Znode) -> Arc<str> {
         node.refresh_digest(path);
         let key: Arc<str> = match self.remove_node(path) {

@@ -1,4 +1,4 @@
-//! A server's database: the tree, the sessions, and the last transaction it has seen.
+//! A server's database: the tree, the sessions, and the zxid of the last transaction that it has applied.
 //!
 //! In ZooKeeper: `ZKDatabase`.
 

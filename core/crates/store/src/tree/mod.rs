@@ -3,22 +3,23 @@
 //! On the leader, `Prep` turns a request into a transaction. Once that is committed, every server applies it with
 //! `Database::apply`. A [`Database`] holds the sessions, the last zxid and the [`DataTree`].
 //!
-//! This layer does no file or network I/O. `Applied` lists what changed, [`Watches`] says which connections watch it,
-//! and the layers above notify them.
+//! This layer does no file or network I/O. `Applied` lists what changed, [`Watches`] says which connections watch it, and
+//! the layers above notify them.
 //!
 //! # Invariants
 //!
-//! - A transaction carries only absolute values, so it is safe to apply to a tree that already reflects it or later
-//!   ones. Recovery from a fuzzy snapshot depends on this.
-//! - The digest of a tree is the sum of the digests of its nodes, kept up to date by every change.
-//!   The leader computes it in advance: a transaction's digest is that of the tree after it.
-//! - Two servers that have applied the same transactions have equal trees ([`DataTree::difference`]), but their ACL ids
-//!   may differ, because each server assigns them itself.
+//! - A transaction carries only absolute values, so it is safe to apply to a tree that already reflects it or later ones.
+//!   Recovery from a fuzzy snapshot depends on this.
+//! - The digest of a tree is the sum of the digests of its nodes, kept up to date by every change. The leader computes it in
+//!   advance: a transaction's digest is that of the tree after it.
+//! - Two servers that have applied the same transactions have equal trees ([`DataTree::difference`]), but their ACL ids may
+//!   differ, because each server assigns them itself.
 //! - Cloning a database copies only a few pointers. Clones share their unchanged nodes.
 //!
 //! # What is left out
 //!
-//! SASL and X.509 identities, local sessions, and membership changes.
+//! SASL and X.509 identities, and local sessions. For a membership change, this layer only writes the new member list to
+//! `/zookeeper/config`; the caller validates and activates it.
 //!
 //! In ZooKeeper: `DataTree`, `ZKDatabase`, `PrepRequestProcessor`.
 

@@ -50,7 +50,7 @@ pub(super) struct Pending {
 pub(super) struct Undo(Vec<(Arc<str>, Option<Arc<ChangeRecord>>)>);
 
 impl Pending {
-    /// The node as it will be when everything prepared is applied.
+    /// The node as it will be when everything prepared is applied, or `None` if it will not exist then.
     pub(super) fn node(&self, tree: &DataTree, path: &str) -> Option<FutureNode> {
         if let Some(record) = self.newest.get(path::normal(path)) {
             return record.node.clone();

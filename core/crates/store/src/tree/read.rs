@@ -37,8 +37,7 @@ pub struct Reader<'a> {
 }
 
 impl Database {
-    /// Executes a read as the super user, without setting a watch. Other requests return
-    /// `Unimplemented`.
+    /// Executes a read as the super user, without setting a watch. A request that is not a read returns `Unimplemented`.
     pub fn read(&self, request: &Request) -> (ErrorCode, ReplyBody) {
         let reader = Reader {
             conn: ConnId(0),

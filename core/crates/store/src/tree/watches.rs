@@ -184,7 +184,8 @@ impl Table {
         }
     }
 
-    /// Removes modes from a watch. Before 3.9, the watch is removed regardless of its mode.
+    /// Removes the modes `less` from a watch, and returns true if any of them was set. Before 3.9, the watch is removed
+    /// regardless of its mode.
     fn remove(&mut self, path: &str, conn: ConnId, less: Modes, rules: TreeRules) -> bool {
         let less = if rules.watch_modes_are_independent {
             less
@@ -349,7 +350,8 @@ impl Watches {
         self.children.forget(conn);
     }
 
-    /// The connections to notify that a node was created, changed or deleted, in ascending order.
+    /// Fires the watches for an event on `path`, and returns the connections to notify. The one-shot watches that fire are
+    /// removed.
     pub fn fire(&mut self, path: &str, kind: EventKind, rules: TreeRules) -> BTreeSet<ConnId> {
         match kind {
             EventKind::Created | EventKind::DataChanged => self.data.fire(path, kind, rules),
@@ -362,7 +364,8 @@ impl Watches {
         }
     }
 
-    /// Number of watches, both tables together.
+    /// The number of entries in both tables together. A watch that is stored in both, such as a persistent one, counts
+    /// twice.
     pub fn len(&self) -> usize {
         self.data.len() + self.children.len()
     }

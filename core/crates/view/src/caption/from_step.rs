@@ -112,7 +112,7 @@ impl<'a> Teller<'a> {
         }
     }
 
-    /// The acting server. Call it only when the actor is a server.
+    /// The acting server, or the placeholder `ServerId(0)` if the step's actor is not a server.
     fn actor(&self) -> ServerId {
         match self.step.actor {
             Actor::Server(id) => id,
@@ -244,7 +244,8 @@ impl<'a> Teller<'a> {
     fn outcome(&mut self, outcome: &Outcome) {
         match outcome {
             Outcome::Effect(effect) => self.effect(effect),
-            // The user command that caused this outcome already has a caption.
+            // For `CopiedBack`, the user command that caused it already has a caption. A write that the disk `Refused` is
+            // captioned in the later step in which the server learns of the failure.
             Outcome::Vault(VaultEvent::CopiedBack { .. }) | Outcome::Refused(_) => {}
             Outcome::Vault(event) => self.say(Caption::Vault(event.clone())),
             Outcome::Sent(message) => self.sent(message),

@@ -158,7 +158,7 @@ pub enum Caption {
         server: ServerId,
         zxid: Option<Zxid>,
         error: ErrorCode,
-        /// The result of a read.
+        /// The reply's body in a few words, such as the data that was read. `None` if it has nothing worth showing.
         answer: Option<Text>,
     },
     /// A client lost its connection, so the outcome of these requests is unknown.
@@ -387,7 +387,7 @@ pub fn main(said: &[Caption]) -> Option<&Caption> {
     said.get(place_of_main(said))
 }
 
-/// The index of the main caption.
+/// The index of the most important caption, or 0 if there are no captions.
 pub(crate) fn place_of_main(said: &[Caption]) -> usize {
     let most = said.iter().map(Caption::weight).max();
     let mut said = said.iter();

@@ -368,7 +368,7 @@ pub(crate) fn stopped(why: &StopReason) -> Text {
     }
 }
 
-/// Formats a time like `2026-01-01 00:00:05.250`.
+/// Formats milliseconds since 1970 as a UTC time, like `2026-01-01 00:00:05.250`.
 pub(crate) fn time(ms: i64) -> String {
     let at = Moment::of_ms(ms);
     let [hour, minute, second] = at.time;

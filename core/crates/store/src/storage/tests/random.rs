@@ -33,7 +33,7 @@ fn acl() -> impl Strategy<Value = Vec<Acl>> {
     )
 }
 
-/// Generates a transaction body that is not itself a multi.
+/// Generates a transaction body other than a multi, a check, or the start or end of a session.
 fn simple_body() -> impl Strategy<Value = TxnBody> {
     prop_oneof![
         (

@@ -142,12 +142,13 @@ impl Prep {
         *self = Self::default();
     }
 
-    /// Number of prepared changes that wait to be applied.
+    /// The number of prepared changes to nodes that wait to be applied. One transaction can make several: a create changes
+    /// both the node and its parent.
     pub fn len(&self) -> usize {
         self.pending.len()
     }
 
-    /// True when no prepared change waits to be applied.
+    /// True when no prepared change to a node waits to be applied. Changes to sessions do not count.
     pub fn is_empty(&self) -> bool {
         self.len() == 0
     }

@@ -87,7 +87,8 @@ impl Leader {
         while self.apply_one().is_some() {}
     }
 
-    /// Prepares and applies at once.
+    /// Prepares a request of `ALICE`, applies it together with any transactions that were still waiting, and returns its
+    /// outcome.
     fn run(&mut self, request: &Request) -> Applied {
         self.prepare(ALICE, request);
         self.apply_all_but_one();

@@ -29,7 +29,7 @@ impl Fuzzy {
         }
     }
 
-    /// Copies the next node as it is now; a node that is gone is left out.
+    /// Copies the next node as it is now; a node that is gone is left out. Returns false if no path was left to visit.
     pub(super) fn visit(&mut self, tree: &DataTree) -> bool {
         let Some(path) = self.ahead.pop() else {
             return false;
