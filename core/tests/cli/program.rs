@@ -9,7 +9,8 @@ pub fn program() -> &'static Path {
     Path::new(env!("CARGO_BIN_EXE_zablab"))
 }
 
-/// Runs `zablab VERB … --json`. Returns its JSON, or else its exit status and error message.
+/// Runs `zablab VERB … --json`, and returns the JSON that it prints, whatever its exit code is. If it prints no JSON, the
+/// error has its exit status and error message.
 pub fn zablab(verb: &str, dirs: &[PathBuf], options: &[&str]) -> Result<Value, String> {
     let mut command = Command::new(program());
     let done = command.arg(verb).args(dirs).args(options).arg("--json");
@@ -20,7 +21,7 @@ pub fn zablab(verb: &str, dirs: &[PathBuf], options: &[&str]) -> Result<Value, S
     })
 }
 
-/// The first places where two trees differ.
+/// Describes the first three paths at which two trees differ. The list is empty if the trees are equal.
 pub fn differences(wanted: &Value, got: &Value) -> Vec<String> {
     let (Value::Object(wanted), Value::Object(got)) = (wanted, got) else {
         return vec!["one of them is no tree".to_owned()];

@@ -136,7 +136,8 @@ fn archive(disk: &Disk) -> Vec<u8> {
     bytes
 }
 
-/// Encodes files as the `directory` parser reads them: a name, a length and the content.
+/// Encodes up to two logs and two snapshots as the `directory` parser reads them. Each file is one byte that selects its
+/// name, two bytes for its length, and its content.
 fn directory(logs: &[Vec<u8>], snapshots: &[Vec<u8>]) -> Vec<u8> {
     let mut bytes = Vec::new();
     let chosen = logs

@@ -216,7 +216,7 @@ fn elected_again(ours: &Value, theirs: &Value) -> bool {
         .all(|id| epoch(theirs, id) > epoch(ours, id))
 }
 
-/// Compares each server's role, epochs and synchronization, and whether all trees agree.
+/// Compares each server's role, last zxid, epochs, synchronization and number of znodes, and whether all trees agree.
 fn same_start(ours: &Value, theirs: &Value) -> Result<(), String> {
     let mut wrong = Vec::new();
     for id in ["1", "2", "3"] {
@@ -253,7 +253,7 @@ fn told(value: &Value) -> Value {
     }
 }
 
-/// The disks of all servers at the end of a script, or just before the given line.
+/// The disks of servers 1 to 3 at the end of a script, or just before the given line.
 fn disks(script: &str, line: Option<&str>) -> Vec<PathBuf> {
     let mut path = path_of(script);
     if let Some(line) = line {
@@ -270,7 +270,8 @@ fn path_of(script: &str) -> PathBuf {
     test_data().join(format!("scripts/{script}.zab"))
 }
 
-/// The disks of all servers at the end of a script, with a name for each.
+/// The disks of servers 1 to 3 at the end of a script, each with a name for error messages. A smaller ensemble gives fewer
+/// disks.
 fn export(script: &str, options: &[&str]) -> Vec<(String, PathBuf)> {
     export_from(&path_of(script), script, options)
 }

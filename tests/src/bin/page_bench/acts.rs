@@ -8,7 +8,7 @@ use super::Bench;
 use super::counters::{DRAWN, cost};
 use super::figure::{Figure, median, most};
 
-/// The number of seeks and of edits that are measured.
+/// The number of seeks, of edits and of scrolls that are measured.
 const TIMES: u64 = 24;
 /// The budget for DOM elements in the space-time view. More would mean that it renders more than its visible part.
 const ELEMENTS: f64 = 2_000.0;
@@ -55,7 +55,8 @@ pub(crate) async fn figures(bench: &Bench) -> Vec<Figure> {
     figures
 }
 
-/// Counts the elements of the space-time view, and measures scrolling it by a page.
+/// Counts the elements of the space-time view, and measures scrolling it by a page. `idle` is the milliseconds that an empty
+/// action costs, which are subtracted from each time.
 async fn space_time(page: &Page, idle: f64) -> Vec<Figure> {
     let elements = format!(
         "(view => view ? view.getElementsByTagName('*').length : null)(document.querySelector('{SPACE_TIME}'))"

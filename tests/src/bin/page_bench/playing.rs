@@ -119,7 +119,7 @@ async fn stage(bench: &Bench, servers: u32) -> f64 {
     medians(&runs)[0]
 }
 
-/// Like [`for_each_frame`], but first starts playback from the beginning of the run.
+/// Like [`for_each_frame`], but plays the run from its beginning `RUNS` times, and returns the medians.
 pub(crate) async fn played(bench: &Bench, page: &Page) -> [f64; 2] {
     let mut runs = Vec::new();
     for _ in 0..RUNS {
@@ -131,7 +131,8 @@ pub(crate) async fn played(bench: &Bench, page: &Page) -> [f64; 2] {
     medians(&runs)
 }
 
-/// Measures the main-thread milliseconds per display frame: in total, and in scripts only.
+/// Measures the main-thread milliseconds per display frame: in total, and in scripts only. Frames are not counted, but
+/// assumed to come `DISPLAY_HZ` times a second.
 pub(crate) async fn for_each_frame(bench: &Bench, page: &Page) -> [f64; 2] {
     let spent = in_a_second(page, bench.wish.seconds, ["TaskDuration", "ScriptDuration"]);
     spent.await.map(|ms| ms / DISPLAY_HZ)

@@ -53,7 +53,8 @@ pub(crate) fn figures() -> Vec<Figure> {
     ]
 }
 
-/// The size of a file after brotli at its highest quality.
+/// The size of a file in bytes after brotli at its highest quality, or `None` if neither `brotli` nor `node` could compress
+/// it.
 fn compressed(file: &Path) -> Option<f64> {
     let brotli = Command::new("brotli")
         .args(["-q", "11", "-c"])
