@@ -4,8 +4,8 @@
 /// One step of a solution.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Press<'a> {
-    /// Opens the menu of the server, client or other drawn object with this `data-id`, and then presses the given items, one
-    /// for each submenu level.
+    /// Opens the menu of the server, client or other drawn object whose `data-id` is the first field. Then presses the menu
+    /// items in the second field, which has one item for each submenu level, separated by `/`.
     Menu(&'a str, &'a str),
     /// Advances by one move: a group of simulation steps that are shown at once, such as all arrivals of one broadcast.
     Next,

@@ -1,5 +1,5 @@
-//! Checks that no input crashes a parser. Each parser gets up to 100,000 mutated inputs, and the inputs that crashed it
-//! before.
+//! Checks that no input makes a parser panic or use too much memory. Each parser gets up to 100,000 inputs, which are random
+//! mutations of valid ones.
 //!
 //! This program has no test harness, so that nothing else allocates while it measures the parsers' memory use.
 
@@ -37,7 +37,8 @@ mod native {
         }
     }
 
-    /// Runs a parser on one input, and returns its peak memory use in bytes.
+    /// Runs a parser on its input number `n`, and asserts that it stays within the memory limit. Returns its peak memory use
+    /// in bytes.
     fn one(parser: &Parser, n: u32, input: &[u8]) -> usize {
         MEMORY.reset_peak_usage();
         let before = MEMORY.current_usage();

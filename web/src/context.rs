@@ -12,9 +12,11 @@ use crate::words::Word;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Layout {
-    /// For windows of at least 1280 by 640 pixels: all parts of the full view are visible at once.
+    /// For windows of at least 1280 by 640 pixels, except with `ui=embed` or `ui=min`: all parts of the full view are
+    /// visible at once.
     Cockpit,
-    /// For other windows that are at least 640 pixels wide: the server table, and one panel at a time.
+    /// For all other cases in which the window is at least 640 pixels wide, whether or not the page is embedded: the server
+    /// table, and one panel at a time.
     Embed,
     /// For windows narrower than 640 pixels: a single column.
     Phone,

@@ -125,7 +125,7 @@ async fn focused(page: &Page) -> String {
     name.as_str().unwrap_or_default().to_owned()
 }
 
-/// Right-clicks an element, which opens its context menu.
+/// Right-clicks `element`, which is a JavaScript expression, and waits until its context menu is open.
 async fn right_click(page: &Page, element: &str) {
     let click = format!(
         "(e => e.dispatchEvent(new MouseEvent('contextmenu', \

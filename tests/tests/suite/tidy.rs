@@ -40,7 +40,7 @@ const WITHOUT_FLOATS: [&str; 2] = ["core/crates/store/", "core/crates/sim/"];
 const CHECKS: &str = "core/crates/sim/src/check/";
 /// The protocol's modules that the invariant checker may use. They only define messages and states.
 const CHECKED: [&str; 2] = ["packet", "state"];
-/// The only host names that may appear in the project's files.
+/// The only host names that may appear in the project's files. Their subdomains are allowed too.
 const HOSTS: [&str; 11] = [
     "127.0.0.1",
     "apache.org",

@@ -50,8 +50,8 @@ impl App {
             Msg::Theme => session.place.toggle_theme(),
             Msg::Picture(picture) => {
                 session.place.choose_picture(picture);
-                // Save the run again, because its storage key is the page's URL, which the choice of picture may have
-                // changed.
+                // Save the run again, because its storage key contains the URL's query string, which the choice of picture
+                // may have changed.
                 self.save_run();
                 self.session.fit_room();
             }
@@ -178,7 +178,8 @@ impl App {
         message.is_some_and(|message| self.dispatch(link, message))
     }
 
-    /// Handles the Escape key: closes one open item, such as a notice. If nothing is open, removes the keyboard focus.
+    /// Handles the Escape key: leaves lecture mode, or else closes one open item, such as a notice. If nothing is open,
+    /// removes the keyboard focus. Returns true if the page must be rendered again.
     fn on_escape(&mut self) -> bool {
         if self.session.place.ui == Ui::Present {
             return self.on_story(StoryRequest::View(Ui::Story));

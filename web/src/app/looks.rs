@@ -130,7 +130,7 @@ impl Looks {
         }
     }
 
-    /// Switches to the caption panel when an invariant is newly violated.
+    /// Switches to the caption panel when an invariant is violated after none was, unless the script panel is open.
     pub(super) fn follow_invariants(&mut self, lab: &Lab) {
         let red = lab.invariants().iter().any(|it| it.holds == Some(false));
         if red && !self.red && self.panel != Panel::Script {

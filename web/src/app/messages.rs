@@ -17,13 +17,14 @@ use crate::{editor, homework, practice};
 /// The messages of the root component.
 pub enum Msg {
     Act(Action),
-    /// The clock has advanced to another step, or playback has ended.
+    /// The clock has something new to render: playback has reached another step or ended, a long job has made progress, or a
+    /// throttled pane is due for an update.
     Stepped,
     Select(ServerId),
     /// Inspects a target, or closes the inspector.
     Inspect(Option<Target>),
     Show(Panel),
-    /// The page became visible or hidden.
+    /// The page's visibility may have changed: its tab was hidden or shown, or it was scrolled out of view or back.
     Seen,
     /// Switches to the other language.
     Lang,

@@ -29,7 +29,9 @@ impl Origin<'_> {
         link::is_teachers(self.lab, self.unit.as_ref())
     }
 
-    /// The state to restore after a reload. For a teacher's lesson it includes the reader's answers and position.
+    /// The state to restore after a reload, or `None` if there is nothing to save, as for an unchanged bundled lesson. For a
+    /// teacher's lesson it includes the reader's answers and position. For homework it is only the student's name and
+    /// position.
     pub(super) fn saved(&self) -> Option<String> {
         if let Some(assigned) = self.homework {
             return assigned.place(self.lab);

@@ -135,8 +135,9 @@ impl UnitState {
         })
     }
 
-    /// Applies a request from the embedding page, which may carry the student's stored progress and a lesson to show,
-    /// numbered from 1. Returns the lesson to open, numbered from 0.
+    /// Applies a request from the embedding page, which may carry the student's stored progress (`record`) and a lesson to
+    /// show (`part`, numbered from 1). Returns the lesson to open, numbered from 0, or `None` if there is no unit or the
+    /// request has neither.
     pub(super) fn follow_host(
         &mut self,
         record: Option<&str>,

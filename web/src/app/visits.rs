@@ -149,9 +149,10 @@ impl Visits {
     }
 
     fn keep(&mut self, current: Current) {
-        // While the simulator is still running a new lesson's script, it holds the state of the previous lesson.
+        // Save nothing while the simulator is running a new lesson's script, because it then still holds the state of the
+        // previous lesson.
         let is_settled = current.lab.working().is_none();
-        // Skip homework as well. Back restores it from its URL, which also restricts the page to that homework again.
+        // Do not save homework either. Back restores it from its URL, which also restricts the page to that homework again.
         let Some(entry) = self
             .entry
             .as_ref()

@@ -25,7 +25,7 @@ use web_sys::{MessageEvent, Window};
 use zablab_lab::course::Score;
 use zablab_lab::{Lab, StoryView};
 
-/// Longer strings from the host are ignored.
+/// The maximum length of a string from the host, in bytes. Longer ones are ignored, except for `record`, which has no limit.
 const WORD_MAX: usize = 200;
 
 /// A request from the host page.
@@ -33,7 +33,8 @@ const WORD_MAX: usize = 200;
 pub struct Asked {
     /// The position in the run to go to, such as `beat:split` or `commit:1.3`.
     pub(crate) at: Option<String>,
-    /// How many steps to go forward, or back if negative.
+    /// How far to go forward, or back if negative. It counts chapters in the story view, and steps of the run in the full
+    /// view.
     pub(crate) step: i32,
     pub(crate) lang: Option<String>,
     pub(crate) theme: Option<String>,
@@ -128,7 +129,8 @@ pub(crate) fn read(event: &MessageEvent) -> Option<Asked> {
 /// The state last reported to the host, so that only changes are sent.
 #[derive(Debug, Default)]
 pub(crate) struct Reported {
-    /// The script of the run that the host page linked to, if that run is not a bundled scenario.
+    /// The script that the host page's link contained, to detect the reader's changes to it. It is `None` until the page
+    /// shows a run that is not an unchanged lesson, and empty if the reader made that run.
     script: Option<String>,
     /// The id of the scenario, empty for another script; `None` before the first message.
     scenario: Option<String>,
@@ -139,17 +141,19 @@ pub(crate) struct Reported {
     results: usize,
     answered: Option<(String, bool)>,
     ended: bool,
-    /// The host has sent a request, so the next message reports the full state.
+    /// The full state must be reported, because the host has sent a request or another lesson of the unit was opened. Except
+    /// for homework, that report waits until playback is paused.
     again: bool,
 }
 
 impl Reported {
-    /// Makes the next message report the full state.
+    /// Requests a report of the full state instead of only the changes. Except for homework, it is sent once playback is
+    /// paused.
     pub(crate) const fn ask(&mut self) {
         self.again = true;
     }
 
-    /// Whether the simulator still shows the run that the host page linked to, and not one that the user has changed.
+    /// Whether the run is as its author wrote it: an unchanged lesson, or the script that the host page linked to.
     fn is_authors(&mut self, lab: &Lab, story_view: &StoryView) -> bool {
         if !story_view.own {
             return true;

@@ -95,7 +95,8 @@ impl Ui {
         }
     }
 
-    /// Its name in the URL.
+    /// Its name in the URL. For `Embed` and `Min` it gives `story` and `full`, not their own names, so do not use it for
+    /// those two.
     const fn word(self) -> &'static str {
         match self {
             Self::Present => "present",
@@ -103,8 +104,9 @@ impl Ui {
         }
     }
 
-    /// The default view when a link names a position or a run in this scenario. A scenario that is a lesson opens in the
-    /// story view. Any other scenario opens in the full view, as it did in earlier releases.
+    /// The default view when a link names a position or a run in this scenario. A scenario that is part of a course or lets
+    /// the reader send a write opens in the story view. Any other opens in the full view, so that existing links keep their
+    /// meaning.
     fn for_moment_in(scenario: &str) -> Self {
         match bundled::card(scenario).is_some_and(|it| it.is_lesson()) {
             true => Self::Story,

@@ -104,7 +104,7 @@ pub(super) fn select(area: &HtmlTextAreaElement, range: Range<u32>) {
     let _ = area.set_selection_range(range.start, range.end);
 }
 
-/// The offset of the cursor, which is the moving end of the selection.
+/// The offset of the cursor, which is the moving end of the selection, in UTF-16 code units.
 pub(super) fn cursor(area: &HtmlTextAreaElement) -> u32 {
     let offset = match area.selection_direction().ok().flatten().as_deref() {
         Some("forward") => area.selection_end(),

@@ -145,8 +145,8 @@ pub(crate) struct Editor {
     is_read: bool,
     problems: Rc<[Problem]>,
     facts: Facts,
-    /// The position in the lesson that the preview shows, or `None` while the author experiments in the preview outside the
-    /// script.
+    /// The position in the lesson that the preview shows. It is `None` if the draft has nothing to play, or while the author
+    /// experiments in the preview outside the script.
     moment: Option<Moment>,
     /// The language that the preview was last asked for.
     preview_lang: Option<Lang>,

@@ -86,7 +86,8 @@ pub(crate) struct Props {
     pub(crate) on_theme: Callback<MouseEvent>,
 }
 
-/// The list's dialog. It keeps the search text and the expanded sections while it is closed.
+/// The list's dialog. It keeps the search text and the expanded sections while it is closed, so the browser's Back button
+/// returns to the list as it was. Opening the list anew creates a new component, which starts empty.
 #[component]
 pub(crate) fn Gallery(props: &Props) -> Html {
     styles::load_once(

@@ -23,8 +23,8 @@ thread_local! {
     static IS_FETCHING: Cell<bool> = const { Cell::new(false) };
 }
 
-/// The search results, or `None` if the query has only stop words. Typing the first letter starts fetching the full texts
-/// of the lessons. Until they arrive, only what the lesson list already has, such as the titles, is searched.
+/// The search results, or `None` if the query is empty or has only stop words. Typing the first letter starts fetching the
+/// full texts of the lessons. Until they arrive, only what the lesson list already has, such as the titles, is searched.
 #[hook]
 pub(super) fn use_search(query: &str) -> Option<Rc<Found>> {
     let redraw = use_force_update();

@@ -1,4 +1,5 @@
-//! The legend of the symbols in the server table, drawn with the table's own code.
+//! The legend of the symbols in the server table. Servers and messages are drawn with the table's own code, and the other
+//! symbols are redrawn here.
 
 use yew::prelude::*;
 use zablab_lab::ServerId;

@@ -1,6 +1,4 @@
 //! The help dialog: links to the manual, the legend, the keyboard shortcuts, the simulator's scope, and the glossary.
-//!
-//! The legend's symbols are drawn by the same code as in the server table, so the legend cannot differ from it.
 
 mod help_words;
 pub(crate) mod hints;

@@ -200,7 +200,8 @@ pub(crate) fn shortcut(ui: Ui, key: &str, shift: bool, ctrl: bool) -> Option<Sho
     if let ([digit @ b'1'..=b'9'], false, false) = (key.as_bytes(), shift, ctrl) {
         return Some(Shortcut::Chapter(usize::from(digit - b'0')));
     }
-    // The letters A to H choose an answer. F is left out, because it is the key for full screen.
+    // The letters A to H choose an answer. F is left out here, because it is the key for full screen. `take_shortcut` turns
+    // it into an answer if the open question has six or more.
     if let ([letter @ (b'a'..=b'e' | b'g' | b'h')], "story", false, false) =
         (key.to_ascii_lowercase().as_bytes(), ui.view(), shift, ctrl)
     {

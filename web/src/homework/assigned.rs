@@ -107,6 +107,7 @@ impl Assigned {
     }
 
     /// Serializes the current part and chapter and the student's name, so that the browser tab can resume after a reload.
+    /// Returns `None` before the name is entered, if the host page stores the work, or if no part of the homework is open.
     pub(crate) fn place(&self, lab: &Lab) -> Option<String> {
         let work = self.work.as_ref().filter(|_| !self.is_hosted())?;
         let (part, story) = (work.part_in(lab)?, lab.story_view());
@@ -135,8 +136,9 @@ impl Assigned {
         self.hand_ins += 1;
     }
 
-    /// The label of the button that leads on from the current part (the lesson or a practice question). It is `None` in a
-    /// lesson whose hands-on task is still unsolved, because that task has its own button.
+    /// The label of the button that leads on from the current part (the lesson or a practice question). It is `None` if no
+    /// part of the homework is open, and in a lesson whose hands-on task is still unsolved, because that task has its own
+    /// button.
     pub(crate) fn onward(&self, lab: &Lab) -> Option<Word> {
         let work = self.work.as_ref()?;
         let is_in_lesson = work.part_in(lab)? == 0;

@@ -10,7 +10,7 @@ use crate::{
     wait_for_state,
 };
 
-/// Opens the context menu of an element, and clicks the item with this id.
+/// Opens the context menu of `element`, which is a JavaScript expression, and clicks the item with this id.
 async fn deed(page: &Page, element: &str, id: &str) {
     right_click(page, element).await;
     let deed = format!("document.querySelector('.ctx [data-kind=deed][data-id=\"{id}\"]')");

@@ -31,8 +31,8 @@ const EYES: &str = "(() => {
     return true;
 })()";
 
-/// JavaScript that watches every message symbol for many frames. It returns the symbols that did not move at a steady speed, and
-/// the number that moved at all.
+/// JavaScript that watches every message symbol for many frames. It returns a list of the symbols that left their path,
+/// moved backwards or moved too fast, and the number of symbols that moved at all.
 const FOLLOW: &str = "(async () => {
     const { look, frame } = window.zablabEyes;
     const wrong = [], moved = new Set();
@@ -99,7 +99,8 @@ fn number(value: &Value, key: &str) -> f64 {
         .unwrap_or_else(|| panic!("{key} in {value}"))
 }
 
-/// Asserts that no message symbol jumps when the JavaScript `act` runs during playback.
+/// Asserts that no message symbol jumps when the JavaScript `act` runs during playback. The symbols may move at up to
+/// `faster` times the normal speed.
 async fn assert_steady(page: &Page, what: &str, act: &str, faster: f64) {
     page.wait_until(PLAYING).await;
     let seen = page.value(&jump(act, faster)).await;

@@ -68,8 +68,8 @@ fn a_long_script_runs_in_slices_while_the_page_answers() {
         assert_eq!(page.count("[data-kind=server]").await, 13);
         let gap = page.value("window.zablabGap").await;
         let gap = gap.as_f64().expect("a number of milliseconds");
-        // The gap is only printed, and can only reveal a frozen tab. The page yields to the browser after every 6 ms of
-        // work, but the accessibility check above blocks the main thread for much longer.
+        // Print the gap instead of asserting a limit. The page yields to the browser after every 6 ms of work, but the
+        // accessibility check above blocks the main thread for much longer. So the number can only reveal a frozen tab.
         println!("longest gap between two frames: {gap:.0} ms");
     });
 }

@@ -101,7 +101,8 @@ fn on_a_phone_time_goes_down_and_nothing_is_wider_than_the_page() {
     });
 }
 
-/// JavaScript that scrolls back and forth for some frames, and returns the largest number of DOM elements that it saw.
+/// JavaScript that scrolls the diagram back and forth for some frames. It then stores the largest number of DOM elements
+/// that it saw in `window.zablabWorst`.
 const SCROLL: &str = "(async () => {
     const box = document.querySelector('.stscroll');
     let worst = 0;

@@ -36,8 +36,8 @@ fn is(file: &Path, start: &str, end: &str) -> bool {
     name.is_some_and(|name| name.starts_with(start) && name.ends_with(end))
 }
 
-/// Serves a copy of the built page that is broken so that it cannot start. `halt` is called on every file of the copy, and
-/// damages the ones that the test needs broken.
+/// Serves a temporary copy of the built page, and returns the server and the copy's folder. `halt` is called on each
+/// top-level entry of the copy, so that a test can damage the files that the page needs to start.
 fn halted(name: &str, halt: impl Fn(&Path)) -> (Site, PathBuf) {
     let folder = std::env::temp_dir().join(format!("zablab-{name}-{}", std::process::id()));
     copy_page(&folder);
@@ -109,8 +109,8 @@ fn there_is_something_to_read_before_the_page_runs_and_when_it_fails() {
     });
 }
 
-/// Runs a test that needs the release page, because the development build has neither the split wasm nor the single-file
-/// copy.
+/// Runs a test that needs the release page, or skips it on the development build, which has neither the split wasm nor the
+/// single-file copy.
 fn on_release_page<F: Future<Output = ()>>(test: impl FnOnce(Site, Browser) -> F) {
     let dist = std::env::var_os("ZABLAB_DIST").unwrap_or_default();
     let index = fs::read_to_string(Path::new(&dist).join("index.html"));

@@ -195,8 +195,8 @@ fn the_full_view_is_one_press_away_and_remembered() {
             .await;
         let page = open(&browser, &site, &View::default()).await;
         assert_eq!(page.root("data-view").await.as_deref(), Some("story"));
-        // A link to a position in the run, or with `ui=full`, opens the full view (the page's detailed mode), as in earlier
-        // releases.
+        // These links open the full view (the page's detailed mode): one with `ui=full`, or one to a position in a run. A
+        // link to a position opens the story view instead if the lesson is part of a course or lets the reader send a write.
         for (query, hash) in [
             ("s=happy-path", "at=beat:quorum"),
             ("", "at=beat:quorum"),
@@ -243,7 +243,8 @@ fn a_fault_of_ones_own_has_its_verdict_and_the_lesson_is_kept() {
         page.press("next", "story").await;
         page.wait_until(&format!("{} !== null", of("power", "S3")))
             .await;
-        // The write is still in flight, and the run stays paused until the reader continues.
+        // Send a write, and cut the power of S3 while the write is still in flight. The test controls the page's clock, so
+        // that the write does not advance between the presses.
         page.take_clock().await;
         page.click("[data-kind=target][data-id=client-a] .knob")
             .await;

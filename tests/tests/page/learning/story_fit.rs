@@ -11,8 +11,9 @@ use zablab_tests::browser::{Browser, Page, Site, View, in_browser};
 
 const IN_SIGHT: &str = include_str!("in_sight.js");
 
-/// JavaScript that plays a lesson from its first chapter. It calls `look` at each chapter, question and explanation, and once
-/// between two chapters.
+/// A JavaScript function that plays a lesson from its first chapter, and answers its questions with `letters`. It calls
+/// `look` at each chapter, question and explanation, and once between two chapters. It returns each place with the result of
+/// `look`.
 const READ: &str = "(async (look, letters) => {
     const found = [];
     const one = css => document.querySelector(css);

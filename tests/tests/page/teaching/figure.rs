@@ -18,8 +18,8 @@ const STYLE: &str = concat!(
     include_str!("../../../../static/stage.css"),
 );
 
-/// JavaScript for the largest colour difference between two pictures. It compares blocks of 8 by 8 pixels, so that
-/// differences in font smoothing do not count.
+/// A JavaScript function that stores the largest colour difference between two pictures in `window.difference`. It compares
+/// blocks of 8 by 8 pixels, so that differences in font smoothing do not count.
 const DIFFERENCE: &str = "async (...addresses) => {
     const [a, b] = await Promise.all(addresses.map(async src => {
         const image = Object.assign(new Image(), { src });

@@ -203,8 +203,10 @@ fn played(seed: u64, exclusive: bool) -> Run {
     run
 }
 
-/// Plays all seeds. Returns how often a client acquired the lock, in how many steps two clients believed that they held it,
-/// and how many writes the external store refused.
+/// Plays all seeds. If `exclusive` is true no client freezes, and otherwise the external store checks fencing tokens.
+///
+/// Returns how often a client acquired the lock, in how many steps two clients believed that they held it, and how many
+/// writes the external store refused.
 fn runs(exclusive: bool) -> [usize; 3] {
     let [mut held, mut doubled, mut refused] = [0; 3];
     for seed in 1..=SEEDS {

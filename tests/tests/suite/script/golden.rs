@@ -30,7 +30,7 @@ const SCENARIOS: &str = "scenarios";
 const LINES_MAX: usize = 150;
 /// The minimum number of words in a script's name, which should be a sentence.
 const WORDS_MIN: usize = 4;
-/// The minimum length of a script's opening comment.
+/// The minimum length of a script's opening comment, in bytes.
 const HEADING_MIN: usize = 80;
 
 #[test]

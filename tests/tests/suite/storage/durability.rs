@@ -128,7 +128,8 @@ fn a_log_file_is_preallocated() {
     assert!(bytes[77..].iter().all(|b| *b == 0));
 }
 
-/// In every script with no bug fix turned off, a record is durable before it is acknowledged.
+/// A record is durable before it is acknowledged. This is checked in every script that turns off neither a bug fix nor
+/// `force-sync`, and that stays within ZooKeeper's fault assumptions.
 #[test]
 fn an_ack_follows_its_fsync_in_every_script() {
     use zablab_core::check::Property;

@@ -348,8 +348,10 @@ fn random(seed: u64, damaged: bool) -> String {
     lines.join("\n")
 }
 
-/// Runs a random script, and drops each line that is refused, such as a second restore while one is running, or a hot backup
-/// of a server that is not serving. Asserts that a backup which cannot be restored has not passed verification.
+/// Runs a random script, and drops or replaces each line that is refused, such as a second restore while one is running, or
+/// a hot backup of a server that is not serving. Asserts that a backup which cannot be restored has not passed verification.
+///
+/// Also returns two counts: the restores left in the script, and those refused because their backup cannot be restored.
 fn played(seed: u64, damaged: bool) -> (Runner, [u32; 2]) {
     let mut lines: Vec<String> = random(seed, damaged).lines().map(str::to_owned).collect();
     let mut refused = 0;

@@ -201,8 +201,8 @@ fn an_older_tree_on_the_only_server_loses_what_came_after_and_says_so() {
     }
 }
 
-/// Random scenarios with any faults (class B) take backups and restore them by every method. A restore that has reached the
-/// disk must persist, unless the disk was damaged or only pretended to fsync.
+/// Random scenarios with any faults (class B) take backups and restore them by every method. With the bug fix
+/// `RestoreIsDurable` on, a restore that has reached the disk must persist, unless the disk only pretended to fsync.
 #[test]
 fn random_operators_use_the_vault_and_a_durable_restore_stays() {
     let mut used = [0; 3];
@@ -248,7 +248,8 @@ fn a_rule_that_was_replaced_wakes_nobody() {
     assert_eq!(names.collect::<Vec<_>>(), ["b", "r-1", "r-2"]);
 }
 
-/// The random scenarios of both fault classes use every backup and restore command, and each is carried out.
+/// The random scenarios use each kind of backup and restore command often, and no command is refused. Class A (faults that
+/// ZooKeeper must survive) uses 9 kinds, and class B (any fault) uses 11.
 #[test]
 fn random_operators_give_every_order() {
     for (class, least) in [(Class::A, 9), (Class::B, 11)] {

@@ -139,8 +139,8 @@ pub(super) fn forward(lab: &mut Lab) -> bool {
     goes_on
 }
 
-/// Checks that no label covers another or leaves the picture, that the SVG groups have unique keys, and that the animation
-/// ends when playback expects it to.
+/// Checks that no label covers another, leaves the picture or is too small, that the SVG groups have unique keys, and that
+/// the animation takes no longer than playback allows for it.
 pub(super) fn can_be_read(
     shot: &Shot,
     (width, height): (u32, u32),

@@ -73,7 +73,8 @@ pub(in crate::app) fn story_view(
             </div>
         };
     }
-    // Two runs side by side leave no room for the timeline.
+    // `None` means that the timeline is not offered: in an embedded page, in the editor, or beside a second run, which
+    // leaves no room for it.
     let shows_timeline =
         (!embedded && beside.is_none() && !editing.is_open()).then_some(state.shows_timeline());
     let timeline = (shows_timeline == Some(true)).then(|| screen.timeline());

@@ -54,7 +54,8 @@ impl Room {
 }
 
 impl Session {
-    /// `on_step` is called when the clock has advanced to another step, and `on_sight` when the page's visibility changes.
+    /// `on_step` is called when the clock has something new to render, such as another step, and `on_sight` when the page is
+    /// scrolled out of view or back.
     pub(super) fn new(
         lab: Lab,
         place: Place,

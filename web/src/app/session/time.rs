@@ -21,7 +21,7 @@ pub(crate) struct Time {
     deferred: Rc<DeferredRender>,
     /// Whether the next render must update all panes, because something other than the playback position has changed.
     hurries: Cell<bool>,
-    /// Whether the page is visible. Playback is suspended while it is not.
+    /// Whether the page is visible: its tab is shown, and it is not scrolled out of view. Playback is suspended otherwise.
     seen: Rc<Cell<bool>>,
     sight: Option<Sight>,
     on_sight: Callback<()>,
@@ -98,8 +98,8 @@ impl Time {
         self.deferred.end();
     }
 
-    /// Updates the progress bar in the lesson's main button, which counts down a pause for reading. `hold_ms` is the length
-    /// of the pause.
+    /// Updates the progress bar in the lesson's main button, which counts down the time until playback goes on to the next
+    /// animation. `hold_ms` is that time in total, or `None` if the lesson is not playing by itself.
     pub(crate) fn show_wait(&mut self, lab: &Lab, root: Option<&Element>, hold_ms: Option<u32>) {
         let hold_ms = hold_ms.filter(|_| self.seen.get() && !is_still());
         let wait = hold_ms.map(|hold_ms| (lab.held_ms(), hold_ms));
@@ -125,8 +125,8 @@ impl Time {
     }
 }
 
-/// Creates the playback clock. It triggers a Yew render only when the shown step changes or a throttled pane is due for an
-/// update.
+/// Creates the playback clock. It triggers a Yew render only when the shown step changes, a throttled pane is due for an
+/// update, or a long job has progress to report.
 fn clock(
     on_step: Callback<()>,
     lab: &Rc<RefCell<Lab>>,

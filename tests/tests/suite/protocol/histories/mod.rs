@@ -68,7 +68,8 @@ fn five_hundred_client_programs_have_linear_histories() {
     assert!(tally.moved > SEEDS, "{tally:?}");
 }
 
-/// Runs and checks a seed. An error includes the script that reproduces it.
+/// Runs and checks a seed. Returns the clients' histories and, if a check failed, a report that includes the script that
+/// reproduces the failure.
 fn judged(seed: u64) -> (Histories, Option<String>) {
     let (runner, histories, error) = programs::play(seed);
     let mut wrong: Vec<String> = error.iter().map(ToString::to_string).collect();
