@@ -35,8 +35,7 @@ pub struct TaskView {
     pub is_at_start: bool,
     /// Whether the last step was a client's request that has not reached a server yet.
     pub is_request_waiting: bool,
-    /// Whether the current step is the last one recorded on this branch. The page takes this to mean that the run has come
-    /// to rest.
+    /// Whether the run has come to rest: it stands at its last recorded step, and playback is not running.
     pub is_quiet: bool,
     /// Whether the task is solved: all goals held together at this step or an earlier one. The run stops at that step.
     pub is_solved: bool,

@@ -106,7 +106,8 @@ pub enum Fact {
     },
     /// A node does not exist.
     Absent { path: String, on: On },
-    /// The target is committed. If the target is a path, this applies to all writes that were requested for that znode.
+    /// The target is committed. If the target is a path, at least one write to that znode is committed, and no client is
+    /// waiting for an uncommitted one.
     Committed(Target),
     /// The target is applied on these servers. If the target is a path, this applies to all committed writes to that znode.
     Applied { target: Target, on: On },
@@ -115,7 +116,8 @@ pub enum Fact {
     Stored { target: Target, on: On },
     /// `Some`: this write is lost although a client was told that it succeeded. `None`: no acknowledged write is lost.
     Lost(Option<Target>),
-    /// Whether one of the six displayed safety invariants, `I1` to `I6`, holds. Scripts call an invariant a `lamp`.
+    /// Whether one of the six displayed safety invariants, `I1` to `I6`, holds. Scripts call an invariant a `lamp`. An
+    /// invariant that has no verdict satisfies both `green` and `red`.
     Lamp {
         name: String,
         /// True to expect that it holds (green), false to expect that it is broken (red).
@@ -168,7 +170,7 @@ pub enum Fact {
         /// Bytes that are not yet synced.
         pending: Option<u64>,
     },
-    /// The trees of these servers are the same.
+    /// These servers are all up, and have the same tree and the same sessions.
     Equal(Vec<ServerId>),
     /// A client has received this watch event.
     Event {
@@ -182,7 +184,7 @@ pub enum Fact {
     Session {
         client: String,
         state: ClientState,
-        /// The server that the client is connected to.
+        /// The server that the client is connected to. `None` accepts any.
         on: Option<ServerId>,
     },
     /// How a client's last request ended.
@@ -225,7 +227,8 @@ pub enum Fact {
     BackupProgress(String, u8),
     /// A backup has copied its files of this kind.
     BackupHas(String, FileKind),
-    /// The last verification found that the backup can be restored, up to this zxid.
+    /// The last verification found that the backup can be restored. If a zxid is given, it must be the last one that can be
+    /// restored.
     Verified(String, Option<Zxid>),
     /// `Some`: a restore from a backup knowingly discarded this acknowledged write. `None`: no restore has discarded one.
     Declared(Option<Zxid>),
@@ -253,7 +256,7 @@ pub enum Fact {
     Pending { list: Option<Ensemble>, on: On },
     /// A server has no leader and serves reads.
     ReadOnly(ServerId),
-    /// With `true`, the server could start. With `false`, it refused to start because of its disk or its member list.
+    /// With `true`, the server is up. With `false`, it refused to start because of its disk or its member list.
     Started(ServerId, bool),
     /// A server is down.
     Crash(ServerId),
@@ -267,7 +270,8 @@ pub enum Fact {
 /// The servers on which a fact must hold.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum On {
-    /// Every server that is up. The fact is false if none is.
+    /// Every server that is up. The fact is false if none is. For `Fact::Stored`, which looks only at disks, servers that
+    /// are down count too.
     All,
     Servers(Vec<ServerId>),
 }

@@ -169,7 +169,8 @@ impl fmt::Display for ScriptError {
 
 impl std::error::Error for ScriptError {}
 
-/// The word that is most similar to `word`, if they differ in at most a third of its letters.
+/// The entry of `words` that is most similar to `word`, if the number of edits between them is at most one, or at most a
+/// third of the length of `word`.
 pub fn nearest<'a>(word: &str, words: impl IntoIterator<Item = &'a str>) -> Option<&'a str> {
     if word.len() > WORD_MAX {
         return None;

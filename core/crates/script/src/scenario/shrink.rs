@@ -44,7 +44,8 @@ struct Search<'a> {
 }
 
 impl Search<'_> {
-    /// Splits the lines into `pieces` parts, and tries to leave out each part. Returns the first remainder that still fails.
+    /// Splits the lines into `pieces` parts, and tries to leave out each part, starting with the last. Returns the first
+    /// remainder that still fails.
     fn without_one_piece(&mut self, lines: &[Line], pieces: usize) -> Option<Vec<Line>> {
         let size = lines.len().div_ceil(pieces);
         for start in (0..lines.len()).step_by(size).rev() {

@@ -1,9 +1,11 @@
 //! Checks the run of a random scenario.
 //!
-//! - Class A (only faults that ZooKeeper must survive): every safety property holds, the script's final expectations are met,
-//!   and liveness holds.
-//! - Class B (any fault): the run ends without a panic, a second run of its script is the same, and every violation names
-//!   the steps to look at and the assumption that was broken.
+//! - Class A (only faults that ZooKeeper must survive): every safety property holds, the script's final expectations are
+//!   met, and liveness holds.
+//! - Class B (any fault): the run ends without a panic, every violation names the steps that prove it, and every safety
+//!   violation also names the assumption that was broken.
+//!
+//! In both classes, the caller can also ask for a second run of the script, which must be the same as the first.
 //!
 //! For an even seed, a second scenario is also run and checked, in which the ensemble's membership changes.
 
@@ -157,7 +159,8 @@ fn findings(runner: &Runner) -> Vec<Verdict> {
     plain.collect()
 }
 
-/// Runs the printed script and compares it with the run it came from.
+/// Runs the printed script and compares it with the run it came from. Returns a complaint, or `None` if the two runs are the
+/// same.
 fn second_run(script: &str, first: &Runner) -> Option<String> {
     let program: Program = match parser::parse(script) {
         Ok(program) => program,

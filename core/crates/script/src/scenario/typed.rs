@@ -49,7 +49,7 @@ pub fn as_meant(text: &str) -> Cow<'_, str> {
     Cow::Owned(out)
 }
 
-/// Decodes any bytes. Invalid ones become U+FFFD, which the parser then reports.
+/// Like `decode`, but never fails: input that is not valid is read as UTF-8, with U+FFFD in place of the invalid bytes.
 pub fn decode_any(bytes: &[u8]) -> String {
     decode(bytes).map_or_else(
         || String::from_utf8_lossy(bytes).into_owned(),

@@ -153,8 +153,8 @@ impl Assumptions {
         }
     }
 
-    /// True once an operator has edited a member list by hand. Until then, two quorums with no server in common would be a bug in
-    /// the protocol.
+    /// True once an operator has written a member list by hand, either by editing one or by adding a machine with its
+    /// initial list. Until then, two quorums with no server in common would be a bug in the protocol.
     pub(super) fn lists_were_edited(&self) -> bool {
         self.lists_were_edited
     }

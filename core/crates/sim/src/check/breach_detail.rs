@@ -164,7 +164,7 @@ pub enum BreachDetail {
         server: ServerId,
         /// The epoch of the new leader.
         epoch: Epoch,
-        /// The epoch in the currentEpoch file.
+        /// The epoch in the currentEpoch file, or `None` if no epoch could be read from it.
         file: Option<Epoch>,
     },
     /// Violates property S12 (commit in order, with a quorum): a leader committed out of order.

@@ -22,7 +22,8 @@ pub struct DisasterCost {
     pub left: usize,
     /// The last surviving confirmed write before the lost ones.
     pub kept: Option<Zxid>,
-    /// The confirmation times of `kept` and of the last lost write.
+    /// The confirmation times of `kept` and of the last lost write. `None` if no write was lost, or none survived before the
+    /// lost ones.
     pub gap: Option<(Instant, Instant)>,
     /// When the last write before the recovery was confirmed.
     pub last_before: Option<Instant>,

@@ -351,7 +351,7 @@ impl Scene<'_> {
         }
     }
 
-    /// Whether `on` names at least one server and the condition holds on each of them.
+    /// Whether `on` selects at least one server, and each selected server is up and satisfies `holds`.
     fn all(&self, on: &On, holds: impl Fn(&Peer) -> bool) -> bool {
         let hosts = self.hosts(on);
         let at = |h: &&Host| h.process.as_ref().is_some_and(&holds);
@@ -452,7 +452,8 @@ impl Scene<'_> {
         found.map_or(Verdict::NotApplicable, |p| self.monitor.verdicts().of(p))
     }
 
-    /// The durable and the unsynced bytes of a file, without preallocated zeros.
+    /// The numbers of durable and of unsynced bytes in a file, without preallocated zeros, or `None` if the file is missing.
+    /// No byte counts as durable until the file's name is durable too.
     fn file(&self, server: ServerId, name: &str) -> Option<(u64, u64)> {
         let disk = &self.host(server).disk;
         let file = disk.file(name)?;

@@ -26,7 +26,8 @@ impl Scene<'_> {
         }
     }
 
-    /// The name of the newest snapshot, and the znode as it is stored there.
+    /// The name of the newest snapshot, and the znode as it is stored there. The result is `None` if the server has no
+    /// snapshot, and the znode is `None` if it cannot be read from that snapshot.
     fn in_snapshot(&self, server: ServerId, path: &str) -> Option<(FileName, Option<Znode>)> {
         let disk = &self.host(server).disk;
         let names = disk

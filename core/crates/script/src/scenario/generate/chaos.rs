@@ -74,7 +74,8 @@ impl Player {
             .pick(&[CrashKind::Power, CrashKind::Power, CrashKind::Process])
     }
 
-    /// Picks a server to crash. It usually leaves a quorum, so that the ensemble keeps working.
+    /// Picks a running server to crash, or returns `None` to crash none. If one more crash could cost the quorum, it returns
+    /// `None` five times out of six, so that the ensemble usually keeps working.
     fn victim(&mut self) -> Option<ServerId> {
         let up = self.servers(|h| h.is_up());
         let ensemble = self.world().ensemble();

@@ -279,7 +279,7 @@ impl Taste {
     }
 }
 
-/// A random write, which may also be part of a multi.
+/// A random write. With `in_multi` it is an operation of a multi, and may also be a version check.
 fn operation(dice: &mut Dice, in_multi: bool) -> Request {
     let version = match dice.below(3) {
         0 => dice.below(4) as i32,

@@ -14,7 +14,8 @@ use zablab_store::model::{Acl, Request};
 const PATHS: [&str; 6] = ["/a", "/b", "/c", "/a/x", "/a/y", "/b/z"];
 
 impl Player {
-    /// A random client sends a request, drops its connection, or closes.
+    /// A random client sends a request, drops its connection, or closes. Occasionally, and whenever no client takes
+    /// requests, a new client is created instead.
     pub(super) fn request(&mut self) -> Result<(), ScriptError> {
         let active = self.world().clients().iter().filter(|c| c.takes_requests());
         let active: Vec<String> = active.map(|c: &Client| c.name.clone()).collect();

@@ -185,7 +185,7 @@ impl Args {
         next.is_some_and(|p| p.quoted || p.text.starts_with("hex:"))
     }
 
-    /// The value of `key`, if the line has it.
+    /// Consumes the pair with this `key` and returns its value, if the line has one.
     pub fn option(&mut self, key: &'static str) -> Option<Piece> {
         self.asked.push(key);
         let i = self.pairs.iter().position(|(k, ..)| k == key)?;

@@ -210,7 +210,7 @@ pub fn choice<T: Copy>(piece: &Piece, what: Phrase, words: &[(&str, T)]) -> Resu
     }
 }
 
-/// Access control entries `scheme:id:perms`, separated by commas.
+/// Parses access control entries `scheme:id:perms`, separated by commas. The word `none` gives an empty list.
 pub fn acl(piece: &Piece) -> Result<Vec<Acl>, ScriptError> {
     let what = sentence!(
         "an access control list like world:anyone:cdrwa",

@@ -215,9 +215,10 @@ impl Runner {
         self.advance_with(u64::MAX, witness)
     }
 
-    /// Appends a line and runs it, without ending the run. The random scenario generator uses this, and so does the page for each
-    /// click. All earlier lines must have run. After this call, the cause of a violation is no longer searched for automatically,
-    /// because that replays a script that is still growing. Call [`Self::find_causes`] for it.
+    /// Appends a line and runs it, without ending the run. The random scenario generator uses this, and so does the check of
+    /// a student's attempt at an exercise. All earlier lines must have run. After this call, the cause of a violation is no
+    /// longer searched for automatically, because that replays a script that is still growing. Call [`Self::find_causes`]
+    /// for it.
     pub fn play(&mut self, action: Action, witness: &mut impl Witness) -> Result<(), ScriptError> {
         let line = self.program.lines.len() as u32 + FIRST_LINE;
         let at = Position { line, column: 1 };
@@ -265,7 +266,7 @@ impl Runner {
         &self.timeline
     }
 
-    /// Ends the script and returns its timeline.
+    /// Consumes the runner and returns its timeline. This does not make the end-of-run checks, which `close` does.
     pub fn into_timeline(mut self) -> Timeline {
         self.timeline.set_finds_causes(true);
         self.timeline
