@@ -50,7 +50,9 @@ impl Findings {
         self.verdicts.apply_to(property);
     }
 
-    /// Reports a violation in the current step. `since` lists the earlier steps that contributed to it.
+    /// Reports a violation in the current step, unless the property is already broken or this run's protocol does not
+    /// guarantee it. `since` lists the earlier steps that contributed to it. `concerned` is the server, if any, whose faults
+    /// are the first suspects for the cause.
     pub(super) fn report(
         &mut self,
         property: Property,

@@ -215,8 +215,8 @@ impl Ghost {
         self.ledger.get(&zxid)
     }
 
-    /// Returns the ledger entry for the zxid of `record`, creating it if needed. Fails with a `Conflict` if a different
-    /// transaction already has that zxid.
+    /// Returns the ledger entry for the zxid of `record`, creating it if needed. If a different transaction already has that
+    /// zxid, adds `record` to the entry's `rivals` and fails with a `Conflict`.
     pub(super) fn sight(
         &mut self,
         record: &Arc<Record>,
@@ -290,7 +290,7 @@ impl Ghost {
         true
     }
 
-    /// The last zxid among the first `places` committed transactions.
+    /// The last zxid among the first `places` committed transactions, or `origin` if `places` is 0.
     pub(super) fn end_of(&self, places: usize) -> Zxid {
         match places {
             0 => self.origin,
@@ -373,7 +373,7 @@ impl Ghost {
         kept
     }
 
-    /// Advances the prefix of the committed sequence that the server holds durably.
+    /// Updates and returns the length of the prefix of the committed sequence that the server holds durably.
     pub(super) fn advance_solid(&mut self, server: ServerId) -> usize {
         let mut solid = self.model(server).solid;
         while solid < self.committed.len() && self.holds_durably(server, self.committed_at(solid)) {

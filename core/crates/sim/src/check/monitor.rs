@@ -49,7 +49,7 @@ pub struct Known<'a> {
     pub record: &'a Arc<Record>,
     /// The step in which it was first seen.
     pub seen: StepId,
-    /// The step that committed it.
+    /// The step that committed it, or `None` if it is not in this run's sequence of committed transactions.
     pub committed: Option<StepId>,
     /// The step in which a client was told that it succeeded.
     pub confirmed: Option<StepId>,
@@ -128,7 +128,7 @@ impl Monitor {
     }
 
     /// True if the transaction `zxid` is committed, either in this run or before it, in the data files that the run started
-    /// from.
+    /// from. False for a zxid whose record the monitor has never seen, even if a loaded snapshot covers it.
     pub fn is_committed(&self, zxid: Zxid) -> bool {
         let inherited = zxid <= self.ghost.origin;
         let entry = self.ghost.entry(zxid);
@@ -185,8 +185,8 @@ impl Monitor {
         self.ghost.leads_to(zxid, end)
     }
 
-    /// The transactions that had this zxid within the first `steps` steps, newest first. A zxid can be reused after a
-    /// disk is wiped.
+    /// The transactions that had this zxid within the first `steps` steps, newest first. The first transaction with this
+    /// zxid is always included, even if it appeared later. A zxid can be reused after a disk is wiped.
     pub fn claimants(&self, zxid: Zxid, steps: u64) -> impl Iterator<Item = &Arc<Record>> {
         let entry = self.ghost.entry(zxid).into_iter();
         entry.flat_map(move |entry| {

@@ -18,10 +18,11 @@ pub(super) trait Observable {
     fn database(&self, server: ServerId) -> Option<&Database>;
     /// Parses the server's files to find out what recovery would get from them.
     fn survey(&self, server: ServerId) -> Survey;
-    /// The numbers in `acceptedEpoch` and `currentEpoch`.
+    /// The numbers in the files `acceptedEpoch` and `currentEpoch`, in that order. Each is `None` if its file is missing or
+    /// does not hold a number.
     fn epochs(&self, server: ServerId) -> [Option<Epoch>; 2];
-    /// The member lists in the files next to the server's `zoo.cfg`, or `None` if the server still has the list that the run
-    /// began with.
+    /// The member lists in the files next to the server's `zoo.cfg`. Only the test stub returns `None`, and the checks then
+    /// keep the list that the run began with.
     fn member_files(&self, _server: ServerId) -> Option<&Membership> {
         None
     }

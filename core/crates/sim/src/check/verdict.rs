@@ -21,8 +21,8 @@ macro_rules! properties {
             /// Every property, in the order in which reports list them.
             pub const ALL: &'static [Self] = &[$(Self::$variant,)*];
 
-            /// The short name, such as `S3`, for scripts and JSON. Messages to the user use the long name, because `S3`
-            /// could be mistaken for server 3.
+            /// The short name, such as `S3`, for scripts and JSON. Messages to the user use the long name (`title`), because
+            /// `S3` could be mistaken for server 3.
             pub const fn name(self) -> &'static str {
                 match self { $(Self::$variant => stringify!($variant),)* }
             }
@@ -208,7 +208,7 @@ impl Verdicts {
         })
     }
 
-    /// The name and the verdict of every property.
+    /// The short name, such as `S3`, and the verdict of every property.
     pub fn properties(&self) -> Vec<(&'static str, Verdict)> {
         Property::ALL
             .iter()
@@ -221,7 +221,8 @@ impl Verdicts {
         self.broken.iter().flatten().map(|v| &**v)
     }
 
-    /// The verdicts as they were before step `next`.
+    /// These verdicts without the violations that occurred in step `next` or later. A property that was first evaluated
+    /// later still counts as evaluated.
     #[must_use]
     pub fn before(&self, next: StepId) -> Self {
         let earlier = |v: &Option<Arc<Violation>>| v.clone().filter(|v| v.at < next);

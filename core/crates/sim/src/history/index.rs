@@ -49,7 +49,8 @@ pub struct StepBrief {
     pub kind: StepKind,
     /// Whether a server went down in this step.
     pub died: bool,
-    /// True if a transaction was committed in this step, or a client received a reply or a notification.
+    /// True if a server's last committed zxid rose in this step, or a client received a reply or a notification. The zxid
+    /// rises when a leader commits, and also when a learner hears of a commit.
     pub milestone: bool,
     /// If a message arrived in this step, the step that sent it.
     pub sender: Option<u64>,
@@ -106,7 +107,7 @@ impl StepIndex {
         self.packed(step).map(|p| p.brief())
     }
 
-    /// The first step at or after an instant.
+    /// The number of the first step at or after `at`, or the number of steps if all of them are earlier.
     pub fn first_at(&self, at: Instant) -> u64 {
         let (mut lo, mut hi) = (0, self.len());
         while lo < hi {

@@ -12,7 +12,8 @@ use crate::protocol::Config;
 use crate::world::{Command, Refusal, Step, World};
 use zablab_store::base::{Instant, StepId, StepLog};
 
-/// The maximum number of steps between two checkpoints.
+/// The maximum number of steps between two checkpoints when they are taken. Gaps grow once checkpoints are dropped to save
+/// memory.
 pub const INTERVAL: u64 = 1024;
 /// The distance in steps between the extra worlds that are cached near the viewed position.
 const CLOSE: u64 = 128;
@@ -166,12 +167,12 @@ impl Timeline {
         self.head.world.next_at()
     }
 
-    /// Advances the simulated clock to `at` without running a step.
+    /// Advances the simulated clock to `at` without running a step. No step may be due before `at`.
     pub fn advance_to(&mut self, at: Instant) {
         self.head.world.advance_to(at);
     }
 
-    /// Runs the next event.
+    /// Runs the next event and returns its step, or returns `None` if no event is scheduled.
     pub fn step(&mut self) -> Option<&Step> {
         self.step_until(Instant(u64::MAX))
     }
@@ -206,7 +207,7 @@ impl Timeline {
         self.recording.notes.push(note);
     }
 
-    /// The summary of a step.
+    /// The summary of a step, or `None` if there is no such step or the timeline keeps no history.
     pub fn index(&self, step: u64) -> Option<StepBrief> {
         self.index.get(step)
     }

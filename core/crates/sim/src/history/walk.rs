@@ -18,7 +18,7 @@ impl Walk {
         &self.world
     }
 
-    /// The number of steps already walked.
+    /// The number of the step that the walk replays next, counted from the start of the run.
     pub fn at(&self) -> u64 {
         self.world.steps()
     }

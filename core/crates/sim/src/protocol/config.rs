@@ -65,7 +65,8 @@ pub struct Config {
     /// The seed of all random number streams.
     pub seed: u64,
     pub profile: Profile,
-    /// The corrections (bug fixes, see [`Switch`]) that are on: those of the release `profile`, minus any that were turned off.
+    /// The corrections (bug fixes, see [`Switch`]) that are on. They start as those of the release `profile`, and can then
+    /// be turned on or off one by one.
     pub switches: Switches,
     /// ZooKeeper's `tickTime`.
     pub tick: Duration,

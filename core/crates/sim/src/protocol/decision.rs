@@ -44,10 +44,10 @@ pub enum Decision {
         /// The election round that the other servers report.
         round: u64,
     },
-    /// No server answered, so it sends its vote again.
+    /// The server has received no vote for a while, so it sends its own again.
     RepeatedVote,
-    /// The server repeats its vote, because too few votes match it to form a quorum. This is reported only when the count has
-    /// changed.
+    /// Like `RepeatedVote`, but also reports that too few votes match the server's own to form a quorum. A voter reports
+    /// this instead of `RepeatedVote` when the count has changed.
     TooFewVotes {
         /// The candidate that it votes for.
         leader: ServerId,
@@ -112,7 +112,8 @@ pub enum Decision {
         /// Last zxid in it.
         zxid: Zxid,
     },
-    /// As learner: acknowledges NEWLEADER, after making the leader's history durable and writing the new epoch to disk.
+    /// As learner: acknowledges NEWLEADER. With all bug fixes on, a follower does this only after the leader's history and
+    /// the new epoch are durable on its disk.
     AckedNewLeader { epoch: Epoch },
     /// As leader: a quorum acknowledged NEWLEADER; all of its history is now committed.
     Established {
@@ -196,13 +197,13 @@ pub enum Decision {
     // --- storage ---
     /// A summary of the recovery. The full report is kept in the simulated machine (`Host`).
     Recovered {
-        /// Snapshot it started from.
+        /// The zxid of the snapshot that recovery started from, or `None` if it loaded none.
         snapshot: Option<Zxid>,
         /// The number of transactions replayed from the log.
         replayed: u64,
         /// The last zxid after recovery.
         zxid: Zxid,
-        /// How many log files ended abnormally. Ending in preallocated zeros is normal and does not count.
+        /// How many log files ended in a torn record, or in a record without its end byte.
         stops: u32,
     },
     /// The disk is empty.

@@ -238,9 +238,9 @@ impl Profile {
 
     /// Whether a looking server replies with its own vote when another server repeats a worse vote of the same round.
     ///
-    /// Real releases do not reply. A server that missed the better vote must then wait until someone resends it. But servers
-    /// resend only after a period of silence, and its own repeated votes keep restarting their timers. If the quorum needs
-    /// that server, the election can take minutes.
+    /// Real releases do not reply. A server that missed the better vote must then wait until another server resends it. But
+    /// the others resend only after a period of silence, and each vote that the waiting server repeats restarts their
+    /// timers. If the quorum needs the waiting server, the election can take minutes.
     pub fn answers_repeated_vote(self) -> bool {
         self == Self::Zablab
     }

@@ -319,8 +319,8 @@ impl Body<'_> {
         Ok(operations)
     }
 
-    /// Decodes a multi-read. Its reads never set watches. An operation that is not a read or has no path
-    /// becomes malformed, and the reply ends before it. Mixing reads and writes is a decoding error.
+    /// Decodes a multi-read. Its reads never set watches. A read without a path becomes malformed, and the reply ends before
+    /// it. If all operations are writes, each becomes malformed too, but mixing reads and writes is a decoding error.
     fn multi_read(&mut self) -> Result<Vec<Request>, Fault> {
         let mut reads = Vec::new();
         let mut writes = false;
@@ -438,7 +438,7 @@ impl Body<'_> {
         Ok(bytes.map(|bytes| String::from_utf8_lossy(bytes).into_owned()))
     }
 
-    /// A vector of strings that must not be null.
+    /// Decodes a vector of strings. Neither the vector nor any of its strings may be null.
     fn texts(&mut self) -> Result<Vec<String>, Fault> {
         let is_null = self.reader.clone().int()? < 0;
         let texts = self.reader.vector(|r| {

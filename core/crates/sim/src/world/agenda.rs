@@ -65,7 +65,7 @@ pub enum Signal {
     Boot,
     /// The election channel to a peer is up.
     LinkUp(ServerId),
-    /// A quorum connection opened. The flag is true on the leader's side.
+    /// A quorum connection opened. The flag is true on the side that accepted it, which in ZAB is the leader.
     Opened(ServerId, ConnId, bool),
     /// A quorum connection is gone.
     Closed(ServerId, ConnId),

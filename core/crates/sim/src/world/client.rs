@@ -319,7 +319,8 @@ impl Client {
     }
 
     /// When the client itself declares its session expired: four thirds of the timeout after its last contact with any
-    /// server. An accepted connection counts as contact. Releases before 3.9.3 wait forever (ZOOKEEPER-4508).
+    /// server. `None` if it has no session. An accepted connection counts as contact. Releases before 3.9.3 wait forever
+    /// (ZOOKEEPER-4508).
     pub(super) fn gives_up_at(&self) -> Option<Instant> {
         let has_session = self.session != SessionId(0);
         has_session.then(|| self.last_sign + self.third().times(4))

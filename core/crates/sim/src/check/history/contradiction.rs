@@ -20,7 +20,7 @@ pub struct Named {
 /// How two operations contradict each other.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Kind {
-    /// The first operation was answered before the second was sent, but the second does not have a higher zxid.
+    /// The first operation was answered before the second, a write, was sent, but that write does not have a higher zxid.
     RealTime,
     /// A session's writes were not executed in request order.
     WriteOrder,
@@ -38,7 +38,8 @@ pub enum Kind {
     WrongResult,
     /// A read's reply differs from what the reference model of the tree gives at that zxid.
     WrongRead,
-    /// A confirmed write is missing when the tree is read back at the end.
+    /// When the tree is read back at the end of the run, a reply differs from the reference model, for example because a
+    /// confirmed write is missing.
     Lost,
     /// A node that should exist was not read back at the end of the run.
     NotReadBack,
@@ -64,10 +65,11 @@ pub enum Kind {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Contradiction {
     pub kind: Kind,
-    /// The operation that `second` contradicts. `None` if `second` contradicts the initial state, or something that no client
-    /// requested.
+    /// The operation that `second` contradicts. `None` if no such operation can be named, for example because `second`
+    /// contradicts the initial state, or a transaction that no client requested.
     pub first: Option<Named>,
-    /// The inconsistent operation.
+    /// The inconsistent operation. `None` if the fault is not in a reply, as with an unexpected watch event or a node that
+    /// was not read back.
     pub second: Option<Named>,
     /// The values involved, for the error message.
     pub detail: String,

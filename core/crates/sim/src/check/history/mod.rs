@@ -81,8 +81,8 @@ struct Answered<'a> {
 }
 
 impl Histories {
-    /// Collects the histories of all clients in `world`. Clients whose name starts with `last` are expected to read every
-    /// node back at the end of the run.
+    /// Collects the histories of all clients in `world`. The parameter `last` is a name prefix: clients whose name starts
+    /// with it are expected to read every node back at the end of the run.
     pub fn of(world: &World, order: Option<Order>, last: &str) -> Self {
         let mut histories = Self::told_in(world, order);
         for story in &mut histories.stories {

@@ -235,7 +235,8 @@ impl Sequence<'_> {
         }
     }
 
-    /// Checks the reads with a zxid below `next` against the current model.
+    /// Checks the remaining reads with a zxid below `next` against the current model, or all remaining reads if `next` is
+    /// `None`.
     fn read_before(&mut self, next: Option<Zxid>) {
         let is_now = |a: &Answered<'_>| next.is_none_or(|next| a.reply.zxid < next);
         while let Some(read) = self.reads.next_if(is_now) {
@@ -308,7 +309,7 @@ fn is_answer_modelled(reply: &Reply) -> bool {
     }
 }
 
-/// True for a request that names `/zookeeper` or a node below it.
+/// True for a request that names `/zookeeper` or a node below it, and for a reconfiguration, which writes there.
 fn is_of_servers(request: &Request) -> bool {
     match request {
         Request::Multi(parts) | Request::MultiRead(parts) => parts.iter().any(is_of_servers),

@@ -28,8 +28,8 @@ pub enum Unjudged {
 }
 
 impl Monitor {
-    /// Why watch order and linearizability (properties S18 and S19) were not checked at the end of the run. `None` if they were
-    /// checked, or if the protocol does not promise them.
+    /// Why watch order and linearizability (properties S18 and S19) were not checked at the end of the run. `None` if they
+    /// were checked, if the check has not been attempted yet, or if the protocol does not promise them.
     pub fn unjudged(&self) -> Option<Unjudged> {
         self.unjudged
     }

@@ -83,8 +83,9 @@ impl ClientOrder {
     }
 }
 
-/// Marks a write as confirmed, and returns its zxid. From now on the write must never be lost, unless a restore from a backup
-/// declared it lost before the reply arrived.
+/// If the reply reports a successful write, marks that write as confirmed and returns its zxid. From now on the write must
+/// never be lost. Returns `None` for any other reply, and for a write that a restore from a backup declared lost before the
+/// reply arrived.
 pub(in crate::check) fn confirm(
     ghost: &mut Ghost,
     (step, at): (StepId, Instant),

@@ -148,8 +148,8 @@ pub(in crate::check) fn acked(
     zxid: Zxid,
 ) {
     let first_pending = ghost.model(server).pending.first().map(|(z, ())| *z);
-    // Two disjoint quorums may assign the same zxid to different writes. The monitor tracks the disks of only the first write, so
-    // it cannot check this ACK.
+    // Two disjoint quorums may assign the same zxid to different writes. The monitor tracks the disks of only one of those
+    // writes, so it cannot check this ACK.
     let is_shared = || {
         findings.assumptions.lists_differ()
             && ghost.entry(zxid).is_some_and(|it| !it.rivals.is_empty())
@@ -176,9 +176,10 @@ fn not_durable(
     findings.report(Property::S10, Some(server), &since, what);
 }
 
-/// Checks that a server that acknowledges NEWLEADER durably holds the history of `leader`, and that `file`, the value in its
-/// currentEpoch file, is `epoch` (property S11). The ACK covers the whole history, so a missing transaction is also reported as
-/// an ACK sent before the fsync (property S10).
+/// Checks that a server that acknowledges NEWLEADER durably holds the history of `leader`, has no uncommitted transaction of
+/// an earlier epoch that the leader lacks, and that `file`, the value in its currentEpoch file, is `epoch` (property S11).
+/// The ACK covers the whole history, so a missing transaction is also reported as an ACK sent before the fsync (property
+/// S10).
 pub(in crate::check) fn acked_new_leader(
     ghost: &mut Ghost,
     findings: &mut Findings,

@@ -119,8 +119,8 @@ impl Leadership {
         }
     }
 
-    /// Checks a server's epoch files. At a start, they must not be lower than the epochs that the
-    /// server acted on before.
+    /// Records the values in a server's epoch files, and checks that acceptedEpoch is not below currentEpoch. If the server
+    /// is starting (`start`), the values must also not be lower than the epochs that it acted on before.
     pub(in crate::check) fn files(
         &mut self,
         findings: &mut Findings,

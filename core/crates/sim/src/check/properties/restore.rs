@@ -113,6 +113,8 @@ impl Restored {
 
 impl Monitor {
     /// Records that a server adopted a restored tree, which ends at `zxid` and replaces the server's history up to `at`.
+    /// `durable` is true if the server will write the tree to disk before it serves again, and false if it keeps the tree
+    /// only in memory.
     pub(in crate::check) fn restored<S: Observable>(
         &mut self,
         server: ServerId,
@@ -243,11 +245,12 @@ impl Monitor {
         }
     }
 
-    /// Chooses the database from which to replay the committed sequence after a restore. Returns its position in the sequence,
-    /// the database, and the position at which all sessions were last dropped.
+    /// Chooses the database from which to replay the committed sequence after a restore. Returns its position in the
+    /// sequence, the database, and the position at which all sessions were last dropped.
     ///
-    /// There can be several candidates, because an earlier restore may have dropped the sessions, and the backup may be older or
-    /// newer than that restore. This picks the one whose replay gives `found`, the database on the restored disk.
+    /// There can be several candidates, because an earlier restore may have dropped the sessions, and the backup may be
+    /// older or newer than that restore. This picks the one whose replay gives `found`, the database on the restored disk.
+    /// If none does, it picks `now`, the database at position `same`, where the old and the new committed sequence part.
     fn start(
         &self,
         same: usize,

@@ -32,7 +32,8 @@ use zablab_store::tree::{Database, NodeOwner, Prep, PrepContext, TreeRules};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Outstanding {
     pub record: Arc<Record>,
-    /// The servers that hold it durably.
+    /// The servers whose ACK of this proposal counts towards its quorum. This includes the leader once it has logged the
+    /// proposal itself.
     pub acks: BTreeSet<ServerId>,
     /// The old and the new member list, if a reconfiguration was pending when this was proposed. The proposal then needs a quorum
     /// of each list.
@@ -65,7 +66,7 @@ pub struct Leading {
     pub last_committed: Zxid,
     /// Validates requests against the tree and the outstanding proposals.
     pub prep: Prep,
-    /// True if the next half-tick timer completes a whole tick. It toggles every half tick.
+    /// Toggles every half tick. It is true in the second half of a tick, when the next half-tick timer completes the tick.
     pub odd: bool,
     /// Sessions and when they expire.
     pub sessions: BTreeMap<SessionId, Tracked>,
@@ -301,8 +302,8 @@ impl Peer {
         }
     }
 
-    /// Every half tick, drops unresponsive learners and pings the others. Every second time, also checks
-    /// that a quorum remains.
+    /// Every half tick, drops the learners that are silent or late with an ACK, and pings the others that have finished
+    /// synchronising. Every second time, also steps down if no quorum remains.
     pub(super) fn on_half_tick(&mut self, cx: &mut Cx<'_>) {
         let half_tick = self.config.tick.divided_by(2);
         let (init_limit, sync_limit) = (self.init_limit(), self.sync_limit());
@@ -416,7 +417,8 @@ fn context<'a>(
     }
 }
 
-/// The unused containers and expired TTL nodes. ZooKeeper: `ContainerManager`.
+/// The containers whose children have all been deleted, and the expired TTL nodes without children. A container that never
+/// had a child is kept. ZooKeeper: `ContainerManager`.
 fn reapable(db: &Database, wall_ms: i64) -> Vec<String> {
     let over = |path: &str| {
         db.tree

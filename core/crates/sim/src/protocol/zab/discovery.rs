@@ -109,7 +109,8 @@ impl Peer {
         self.maybe_agree_epoch(cx);
     }
 
-    /// Handles ACKEPOCH, with which a learner accepts the new epoch.
+    /// Handles ACKEPOCH, with which a learner accepts the new epoch. `current` is the learner's currentEpoch, or `None` if
+    /// it had accepted the new epoch before, in which case it does not count towards the quorum.
     pub(super) fn on_ack_epoch(
         &mut self,
         cx: &mut Cx<'_>,

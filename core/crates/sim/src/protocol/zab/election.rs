@@ -81,7 +81,8 @@ pub enum Criterion {
 }
 
 impl Criterion {
-    /// The order in which votes are compared.
+    /// The order in which votes are compared: epoch, zxid, id. If `Switch::VoteByEpoch` is off, the zxid wrongly comes
+    /// first.
     pub const fn order(switches: Switches) -> [Self; 3] {
         match switches.on(Switch::VoteByEpoch) {
             true => [Self::Epoch, Self::Zxid, Self::Id],
@@ -210,7 +211,8 @@ impl Peer {
         }
     }
 
-    /// Resends the current vote when the election channel to `peer` comes back.
+    /// Resends the current vote when the election channel to `peer` comes back, if an election is running and `peer` is a
+    /// voter.
     pub(super) fn on_link_up(&mut self, cx: &mut Cx<'_>, peer: ServerId) {
         if self.election.is_some() && self.membership.counts(peer) {
             self.notify(cx, peer);

@@ -69,7 +69,8 @@ impl Jobs {
         self.waiting.values().all(background)
     }
 
-    /// True while the file `snapshot.<name>` is being made durable.
+    /// True while the snapshot for zxid `name` is being made durable. Also true, for any `name`, while a learner waits for
+    /// the disk in a step of its response to NEWLEADER, which may be writing a snapshot.
     pub(super) fn is_sealing(&self, name: Zxid) -> bool {
         let seals = |job: &Job| match job.then {
             Then::SnapshotDone { zxid, .. } => zxid == name,

@@ -61,9 +61,10 @@ pub enum Durably {
     Ack,
 }
 
-/// The steps that a learner takes on NEWLEADER, in order. With all bug fixes in `switches` on, the order is correct. Turning one
-/// off reorders or omits a step, which reproduces a ZooKeeper bug. `QueueHistory` comes last, because no other step waits for it.
-/// An observer counts in no quorum, so it skips the history steps and logs its history when it starts to serve.
+/// The steps that a learner takes on NEWLEADER, in order. With all bug fixes in `switches` on, the order is correct. Turning
+/// one off reorders or omits a step, which reproduces a ZooKeeper bug. `QueueHistory` comes just before the ACK, because no
+/// other step waits for its writes. An observer counts in no quorum, so it skips the history steps and logs its history when
+/// it starts to serve.
 pub fn new_leader_plan(switches: Switches, snapshot_needed: bool, observer: bool) -> Vec<Durably> {
     let mut history = Vec::new();
     if switches.on(Switch::LogBeforeNewleaderAck) && !observer {
@@ -111,7 +112,7 @@ pub struct Learning {
     /// True if the connection has closed while the learner was busy. It notices only after it has handled the packets in
     /// `stalled`.
     pub closed: bool,
-    /// Zxid of the last proposal of the synchronisation.
+    /// The zxid of the last proposal received during synchronisation, or `None` if none has arrived.
     pub last_received: Option<Zxid>,
     /// The sync mode that the leader chose.
     pub mode: Option<SyncMode>,
@@ -156,8 +157,9 @@ impl Learning {
     }
 }
 
-/// The disk steps of a log truncation. Files are deleted newest first, and durably, before the remaining file is shortened. A crash
-/// in between then leaves a longer log, but never a log with a gap or a snapshot without its log.
+/// The disk steps of a log truncation. `newer` deletes the snapshots after the truncation point, and `cut` deletes and
+/// shortens the log files. Files are deleted newest first, and durably, before the remaining file is shortened. A crash in
+/// between then leaves a longer log, but never a log with a gap or a snapshot without its log.
 fn truncation_steps(newer: Vec<FileOp>, cut: Vec<FileOp>, switches: Switches) -> Vec<DiskStep> {
     let (lens, unlinks): (Vec<FileOp>, Vec<FileOp>) = cut
         .into_iter()
@@ -341,8 +343,8 @@ impl Peer {
         queues && matches!(&self.part, Part::Learning(l) if empty(l))
     }
 
-    /// Handles a COMMIT during synchronisation. After SNAP or TRUNC it is applied immediately, and persisted later with
-    /// the snapshot.
+    /// Handles a COMMIT during synchronisation. After SNAP or TRUNC, the transaction is applied immediately and persisted
+    /// later with the snapshot. After DIFF, or once that snapshot has been started, the zxid is queued in `committed`.
     fn commit_synced(&mut self, zxid: Zxid) {
         let Part::Learning(learning) = &mut self.part else {
             return;
@@ -422,7 +424,7 @@ impl Peer {
         }
     }
 
-    /// The part of the received history that is committed, in order.
+    /// Removes and returns the part of the received history that is committed, in order.
     fn take_committed_history(&mut self) -> Vec<Arc<Record>> {
         let Part::Learning(learning) = &mut self.part else {
             return Vec::new();

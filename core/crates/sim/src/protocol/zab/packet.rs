@@ -69,12 +69,12 @@ pub enum Packet {
         /// The sender's currentEpoch. It is `None` if the sender had already accepted the new epoch, and so does not count towards
         /// the quorum.
         current: Option<Epoch>,
-        /// Its last logged zxid.
+        /// The sender's last logged zxid. A negative value means that it has no usable history and needs a SNAP.
         last_zxid: Zxid,
     },
     /// The learner's log is a prefix of the leader's, and the missing transactions follow.
     Diff {
-        /// The leader's last committed zxid.
+        /// The last zxid that the learner will have once it has received the missing committed transactions.
         zxid: Zxid,
     },
     /// The learner must truncate its log.
@@ -217,7 +217,8 @@ impl Packet {
         "informandactivate",
     ];
 
-    /// The zxid that the packet refers to, if any.
+    /// The zxid that the packet refers to, if any. For LEADERINFO and NEWLEADER it is the start of the new epoch. A PING
+    /// gives `None`, although it carries a zxid.
     pub fn zxid(&self) -> Option<Zxid> {
         match self {
             Self::Diff { zxid }

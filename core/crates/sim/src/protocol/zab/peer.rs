@@ -238,7 +238,8 @@ impl Peer {
         }
     }
 
-    /// True when it answers clients.
+    /// True if it is an established leader, or a learner that has caught up, and so answers clients. False in read-only
+    /// mode.
     pub fn serves(&self) -> bool {
         match &self.part {
             Part::Looking => false,
@@ -252,7 +253,8 @@ impl Peer {
         matches!(&self.part, Part::Learning(l) if l.mode.is_some() && l.stage < LearnStage::Serving)
     }
 
-    /// The zxid that the server puts in its vote: the last applied one, which at an election includes everything logged.
+    /// The zxid that the server puts in its vote: the last applied one, which at an election includes everything logged. It
+    /// is `Zxid::UNTRUSTED` if the server found its disk unexpectedly empty.
     pub(super) fn last_zxid(&self) -> Zxid {
         if self.trusted {
             self.db.last_zxid
@@ -460,8 +462,9 @@ impl Peer {
         }
     }
 
-    /// Handles a failed disk write. Memory may now be ahead of the disk, so the database is reloaded. If the
-    /// writes of that reload fail too, the process exits.
+    /// Handles a failed disk write: the server leaves its role. Memory may now be ahead of the disk, so the database is
+    /// reloaded, unless `Switch::ReloadAfterDiskError` is off. If another write fails after that reload, before the server
+    /// has taken a role again, the process exits.
     fn on_disk_failed(&mut self, cx: &mut Cx<'_>) {
         cx.out.decide(Decision::DiskRefused);
         let reload = self.config.switches.on(Switch::ReloadAfterDiskError);
@@ -603,7 +606,9 @@ impl Peer {
         }
     }
 
-    /// Starts a pending election once the log queue and all other disk writes (the jobs) have finished.
+    /// Continues after start-up or after leaving a role, once the log queue and the disk jobs that must precede a vote have
+    /// finished. Usually this starts an election. A standalone or leaderless server starts serving instead, and after a
+    /// reconfiguration the server may join the named leader directly.
     pub(super) fn vote_when_settled(&mut self, cx: &mut Cx<'_>) {
         if !self.settling || !self.pipeline.is_settled() || !self.jobs.is_idle() {
             return;

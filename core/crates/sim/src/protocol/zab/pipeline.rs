@@ -91,7 +91,7 @@ impl Pipeline {
 }
 
 impl Peer {
-    /// Adds a record to the log queue.
+    /// Adds a record to the log queue. If `ack` is true, the record is acknowledged once it is durable.
     pub(super) fn log(&mut self, cx: &mut Cx<'_>, record: Arc<Record>, ack: bool) {
         self.pipeline.waiting.push_back(Queued { record, ack });
         self.pump_log(cx);

@@ -166,8 +166,8 @@ impl Peer {
         }
     }
 
-    /// Activates the pending list, which the servers in `acks` have acknowledged, and returns the server that leads from now on.
-    /// Returns `None` if no list is pending.
+    /// Activates the pending list, which the servers in `acks` have acknowledged, and returns the server that leads from now
+    /// on. Returns `None` if no list is pending, or if neither this server nor any in `acks` is a voter in it.
     pub(super) fn activate_as_leader(
         &mut self,
         cx: &mut Cx<'_>,
@@ -184,8 +184,9 @@ impl Peer {
         Some(successor)
     }
 
-    /// Chooses the next leader: the voter of the new list that has acknowledged the most outstanding proposals, so that few of them
-    /// are lost. The lowest id wins a tie. ZooKeeper: `Leader.getDesignatedLeader`.
+    /// Chooses the next leader among the servers in `acks`: the voter of the new list that has acknowledged the most
+    /// outstanding proposals, so that few of them are lost. The lowest id wins a tie. ZooKeeper:
+    /// `Leader.getDesignatedLeader`.
     fn successor_among(&self, acks: &[ServerId]) -> Option<ServerId> {
         let Part::Leading(leading) = &self.part else {
             return None;

@@ -100,7 +100,8 @@ impl Peer {
         self.seal_if_covered(cx);
     }
 
-    /// Finishes a fully written snapshot once every transaction that it may contain is durable in the log.
+    /// Finishes the running snapshot if all its nodes are copied. With `Switch::FsyncSnapshot` and `forceSync` on, this also
+    /// waits until every transaction that the snapshot may contain is durable in the log.
     pub(super) fn seal_if_covered(&mut self, cx: &mut Cx<'_>) {
         let careful = self.config.switches.on(Switch::FsyncSnapshot);
         let Some(fuzzy_to) = self.walk.as_ref().and_then(|w| w.walked_to) else {
@@ -147,7 +148,8 @@ impl Peer {
         );
     }
 
-    /// Writes the snapshot file that the admin command `snapshot` streams to its caller. The file stays on the disk afterwards.
+    /// Writes the snapshot file that the admin command `snapshot` streams to its caller, unless a snapshot with this zxid
+    /// exists or is being written. The file stays on the disk afterwards.
     pub(super) fn leave_streamed_snapshot(&mut self, cx: &mut Cx<'_>) {
         let zxid = self.db.last_zxid;
         let there = purge::whole_snapshots(cx.disk, false)
@@ -163,9 +165,11 @@ impl Peer {
         self.start_job(cx, steps, Then::SnapshotDone { zxid, fuzzy_to });
     }
 
-    /// Writes a learner's snapshot after synchronisation: temporary name, fsync, rename. The older logs are deleted once the
-    /// snapshot is durable, because there would be a gap between them and the next log. After a TRUNC, real releases write the
-    /// snapshot like a periodic one instead: under its final name and without fsync.
+    /// Writes a learner's snapshot after a SNAP or TRUNC: temporary name, fsync, rename. After a TRUNC, real releases write
+    /// the snapshot like a periodic one instead: under its final name and without fsync.
+    ///
+    /// With `Switch::CheckDiskLog` on, the older logs and snapshots are deleted once this snapshot is durable, if there
+    /// would be a gap between them and the next log.
     pub(super) fn write_synced_snapshot(&mut self, cx: &mut Cx<'_>) {
         let careful = self.config.switches.on(Switch::ForceTruncation) || !self.is_cutting();
         let usual = policy(&self.config);

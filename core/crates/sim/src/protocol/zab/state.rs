@@ -68,7 +68,8 @@ pub struct Status {
     pub current: Epoch,
     /// Last zxid appended to the log, durable or not.
     pub logged: Zxid,
-    /// Last zxid it knows to be committed.
+    /// The last zxid that it knows to be committed. During an election this is the last applied zxid, which may not be
+    /// committed.
     pub committed: Zxid,
     /// Last zxid applied to the tree.
     pub applied: Zxid,

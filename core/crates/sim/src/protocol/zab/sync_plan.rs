@@ -67,10 +67,10 @@ pub enum SyncReason {
         /// Newest zxid of the leader.
         max: Zxid,
     },
-    /// The leader's log lacks the learner's last zxid, but the next higher zxid in it is from the same epoch. The learner
-    /// gets a TRUNC.
+    /// The leader's log lacks the learner's last zxid, but the next higher zxid in it is from the same epoch as the
+    /// learner's. The learner gets a TRUNC.
     UnknownTail {
-        /// The last zxid that both have.
+        /// The zxid to which the learner truncates: the last one in the leader's log below the learner's last zxid.
         prev: Zxid,
     },
     /// The leader's log lacks the learner's last zxid, and the next higher zxid in it is from a later epoch. The learner

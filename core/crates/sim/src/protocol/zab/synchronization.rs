@@ -266,6 +266,7 @@ impl Peer {
 pub(super) const REAPER_INTERVAL: Duration = Duration::from_s(60);
 
 /// Reads the log on disk from the learner's last zxid (`peer`) on, or returns why that log cannot be used to synchronise it.
+/// `floor` is the zxid of the snapshot that this server last loaded or received. Before it, the log may have a gap.
 fn disk_log(
     cx: &Cx<'_>,
     peer: Zxid,

@@ -96,7 +96,7 @@ impl Peer {
         self.hang_up(cx, to.0);
     }
 
-    /// Consumes a zxid without creating a transaction.
+    /// As leader: consumes a zxid without creating a transaction. In any other role, this does nothing.
     fn skip_zxid(&mut self) {
         if let Part::Leading(leading) = &mut self.part {
             leading.last_proposed = leading.last_proposed.next();

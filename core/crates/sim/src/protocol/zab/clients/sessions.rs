@@ -27,7 +27,8 @@ pub struct Tracked {
     pub expires: Instant,
     /// True once the leader has proposed a closeSession for this session.
     pub closing: bool,
-    /// The server that its client is connected to; not known after a change of leader.
+    /// The server through which its client last connected. After a change of leader it is `None` until the client reconnects
+    /// or sends a write.
     pub owner: Option<ServerId>,
 }
 
@@ -97,8 +98,8 @@ impl Peer {
         cx.out.send(from, Packet::Revalidated { session, valid });
     }
 
-    /// As leader: moves a session to `via`, where its client reconnected. Returns false if the session has
-    /// expired.
+    /// As leader: moves a session to the server `via`, where its client reconnected. Returns false if the session is unknown
+    /// or is being closed.
     fn take_over(
         &mut self,
         now: Instant,

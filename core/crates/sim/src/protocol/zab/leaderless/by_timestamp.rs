@@ -57,7 +57,8 @@ impl Stamped {
 }
 
 impl Peer {
-    /// Sends all known writes to a neighbour that has just connected and may have missed some.
+    /// Sends the writes that this process has heard of since it started to a neighbour that has just connected and may have
+    /// missed some.
     pub(super) fn tell_stamped(&self, cx: &mut Cx<'_>, neighbour: ServerId) {
         for write in self.leaderless.clocks.heard.values().flatten() {
             cx.out.send(neighbour, Packet::Stamped(Arc::clone(write)));

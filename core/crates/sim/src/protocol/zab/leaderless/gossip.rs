@@ -25,7 +25,8 @@ const ROUND: [Duration; 2] = [Duration::from_ms(60), Duration::from_ms(140)];
 /// The gossip state of a server.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct Memory {
-    /// When a node was deleted, by the clock of the server that did it.
+    /// For each deleted path, the time of its last deletion, in milliseconds since 1970 by the clock of the server that
+    /// accepted the delete.
     deleted: Ordered<String, i64>,
     /// Sessions that are over.
     closed: Ordered<SessionId, ()>,
@@ -90,7 +91,8 @@ impl Peer {
         behind.map(|(id, _)| *id).collect()
     }
 
-    /// Sends one neighbour all writes that are new to it. The choice looks random, but is the same in each replay.
+    /// Picks one neighbour that may be behind, and sends it the writes from the in-memory log that it has not been sent yet.
+    /// The choice looks random, but is the same in each replay.
     pub(super) fn tell_a_neighbour(&mut self, cx: &mut Cx<'_>) {
         self.leaderless.gossip.planned = false;
         let (behind, newest) = (self.behind(), self.db.last_zxid);
@@ -199,7 +201,8 @@ impl Peer {
             || matches!(&self.part, Part::Leading(leading) if leading.sessions.contains_key(&session))
     }
 
-    /// A node's timestamp and value, including writes that are not committed yet.
+    /// A node's timestamp and value, including writes that are not committed yet. `None` if the node does not exist or is
+    /// about to be deleted.
     fn written(&self, path: &str) -> Option<(i64, Option<Data>)> {
         let Part::Leading(leading) = &self.part else {
             return None;
