@@ -94,7 +94,8 @@ pub enum Action {
     SetSpeed(Speed),
     /// Selects the unit by which [`Action::StepUnit`] moves, such as a message or a chapter.
     SetUnit(Unit),
-    /// Sets or clears a breakpoint, see [`crate::Condition`].
+    /// Sets (`true`) or clears (`false`) a breakpoint. The string is the text form of a [`crate::Condition`], such as
+    /// `commit:1.7`.
     Break(String, bool),
     /// Toggles the bookmark at the current step.
     Bookmark,
@@ -108,7 +109,8 @@ pub enum Action {
     Drill(Plan),
     /// Turns one of the trial restores that `Drill` has run, given by its index, into a branch of the run.
     KeepTrial(usize),
-    /// Has a client of this server send a write. A client is created if the server has none.
+    /// Has a client of this server send a write. A client is created if the server has none that is connected and can send a
+    /// request.
     Write(ServerId),
     /// Partitions a server from all other servers and clients.
     Isolate(ServerId),
@@ -187,8 +189,8 @@ impl From<Operation> for Action {
 }
 
 impl Shared {
-    /// Returns the action that opens a URL fragment. Unlike [`Self::read`], it also accepts a link without a digest (hash of the
-    /// run), and one that gives its position by name.
+    /// Returns the action that opens the run in a URL fragment, or `None` if the fragment holds no run. Unlike
+    /// [`Self::read`], it also accepts a link without a digest (hash of the run), and one that gives its position by name.
     pub fn action(fragment: &str, scenario: Option<String>) -> Option<Result<Action, Unreadable>> {
         if ends_before_run(fragment) {
             return Some(Err(Unreadable));
@@ -208,8 +210,8 @@ impl Shared {
 }
 
 impl Action {
-    /// Whether a running search for the next place to stop continues after this action. Any action that may change the position
-    /// in the run cancels the search.
+    /// Whether a search for the next place to stop, or a long forward jump, continues in the background after this action.
+    /// All actions except the few listed here cancel it.
     pub(crate) const fn keeps_search(&self) -> bool {
         matches!(
             self,

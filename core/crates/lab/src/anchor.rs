@@ -8,8 +8,8 @@
 //!   t=14.2               in a lesson: the second move between steps 14 and 15
 //!   3.2s  500ms          after all events of that instant
 //! ```
-//! The URL and the input field share this grammar. A move is a group of similar steps that are animated together. An anchor names
-//! an event, so it still leads to that event after an edit has moved it to another step.
+//! The URL and the input field share this grammar. A move is a group of similar steps that are animated together. The first
+//! three forms name an event, so they still lead to that event after an edit has moved it to another step.
 
 use std::fmt;
 

@@ -29,7 +29,7 @@ pub struct Beside {
     pub here: Text,
     /// The label of the second run.
     pub there: Text,
-    /// The second run's state at the same simulated time.
+    /// The second run's state at the moment that corresponds to the one shown in the main run.
     pub frame: Arc<Frame>,
     /// The second run's animated picture, in the story view (the page's mode for lessons).
     pub shot: Option<Arc<Shot>>,

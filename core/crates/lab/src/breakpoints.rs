@@ -211,7 +211,8 @@ impl Breakpoints {
         &self.set
     }
 
-    /// Sets or clears a breakpoint. It is saved with the run, so this counts as an edit.
+    /// Sets or clears a breakpoint. Breakpoints are saved with the run, so the run's edit counter is incremented, although
+    /// the change cannot be undone like an edit.
     pub(crate) fn switch(&mut self, run: &mut Run, id: &str, on: bool) {
         let Some(condition) = Condition::parse(id) else {
             return;

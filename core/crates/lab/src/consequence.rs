@@ -9,6 +9,7 @@ pub struct Consequence {
     pub head: Text,
     /// The reason, in a sentence or two.
     pub text: Text,
-    /// Whether the reader's command succeeded.
+    /// True only if the result is a successful backup or restore. It is false for every other result, even for a write that
+    /// was committed.
     pub is_success: bool,
 }

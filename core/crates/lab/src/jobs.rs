@@ -63,7 +63,8 @@ impl Jobs {
         self.job.take_if(|job| matches!(job, Job::Grow(_)));
     }
 
-    /// Starts a background job for the rest of a forward jump that was too long to simulate at once. Does nothing for `None`.
+    /// Starts a background job for the rest of a forward jump, or of a search for the next place to stop, that was too long
+    /// to simulate at once. Does nothing for `None`.
     pub(crate) fn grow(&mut self, growth: Option<Growth>) {
         if let Some(growth) = growth {
             self.job = Some(Job::Grow(growth));

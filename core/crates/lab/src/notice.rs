@@ -13,7 +13,8 @@ pub struct Notice {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum NoticeKind {
-    /// An action has succeeded.
+    /// An action has succeeded, or there is neutral news, such as that a breakpoint was hit or that nothing more will
+    /// happen.
     Done,
     /// A branch was created, and undo would remove it.
     Branched,
@@ -21,7 +22,8 @@ pub enum NoticeKind {
     Refused,
     /// A script has an error, or one of its `expect` assertions has failed.
     Script,
-    /// A limit was reached.
+    /// A limit was reached, or there is a warning, such as that a question must be answered first or that a link replayed
+    /// differently.
     Limit,
 }
 

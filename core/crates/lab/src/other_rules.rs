@@ -3,7 +3,8 @@
 use zablab_script::scenario::{Action, ScriptError, parse, print};
 use zablab_sim::protocol::Config;
 
-/// Applies `rules`, which are options of the script's `ensemble` line. A key without a value resets that option to its default.
+/// Applies `rules`, which are options of the script's `ensemble` line. An option with nothing after its `=`, such as
+/// `fsync=`, is reset to its default.
 pub(crate) fn with_rules(config: &Config, rules: &str) -> Result<Config, ScriptError> {
     let key = |word: &str| word.split('=').next().unwrap_or_default().to_owned();
     let set: Vec<String> = rules.split_whitespace().map(key).collect();

@@ -13,11 +13,12 @@ pub struct Cover {
     pub name: String,
     /// The step at which copying begins.
     pub from: u64,
-    /// The step at which copying ends, whether or not the copy is complete.
+    /// The step at which copying ends, whether or not the copy is complete. If copying is still going on at the end of the
+    /// branch, this is that end.
     pub to: u64,
     /// The copy is complete.
     pub whole: bool,
-    /// The last transaction in the backup.
+    /// The last transaction in the backup, or `None` if the copy is not complete.
     pub zxid: Option<Zx>,
     /// The step at which the backup's last transaction is committed.
     pub reaches: Option<u64>,
@@ -30,7 +31,7 @@ pub struct CoverGap {
     pub from: u64,
     /// The current step.
     pub to: u64,
-    /// The number of transactions in the gap.
+    /// The number of writes in the gap. Opening or closing a session does not count.
     pub count: u64,
 }
 

@@ -80,7 +80,8 @@ pub enum Variation {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TrialOutcome {
     pub variation: Variation,
-    /// The microseconds from the start of the plan until the servers served again, or `None` if they never did.
+    /// The microseconds from the start of the plan until all running servers first served clients, or `None` if they never
+    /// did. A server that is down at that time, such as one that starts late, is not waited for.
     pub serves_after_us: Option<u64>,
     /// The number of acknowledged writes that the trial lost and that were not lost before it.
     pub lost: u64,
@@ -327,7 +328,8 @@ impl Drill {
 }
 
 impl Trial {
-    /// Runs the trial for at most `left` steps. Returns true while there is more to do.
+    /// Runs the trial for at most `left` steps, and subtracts the steps used from `left`. Returns true while there is more
+    /// to do, or the reason if a command of the plan is refused.
     fn go(&mut self, left: &mut u64) -> Result<bool, Text> {
         while *left > 0 {
             match self.parts.front().cloned() {
@@ -502,7 +504,8 @@ fn restore(order: RestoreOrder) -> Command {
     Command::Vault(VaultOrder::Restore(order))
 }
 
-/// Lists the trial restores to run: the plan as it is, and one for each server that could also crash or start late.
+/// Lists the trial restores to run: the plan as it is, and one for each voter that could also crash or start late. A joint
+/// restore (a rollback of all servers) gets only the first.
 fn variations(plan: &Plan, world: &World) -> Vec<Variation> {
     let voters = &world.ensemble().voters;
     let fails = |id: &ServerId| match plan {

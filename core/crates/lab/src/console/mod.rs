@@ -267,7 +267,8 @@ impl ConsoleControl<'_> {
         }
     }
 
-    /// Performs the commands and starts playback.
+    /// Performs the commands and starts playback. If `edit` is false, they get no undo entry of their own, and are undone
+    /// together with the previous edit.
     fn act(&mut self, commands: Vec<Command>, edit: bool) -> Result<(), Text> {
         self.player
             .try_perform(commands, edit)

@@ -65,7 +65,8 @@ pub(super) fn resume(player: &mut Player) {
     }
 }
 
-/// Animates the steps from position `from` to step `end`.
+/// Animates the steps from position `from` to step `end`. Outside the story view (the page's mode for lessons), it stops
+/// earlier at a breakpoint or a violated invariant.
 pub(super) fn play(player: &mut Player, from: Position, end: u64) {
     let end = first_halt(player, from.steps, end).unwrap_or(end);
     if let Some((first, last)) = player.stage_way(from, end) {

@@ -12,7 +12,9 @@ use crate::player::Player;
 use crate::run::BranchState;
 use crate::unit::{Direction, Unit};
 
-/// Goes on to the next chapter or event. With `watch` the steps up to there are played.
+/// Handles a press of the main button. During playback, it skips ahead, and at an unanswered question it only asks for an
+/// answer. Otherwise it goes on to the next chapter or event, or by one animation if the chapter ahead has `pace: move`.
+/// With `watch`, the steps are played instead of jumped over.
 pub(crate) fn next(player: &mut Player, watch: bool) {
     if let Some(end) = player
         .clock

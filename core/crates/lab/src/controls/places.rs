@@ -83,13 +83,15 @@ pub(crate) fn back_to_lesson(player: &mut Player) {
     while !player.place().is_asking() && turn_chapter(player) {}
 }
 
-/// Goes to the chapter at which the lesson opens: the one in its `start` setting, or else the first one.
+/// Goes to the chapter at which the lesson opens: the one in its `start` setting if that setting applies (see below), or
+/// else the first one.
 pub(crate) fn go_to_opening(player: &mut Player) {
     let Some(lesson) = player.run.lesson() else {
         return;
     };
     // A lesson that only asks questions ignores its `start` setting and opens at its first chapter, because a question
-    // refers to what was shown before it.
+    // refers to what was shown before it. Every bundled lesson does the same in the story view (the page's mode for
+    // lessons).
     let only_asks = player.reader.guide().is_some_and(|it| !it.has_write());
     let start = lesson.start.clone();
     let start = start.filter(|_| !(only_asks || player.reader.is_story() && lesson.is_bundled()));

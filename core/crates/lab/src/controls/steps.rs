@@ -12,7 +12,7 @@ use crate::player::Player;
 use crate::run::BranchState;
 use crate::unit::{Direction, Unit};
 
-/// The maximum number of steps that are simulated within one action.
+/// How many new steps the functions in this file simulate right away. If more are needed, the rest becomes a background job.
 const AT_ONCE: u64 = 64;
 /// The maximum number of steps that a search for a stop may take.
 const SEARCH_MAX: u64 = 10_000;

@@ -14,8 +14,9 @@ pub fn lessons_of(cards: &[Card], group: Group) -> impl Iterator<Item = &Card> +
         .filter(move |it| it.group == group && it.is_listed())
 }
 
-/// Returns the lesson to recommend next, or `None` if all are done. It is taken from the course of the lesson that is shown, or
-/// else from the last course that the reader has begun.
+/// Returns the lesson to recommend next, or `None` if all are done. That is the lesson that is shown, unless it is done.
+/// Otherwise it is the first unfinished lesson of the same course, else of the last course in which the reader has finished
+/// a lesson, else of any course.
 pub fn recommended<'a>(
     cards: &'a [Card],
     shown: Option<&str>,

@@ -80,8 +80,9 @@ struct Loader<'a, S> {
 }
 
 impl Course {
-    /// Reads a unit (a sequence of lessons) and its lessons. If `check_steps` is set, the lessons are also simulated and their
-    /// `expect` assertions are checked, in at most that many steps in total; see [`Lesson::check_within`].
+    /// Reads a unit (a sequence of lessons) and its lessons. If `check_steps` is set, the lesson files are also simulated
+    /// and their `expect` assertions are checked. That many steps are divided evenly among the listed lessons; see
+    /// [`Lesson::check_within`].
     pub async fn read(
         unit: LessonFiles,
         source: &impl Source,

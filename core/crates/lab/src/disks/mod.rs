@@ -99,7 +99,9 @@ impl DiskCache {
         Some(view)
     }
 
-    /// Returns what the server would recover if it crashed or started now.
+    /// Returns what the server would recover if it crashed or started now. The result holds only the reason for waiting if a
+    /// question is unanswered (`is_asking`), if the disk is too large to recover during playback, or if the recovery needs
+    /// another call to finish.
     pub(crate) fn outlook(
         &mut self,
         run: &Run,
@@ -184,7 +186,9 @@ fn are_same(a: &Files, b: &Files) -> bool {
         })
 }
 
-/// Starts or continues the cached recovery of these files. While it is unfinished, returns the bytes done and the total.
+/// Starts or continues the cached recovery of these files. While it is unfinished, returns the bytes done and the total, and
+/// afterwards `None`. The flag in `key` is true for the files as the server sees them, and false for what a power loss would
+/// leave.
 fn judge(
     judged: &mut BTreeMap<(ServerId, bool), Judged>,
     key: (ServerId, bool),
@@ -256,7 +260,8 @@ fn lines(
     lines
 }
 
-/// Returns the epochs that a server would read from its epoch files after this recovery.
+/// Returns the epochs that a server would read from its epoch files after this recovery. `None` if the recovery has failed,
+/// or if the server is standalone.
 fn epochs_of(
     world: &World,
     host: &Host,

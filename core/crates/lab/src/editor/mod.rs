@@ -219,8 +219,8 @@ impl Draft {
         playable.is_some_and(|it| self.verdict_on(&judged(&it.lines).1).is_none())
     }
 
-    /// Checks the draft's `expect` assertions, with the lesson's own seed and with others. This blocks, and simulates at most
-    /// 42,000 steps.
+    /// Checks the draft's `expect` assertions, with the lesson's own seed and with others, and also its exercise. This
+    /// blocks. The assertions get at most 42,000 steps in total, and the check of the exercise comes on top of that.
     pub fn check(&mut self) {
         let Some(playable) = &self.playable else {
             return;

@@ -153,7 +153,8 @@ impl Played {
         Some((*self.beginnings.get(index)?, end?))
     }
 
-    /// The run right after this many steps, before any further time has passed.
+    /// The run right after this many steps, before any further time has passed. `None` if it has not been simulated that
+    /// far.
     pub(super) fn after(&self, steps: u64) -> Option<Checkpoint> {
         let reached = self.checkpoints.get((steps / SLICE) as usize);
         let mut replay = reached

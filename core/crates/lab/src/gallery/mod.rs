@@ -99,7 +99,8 @@ pub(crate) fn in_order(cards: impl Iterator<Item = Card>) -> Vec<Card> {
     cards
 }
 
-/// Returns a script that only starts an ensemble, for free play.
+/// Returns a script that only starts an ensemble, for free play. `profile` is the ZooKeeper release whose rules apply, or
+/// empty for the default rules.
 pub fn sandbox(voters: u8, observers: u8, profile: &str) -> String {
     let observed = match observers {
         0 => String::new(),

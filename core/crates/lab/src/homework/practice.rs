@@ -46,8 +46,9 @@ impl Practice {
         Ok(Self { count, kinds })
     }
 
-    /// Generates a student's practice questions. They cycle through the kinds, and each cycle is one level harder. `version` is
-    /// part of the seed, so that the same student gets different questions in different homework.
+    /// Generates a student's practice questions. They cycle through the kinds, and each cycle is one level harder, up to the
+    /// highest level. `version` is part of the seed, so that the same student gets different questions in different
+    /// homework.
     pub(super) fn cases<'a>(
         &'a self,
         student: &'a Student,

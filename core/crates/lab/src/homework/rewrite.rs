@@ -141,8 +141,9 @@ impl Rewriter<'_> {
         }
     }
 
-    /// Rewrites the `ensemble` line. The running server with the highest id wins the first election. So if the lesson's original
-    /// leader gets a lower id, the servers with higher ids are started only after it has been elected.
+    /// Rewrites the `ensemble` line, and sets the variant's seed in it. The running server with the highest id wins the
+    /// first election. So if the lesson's original leader gets a lower id, lines are added that start the servers with
+    /// higher ids only after it has been elected.
     fn ensemble(&mut self, line: &str) -> String {
         self.has_ensemble = true;
         let (variant, voters) = (self.variant, self.variant.voters());

@@ -208,9 +208,10 @@ impl SpaceTimes {
         self.branches.entry(number).or_default()
     }
 
-    /// Returns the tiles (fixed-width sections) of a branch's space-time diagram that cover the range `cells` of its time axis.
-    /// Each call does a limited amount of work, so while the result is incomplete, the caller should ask again in the next frame.
-    /// If two branches are being compared, `differs_from` is the first step in which they differ.
+    /// Returns the tiles (fixed-width sections) that cover the range `cells` on the time axis of a space-time diagram.
+    /// `number` is the index of the branch to draw. Each call does a limited amount of work, so while the result is
+    /// incomplete, the caller should ask again in the next frame. If two branches are being compared, `differs_from` is the
+    /// first step in which they differ.
     pub(crate) fn window(
         &mut self,
         run: &Run,
@@ -373,7 +374,8 @@ fn first_step(tile: u64, timeline: &Timeline) -> u64 {
     index.step_at_cell(tile * TILE).unwrap_or(index.len())
 }
 
-/// Returns the next step of the replay, skipping background traffic such as heartbeats.
+/// Returns the index of the first step, at or after the replay's position, that is not background traffic such as a
+/// heartbeat. The replay itself does not advance.
 fn next_loud(walk: &Walk, timeline: &Timeline) -> Option<u64> {
     let index = timeline.briefs();
     index.step_at_cell(index.cells_before(walk.at()))

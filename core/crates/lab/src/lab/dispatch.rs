@@ -333,7 +333,8 @@ impl Lab {
         self.upload(id).archive_bytes(bytes)
     }
 
-    /// Adds bytes to an archive that is not compressed. Returns false if the import has ended.
+    /// Adds bytes to an archive that is not compressed, and counts them as progress. The `u64` is ignored, so the bytes must
+    /// arrive in order. Returns false if the import has ended.
     pub fn import_unpacked_at(&mut self, id: ImportId, _: u64, bytes: &[u8]) -> bool {
         self.import_progress(id, bytes.len() as u64) && self.import_unpacked(id, bytes)
     }

@@ -79,8 +79,8 @@ impl Lab {
         Self::open_in(Library::default(), id, true)
     }
 
-    /// Opens a lesson of a library, which the lab keeps. If the library has neither this lesson nor the default one, the lab
-    /// starts with an empty ensemble.
+    /// Opens a lesson of a library, which the lab keeps. `asks` turns on the story view (the page's mode for lessons). If
+    /// the library lacks this lesson, the default one is opened, and if it lacks that too, an empty ensemble.
     pub fn open_in(library: Library, id: Option<&str>, asks: bool) -> Self {
         let lesson = id.and_then(|id| library.lesson(id));
         let lesson = lesson.or_else(|| library.lesson(USUAL_SCENARIO));
@@ -96,8 +96,8 @@ impl Lab {
         self.library = library;
     }
 
-    /// Opens a lesson at its first chapter, for the story view (the page's mode for lessons). This blocks like [`Self::new`], so
-    /// a page should use [`crate::Action::OpenLesson`].
+    /// Opens a lesson at its opening chapter, for the story view (the page's mode for lessons). This blocks like
+    /// [`Self::new`], so a page should use [`crate::Action::OpenLesson`].
     pub fn open_lesson(lesson: Arc<Lesson>) -> Result<Self, ScriptError> {
         Self::with_lesson(lesson, Library::default(), true)
     }

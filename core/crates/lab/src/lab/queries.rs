@@ -66,7 +66,8 @@ impl Lab {
         self.player.status.version()
     }
 
-    /// A counter that changes with every edit of the run, and therefore whenever the result of [`Lab::saved`] changes.
+    /// A counter that changes with every edit of the run, including its breakpoints and bookmarks, and with every switch to
+    /// another branch. Moving to another step does not change it, although the step is part of [`Lab::saved`].
     pub fn edition(&self) -> u64 {
         self.player.run.edition()
     }
@@ -108,8 +109,8 @@ impl Lab {
         self.player.screen.breaches(&self.player.run)
     }
 
-    /// The six invariants that the page shows, each with whether it holds. While a question is unanswered, none is reported as
-    /// violated, because that could reveal the answer.
+    /// The six invariants that the page shows, each with whether it holds. As long as an unanswered question hides the rest
+    /// of the shown branch, none is reported as violated, because that could reveal the answer.
     pub fn invariants(&self) -> Vec<InvariantView> {
         self.player.screen.invariants(&self.player.run)
     }
@@ -171,7 +172,8 @@ impl Lab {
             == Some(run.at())
     }
 
-    /// The names of the chapters of the shown branch.
+    /// The names that the script's `beat` lines give to the chapters of the shown branch. These are ids, and not the titles
+    /// that the reader sees.
     pub fn beats(&self) -> Vec<String> {
         self.player.run.branch().beat_names()
     }
@@ -318,7 +320,9 @@ impl Lab {
         self.player.staging().map_or(0, |it| it.timer().held_ms())
     }
 
-    /// Whether the reader can click the objects in the animated picture. Some lessons offer the author's buttons instead.
+    /// Whether the reader can act on the objects in the animated picture by clicking them. In the story view (the page's
+    /// mode for lessons), that is so only in an unsolved exercise, or during free play in a lesson that has no buttons of
+    /// its own.
     pub fn has_hands(&self) -> bool {
         self.player.is_interactive()
     }
@@ -406,9 +410,10 @@ impl Lab {
         self.compared.first_difference(&self.player.run)
     }
 
-    /// The tiles (fixed-width sections) of a branch's space-time diagram that cover the range `cells` of its time axis. Each call
-    /// does a limited amount of work, so while the result is incomplete, the caller should ask again in the next frame. If two
-    /// branches are being compared, `differs_from` is the first step in which they differ.
+    /// The tiles (fixed-width sections) that cover the range `cells` on the time axis of a space-time diagram. `number` is
+    /// the index of the branch to draw. Each call does a limited amount of work, so while the result is incomplete, the
+    /// caller should ask again in the next frame. If two branches are being compared, `differs_from` is the first step in
+    /// which they differ.
     pub fn space_time(
         &mut self,
         number: usize,
@@ -485,7 +490,7 @@ impl Lab {
         export::download_disks(&self.player.run)
     }
 
-    /// Did the shown branch begin with imported disks?
+    /// Whether the shown branch loads an imported disk at any step.
     pub fn has_disks(&self) -> bool {
         export::has_disks(&self.player.run)
     }
@@ -532,9 +537,11 @@ impl Lab {
         links::shared(&self.player)
     }
 
-    /// The URL fragment of a link to a lesson's first chapter, or to step 0 of any other script. It is empty if the lesson opens
-    /// there by default. It is also empty for a lesson from a teacher's file, because a link to that always opens the unchanged
-    /// lesson.
+    /// The URL fragment of a link to a lesson's first chapter, or to step 0 of any other script. Unless the run is an
+    /// unchanged lesson, the fragment also carries its script.
+    ///
+    /// It is empty if an unchanged lesson opens there by default. It is also empty for a lesson from a teacher's file,
+    /// because a link to that always opens the unchanged lesson.
     pub fn fragment_from_beginning(&self) -> String {
         links::fragment_from_beginning(&self.player)
     }
@@ -546,7 +553,8 @@ impl Lab {
         links::moments_from(&self.player, &self.library, is_beginning)
     }
 
-    /// The run as text for [`crate::Action::Restore`]; `None` while it is an unchanged lesson.
+    /// The run as text for [`crate::Action::Restore`]; `None` while it is an unchanged lesson without further branches,
+    /// bookmarks or breakpoints.
     pub fn saved(&self) -> Option<String> {
         saved_run::saved(&self.player)
     }

@@ -31,7 +31,8 @@ pub(super) struct AnswerClaims {
 pub struct Checked {
     /// The problems found by running the lesson, and the parser's warnings, sorted by line.
     pub problems: Vec<Problem>,
-    /// Whether the script ran to its end with its own seed, and all checks of the lesson passed.
+    /// Whether the script ran without an error with its own seed, and all checks of that run and of the exercise passed. A
+    /// failure with another seed is only a warning, and reaching the step limit is not a failure.
     pub holds: bool,
 }
 
@@ -62,8 +63,9 @@ impl Lesson {
         self.check_within(u64::MAX)
     }
 
-    /// Like [`Self::check`], with a limit on the steps of all runs together, for a page that must not freeze. `expect` assertions
-    /// beyond the limit are not checked.
+    /// Like [`Self::check`], with a limit on the steps of the runs with all seeds together, for a page that must not freeze.
+    /// `expect` assertions beyond the limit are not checked. The check of the lesson's exercise does not count against the
+    /// limit.
     pub fn check_within(&self, steps: u64) -> Checked {
         self.check_with(OTHER_SEEDS, steps)
     }

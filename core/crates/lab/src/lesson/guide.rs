@@ -75,7 +75,8 @@ pub struct Question {
     pub head_is_answer: bool,
     /// A one-line summary of the correct outcome, shown whichever answer was chosen.
     pub head: Text,
-    /// The servers that decide the answer, such as `S1`. The picture joins them with a bracket.
+    /// The servers that decide the answer, such as `S1`. The picture joins them with a bracket while the answer is
+    /// explained.
     pub joins: Vec<String>,
     /// The label of that bracket.
     pub joined: Text,

@@ -33,7 +33,7 @@ impl Head {
         !self.0.writes.is_empty()
     }
 
-    /// The release of ZooKeeper whose rules the script asks for.
+    /// The release of ZooKeeper whose rules the script asks for, or `None` if it uses the default rules.
     pub(crate) fn profile(&self) -> Option<&str> {
         let mut lines = self.0.script.lines.iter();
         let (_, ensemble) = lines.find(|(_, it)| it.starts_with("ensemble"))?;

@@ -267,7 +267,8 @@ fn add_requests(task: &mut Task, actions: &[Action]) {
     }
 }
 
-/// Proves that the solution reaches the goal within the rules, and that waiting does not. False if either fails.
+/// Checks that the exercise's solution reaches the goal within the rules, and that waiting does not. Returns false if either
+/// check fails. A missing solution only gets a warning, and the result is then true.
 pub(super) fn check(lesson: &Lesson, problems: &mut Problems) -> bool {
     let (Some(task), lines) = (lesson.task(), lesson.source.task_lines) else {
         return true;

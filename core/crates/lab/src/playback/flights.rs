@@ -83,7 +83,7 @@ struct Line {
     sent_us: u64,
     leaves_us: i64,
     arrives_us: i64,
-    /// When the message arrives or is lost.
+    /// When the message arrives or is lost, or `None` while that is not planned yet.
     ends_us: Option<u64>,
 }
 

@@ -61,7 +61,9 @@ impl Player {
         }
     }
 
-    /// Whether the user can click the objects in the animated picture. Some lessons offer the author's buttons instead.
+    /// Whether the user can act on the objects in the animated picture by clicking them. In the story view (the page's mode
+    /// for lessons), that is so only in an unsolved exercise, or during free play in a lesson that has no buttons of its
+    /// own. In other views, the picture must be on, and no unanswered question may be shown.
     pub(crate) fn is_interactive(&self) -> bool {
         let (run, reader) = (&self.run, &self.reader);
         let has_buttons = reader

@@ -16,7 +16,7 @@ use super::BranchIndex;
 pub(crate) struct BranchState {
     /// The name of the branch, such as `main`, `b2` or `b3`.
     pub(crate) name: String,
-    /// A description of the action that created the branch.
+    /// A description of the action that created the branch, or the title that the user has given it since.
     pub(crate) title: Text,
     /// The step at which the branch forked from its parent.
     pub(crate) from: u64,
@@ -24,7 +24,8 @@ pub(crate) struct BranchState {
     pub(crate) parent: Option<String>,
     pub(crate) timeline: Timeline,
     pub(crate) index: BranchIndex,
-    /// The script that the branch was loaded from. It becomes `None` when the user adds a command.
+    /// The script that the branch was loaded from. It is `None` in a fork, even before any command is added to it, and
+    /// becomes `None` when the user adds a command. So `None` means that this is the user's own run.
     pub(crate) source: Option<Arc<str>>,
     /// The whole branch, if this one has been truncated at an unanswered question.
     pub(crate) rest: Option<Arc<BranchState>>,
@@ -93,7 +94,8 @@ impl BranchState {
         Some(beats.find(|beat| beat.name == name)?.at_step)
     }
 
-    /// This branch, cut after `steps` steps.
+    /// A copy of this branch that ends after `steps` steps. Like a fork, it has no `source` and no `rest`, but it keeps this
+    /// branch's name, title and parent.
     pub(crate) fn cut(&self, steps: u64) -> Self {
         Self {
             title: self.title.clone(),
@@ -159,7 +161,7 @@ impl BranchState {
         }
     }
 
-    /// Returns the time of the last of the first `steps` steps.
+    /// Returns the simulated time right after `steps` steps, which is zero before the first step.
     pub(crate) fn time_after(&self, steps: u64) -> Instant {
         let last = steps.checked_sub(1).and_then(|at| self.timeline.index(at));
         last.map(|last| last.at).unwrap_or_default()

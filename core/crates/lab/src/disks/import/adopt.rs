@@ -21,8 +21,8 @@ use crate::run::Run;
 const SERVERS_MAX: usize = 9;
 
 impl Imports {
-    /// Returns the script of a new ensemble, and the disks that it loads. `plan` holds the index of an imported disk, or `None`,
-    /// for each server.
+    /// Returns the script of a new ensemble, and the disks that it loads. `plan` holds the index of an imported disk, or
+    /// `None`, for each server. Returns `None` if nothing has been imported, or if no server gets a disk.
     pub(crate) fn script_for(
         &self,
         run: &Run,

@@ -343,8 +343,9 @@ fn not_loaded(disks: &[Disk], script: &str) -> Option<Text> {
     })
 }
 
-/// Returns the name that scripts use for the disk in this directory. A shortened name ends with a hash of the full path, so
-/// that two long paths get different names.
+/// Returns the name that scripts use for the disk in the directory `path`: that path relative to `inside`, the directory of
+/// the imported script. A name that is too long is shortened and ends with a hash, so that two long paths get different
+/// names.
 pub(super) fn name_of(path: &str, inside: &str) -> String {
     let path = path.strip_prefix(inside).unwrap_or(path);
     let path = path.trim_start_matches('/');

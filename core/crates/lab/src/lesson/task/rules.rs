@@ -53,8 +53,8 @@ impl Allowed {
         self.0.is_some() && self.has(verb)
     }
 
-    /// Whether the task allows a command. Repairs are always allowed. Creating a client is too, because each request of that
-    /// client is checked like any other.
+    /// Whether the task allows a command. Loading an imported disk is never allowed, and repairs always are. Creating a
+    /// client is always allowed too, because each request of that client is checked like any other.
     pub(crate) fn permits(&self, command: &Command) -> bool {
         let verb = verb(command);
         match command {
