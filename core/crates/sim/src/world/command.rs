@@ -134,7 +134,7 @@ pub enum Command {
     /// An operator asks for old files to be removed.
     Purge {
         server: ServerId,
-        /// The number of snapshots to keep.
+        /// The number of snapshots to keep. At least three are kept, even if this is lower.
         retain: u32,
     },
     /// A disk is emptied; the server must be down.
@@ -311,7 +311,7 @@ pub enum CrashPoint {
     AfterWrite,
     /// After the fsync, before the acknowledgement is sent.
     AfterFsync,
-    /// After the leader has received this server's acknowledgement.
+    /// After the leader has received this server's acknowledgement. For the leader itself, after it has counted its own.
     AfterAck,
     /// Just before the server commits the transaction.
     BeforeCommit,
@@ -319,7 +319,8 @@ pub enum CrashPoint {
     AfterCommit,
     /// In the middle of a snapshot.
     DuringSnapshot,
-    /// In the middle of synchronisation.
+    /// During synchronisation: right after the server has handled DIFF, TRUNC or SNAP, or, if the crash names a zxid, the
+    /// PROPOSAL with that zxid.
     DuringSync,
     /// Before an epoch file is written.
     BeforeEpoch,
@@ -373,8 +374,8 @@ impl CrashPoint {
 pub struct PacketMatch {
     pub from: Endpoint,
     pub to: Endpoint,
-    /// The packet type as scripts write it: one of `Packet::WORDS`, or `connect`, `request` or `reply` on a client's
-    /// link.
+    /// The packet type as scripts write it: one of `Packet::WORDS`, or on a client's link a result of `Payload::word`, such
+    /// as `connect`, `request` or `reply`.
     pub word: String,
     /// Matches only packets that carry this zxid.
     pub zxid: Option<Zxid>,

@@ -151,15 +151,16 @@ impl World {
         self.finish_step(Actor::Client(id), Cause::ClientTimer, outcomes, None)
     }
 
-    /// For a client of a read-only server, the position in its connect string of a server that accepts writes. The Java client
-    /// finds one by sending `isro` to the other servers at growing intervals. The simulated client checks whenever it would ping.
+    /// For a client of a read-only server, the position in its connect string of a reachable server that accepts writes.
+    /// `None` if there is none, and for all other clients. The Java client finds one by sending `isro` to the other servers
+    /// at growing intervals. The simulated client checks whenever it would ping.
     fn writable_server_for(&self, id: ClientId) -> Option<usize> {
         let client = Some(self.client(id)).filter(|client| client.is_read_only)?;
         let is_writable = |server: &ServerId| self.reachable(id, *server).is_some_and(Peer::serves);
         client.servers.iter().position(is_writable)
     }
 
-    /// The process of a server, if it runs and the client can reach it.
+    /// The process of a server, if it runs, is not paused, and its link to the client is not cut.
     fn reachable(&self, id: ClientId, server: ServerId) -> Option<&Peer> {
         let host = self.host(server);
         let is_cut = self.is_cut(End::Client(id), End::Server(server));
@@ -507,8 +508,11 @@ impl World {
         self.kill_line(id, line.server);
     }
 
-    /// Handles the loss of the client's connection. Unanswered requests get an unknown outcome, and the client tries
-    /// the next server after a delay. A closing client gives up instead, and its unsent requests fail too.
+    /// Handles the loss of the client's connection. Requests that were sent but not answered get an unknown outcome, and the
+    /// client tries the next server after a delay. A closing client does not reconnect.
+    ///
+    /// Unsent requests fail too if the client is closing, if its session has expired, or if it has tried every server and
+    /// none would accept it.
     fn lose_line(&mut self, id: ClientId, outcomes: &mut Vec<Outcome>) {
         let now = self.now;
         self.count_failed_attempt(id, outcomes);

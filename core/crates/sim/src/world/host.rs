@@ -37,8 +37,9 @@ pub struct Host {
     pub paused: bool,
     /// Why it is down, if it is.
     pub down: Option<DownReason>,
-    /// The highest zxid that the server knew to be committed when it last served. Only the views use it. The server
-    /// never reads it, because a restarted process must learn this from its peers.
+    /// The highest zxid that the server knew to be committed when it last served. `None` if it has not served since the run
+    /// began or its disk was replaced. Only the views use it. The server never reads it, because a restarted process must
+    /// learn this from its peers.
     pub knew_committed: Option<Zxid>,
     /// What its last recovery found.
     pub recovery: Option<Arc<Report>>,

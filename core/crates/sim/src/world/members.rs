@@ -138,7 +138,8 @@ impl World {
         }
     }
 
-    /// The member lists that a starting process reads from its files.
+    /// Returns the member lists that a starting process reads from its files. Starting can also change those files: it may
+    /// create `zoo.cfg.bak`, and real releases delete the file with the pending list.
     pub(super) fn read_members(&mut self, id: ServerId) -> Membership {
         let (is_dynamic, profile) = (self.config.reconfig, self.config.profile);
         let files = &mut self.host_mut(id).member_files;

@@ -424,7 +424,8 @@ impl World {
         outcomes.extend(taken.into_iter().map(Outcome::Lost));
     }
 
-    /// Breaks a connection after a lost packet. Both ends are notified.
+    /// Breaks a connection after a lost packet. On a quorum connection, the messages in flight are lost and both ends are
+    /// told that it closed. An election channel is simply opened again.
     pub(super) fn break_link(
         &mut self,
         from: ServerId,

@@ -43,7 +43,8 @@ impl Running {
         self.program.behind()
     }
 
-    /// Marks the request at index `entry` of the client's history as answered, and returns the tag (id) that the recipe gave it.
+    /// Marks the request at index `entry` of the client's history as answered, and returns the tag (id) that the recipe gave
+    /// it. Returns `None` if the recipe is not waiting for that request.
     fn tag_of(&mut self, entry: u32) -> Option<Tag> {
         let at = self.asked.iter().position(|(e, _)| *e == entry)?;
         Some(self.asked.swap_remove(at).1)

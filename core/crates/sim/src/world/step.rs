@@ -73,7 +73,7 @@ pub enum Cause {
     Passes(Arc<Message>),
     /// A write was refused by the disk.
     DiskFailed,
-    /// A client's connection to a server opened.
+    /// A client's connection to a server opened. The simulator never produces this cause.
     ClientConnected,
     /// The client or server that handles this step learns that a client connection has closed.
     ClientDisconnected(ClientId),
@@ -140,7 +140,8 @@ pub enum Outcome {
         /// The index in the client's list of received watch events.
         entry: u32,
     },
-    /// A client's recipe (a program such as a lock or a leader election) changed its state.
+    /// A client's recipe (a program such as a lock or a leader election) changed its state, or a value shown with it, such
+    /// as its count or fencing token.
     Recipe {
         client: ClientId,
         recipe: Recipe,
@@ -171,9 +172,9 @@ pub struct Step {
     pub actor: Actor,
     pub cause: Cause,
     pub outcomes: Vec<Outcome>,
-    /// The status of the acting server before the step, or `None` if it was down.
+    /// The status of the acting server before the step, or `None` if it was down or the actor is not a server.
     pub before: Option<Status>,
-    /// The status of the acting server after the step, or `None` if it is down.
+    /// The status of the acting server after the step, or `None` if it is down or the actor is not a server.
     pub after: Option<Status>,
 }
 

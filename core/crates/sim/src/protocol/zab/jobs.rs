@@ -31,7 +31,7 @@ pub enum Then {
     Truncated(Zxid),
     /// As learner: the history is durable up to this zxid, so the next step of the response to NEWLEADER can run.
     HistorySynced(Zxid),
-    /// As learner: one step of the response to NEWLEADER is done.
+    /// As learner: the snapshot that begins the response to NEWLEADER is written, so the next step can run.
     NewLeaderStep,
     /// As learner: the new epoch is in currentEpoch, so the next step of the response to NEWLEADER can run.
     LearnerCurrent(Epoch),
@@ -69,8 +69,8 @@ impl Jobs {
         self.waiting.values().all(background)
     }
 
-    /// True while the snapshot for zxid `name` is being made durable. Also true, for any `name`, while a learner waits for
-    /// the disk in a step of its response to NEWLEADER, which may be writing a snapshot.
+    /// True while the snapshot for zxid `name` is being made durable. Also true, for any `name`, while a learner writes the
+    /// snapshot that begins its response to NEWLEADER.
     pub(super) fn is_sealing(&self, name: Zxid) -> bool {
         let seals = |job: &Job| match job.then {
             Then::SnapshotDone { zxid, .. } => zxid == name,

@@ -226,7 +226,8 @@ impl World {
         outcomes.push(Outcome::Sent(again));
     }
 
-    /// The arrival time of something that is sent now on the connection between two ends.
+    /// The arrival time of something that is sent now on the connection between two ends. `takes` is its transfer time,
+    /// which only counts between servers. The time is recorded, so that nothing sent later arrives earlier.
     fn arrival(&mut self, from: End, to: End, takes: Duration) -> Instant {
         let latency = self.latency(from, to);
         match (from, to) {

@@ -191,7 +191,8 @@ impl Network {
         self.forget_arrivals(b, a, channel);
     }
 
-    /// Opens the end of connection `id` that belongs to server `me`. Returns false if the connection is broken or no longer known.
+    /// Marks the end of connection `id` at server `me` as open. This matters only for the leader, since the learner's end is
+    /// open from the start. Returns false if the connection is broken or no longer known.
     pub fn open_end(&mut self, me: ServerId, peer: ServerId, id: ConnId) -> bool {
         for key in [(me, peer), (peer, me)] {
             if let Some(conn) = self.conns.get_mut(&key).filter(|c| c.id == id && !c.dead) {

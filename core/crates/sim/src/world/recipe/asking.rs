@@ -111,7 +111,7 @@ pub(super) fn content(reply: &Reply) -> Option<(Option<&Data>, &Stat)> {
     }
 }
 
-/// The czxid in a reply that has a stat.
+/// The czxid in the reply to an `exists` or `getData` request, or `None` if the reply has no such result.
 pub(super) const fn czxid(reply: &Reply) -> Option<Zxid> {
     match &reply.body {
         ReplyBody::Stat(stat) | ReplyBody::Data { stat, .. } => Some(stat.czxid),

@@ -74,7 +74,7 @@ pub(in crate::world) struct Barrier {
     making: Making,
     asking: Asking<Question>,
     step: Step,
-    /// The number of clients at the barrier in the most recent listing.
+    /// The number of clients at the barrier, as last listed. While this client is entering, it is the highest count so far.
     there: usize,
     /// Whether this client has passed into the barrier.
     entered: bool,

@@ -87,7 +87,8 @@ impl Making {
         }
     }
 
-    /// False only if the znode certainly does not exist.
+    /// False if the znode does not exist and no create for it has an unknown outcome. This is also false while a create is
+    /// still waiting for its reply.
     pub(super) fn may_be_there(&self) -> bool {
         self.stage != Stage::Create
     }

@@ -120,7 +120,8 @@ pub enum RecipeState {
     Leaving,
     /// The client has finished its work.
     Done,
-    /// The client has lost its lock or role, because its session ended or the external store refused its fencing token.
+    /// The recipe ended without finishing, because its session ended or the external store refused its fencing token. The
+    /// client need not have held a lock or role.
     Lost,
     /// A request failed with an error that retrying cannot fix.
     Failed,
@@ -270,8 +271,9 @@ pub(super) enum Program {
 }
 
 impl Program {
-    /// Creates a recipe that has had no input yet. `client` is the client's name, and `run` tells this recipe from the others
-    /// that the same client has started. Both go into the names of the recipe's znodes, to make those unique.
+    /// Creates a recipe that has had no input yet. `client` is the client's name, and `run` tells this recipe from the
+    /// others that the same client has started. A lock, an election and a producer put both into the names of their znodes,
+    /// to make those unique. A barrier and a group use the client's name alone.
     pub(super) fn new(recipe: Recipe, path: &str, client: &str, run: u32) -> Self {
         let path = path.to_owned();
         let (name, mark) = (client.to_owned(), format!("{client}-{run}-"));

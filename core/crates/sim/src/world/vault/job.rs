@@ -402,7 +402,8 @@ impl World {
         Some(self.vault_step(Cause::Operator, outcomes))
     }
 
-    /// Finishes a backup whose files are all copied.
+    /// Finishes a backup whose files are all copied. An empty incremental backup that a policy or log shipping started is
+    /// discarded instead.
     fn taken(&mut self, name: &Arc<str>, backup: Backup, job: Job) -> Step {
         let empty = backup.manifest.kind == Kind::Incremental && backup.manifest.log().is_none();
         let mut outcomes = Vec::new();
@@ -490,7 +491,7 @@ impl World {
     }
 }
 
-/// The time that a transfer of `bytes` takes at `rate`.
+/// The time that a transfer of `bytes` takes at `rate` bytes per second, but at least a millisecond.
 fn carrying(bytes: u64, rate: u64) -> Duration {
     Duration::from_us((bytes.max(1) * 1_000_000 / rate.max(1)).max(1_000))
 }

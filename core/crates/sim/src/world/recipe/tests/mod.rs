@@ -139,7 +139,7 @@ impl Town {
         applied
     }
 
-    /// Performs a write from a session that belongs to none of the recipe clients.
+    /// Performs a write that no recipe asked for, as another application would. It borrows the session of the first client.
     fn other(&mut self, request: &Request) -> ErrorCode {
         self.write(SessionId(1), request).error
     }
