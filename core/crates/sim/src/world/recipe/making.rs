@@ -87,8 +87,8 @@ impl Making {
         }
     }
 
-    /// False if the znode does not exist and no create for it has an unknown outcome. This is also false while a create is
-    /// still waiting for its reply.
+    /// True if the znode exists, or may exist because a create had an unknown outcome. A create that is still waiting for
+    /// its reply does not count, so the caller must check for that itself.
     pub(super) fn may_be_there(&self) -> bool {
         self.stage != Stage::Create
     }
