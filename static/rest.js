@@ -1,5 +1,5 @@
 
-// Loads the second part of the wasm, which has the functions that the first lesson does not call. `cargo xtask build`
+// Loads the second part of the wasm, which has the code that the first lesson does not run. `cargo xtask build`
 // appends this to the page's script. The second part loads at the end of the lesson, or when the reader moves to a
 // control outside of it. It loads at once if the page starts elsewhere.
 const rest = (() => {
@@ -95,8 +95,8 @@ const rest = (() => {
       if (rest.early) await put(await rest.early);
       else if (place) watch();
     },
-    // The last resort, for files that are dropped before the second part is here, and for a function that the lesson
-    // calls although no playthrough of the build did. A wasm call cannot await, so everything here is synchronous.
+    // The last resort, for files that are dropped before the second part is here, and for code that the lesson
+    // reaches although no playthrough of the build did. A wasm call cannot await, so everything here is synchronous.
     need() {
       if (here) return;
       const request = new XMLHttpRequest();

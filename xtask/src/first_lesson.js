@@ -1,6 +1,6 @@
 
-// Appended to the page's script: plays the first lesson to its end and records which functions of the instrumented wasm
-// ran, one digit for each. Chromium runs on virtual time, which does not wait for downloads, so files are read
+// Appended to the page's script: plays the first lesson to its end and records which functions and branches of the
+// instrumented wasm ran. Chromium runs on virtual time, which does not wait for downloads, so files are read
 // synchronously. Every reading of the clock advances it, so that the code for exhausted time slices runs too.
 let late = 0;
 for (const clock of [Date, performance]) {
@@ -10,6 +10,21 @@ for (const clock of [Date, performance]) {
 // Animation frames do not follow virtual time, so timers replace them. Reader "c" simulates a slow machine.
 window.requestAnimationFrame = draw => setTimeout(() => draw(performance.now()), reply === 'c' ? 700 : 60);
 window.cancelAnimationFrame = asked => clearTimeout(asked);
+// Observers report only when a real frame is drawn, which is a matter of luck under virtual time. So timers replace them too.
+class TimedObserver {
+  constructor(report) { this.report = report; }
+  observe(element) {
+    let before;
+    this.timer = setInterval(() => {
+      const size = [element.clientWidth, element.clientHeight].join();
+      if (size !== before) this.report([new IntersectionObserverEntry()]);
+      before = size;
+    }, 100);
+  }
+  disconnect() { clearInterval(this.timer); }
+}
+window.ResizeObserver = window.IntersectionObserver = TimedObserver;
+window.IntersectionObserverEntry = class { isIntersecting = true; };
 
 const reply = new URLSearchParams(location.search).get('reply') ?? 'a';
 // The reader who skips the question simulates a returning visitor.
@@ -51,6 +66,15 @@ const type = async keys => {
     await pause(50);
   }
 };
+// A page that is being closed cannot fetch the second part, so the code that runs then must be in the first one.
+let isHidden = false;
+Object.defineProperty(document, 'hidden', { get: () => isHidden });
+const leaveAndReturn = async () => {
+  for (isHidden of [true, false]) {
+    for (const name of ['visibilitychange', 'pagehide']) dispatchEvent(new Event(name));
+    await pause(100);
+  }
+};
 // Does everything that a reader can do without leaving the lesson, see `static/rest.js`.
 const lookAround = async () => {
   for (const term of seen('[data-kind=term]')) {
@@ -62,9 +86,12 @@ const lookAround = async () => {
   await click(seen('[data-kind=chapter]').findLast(stop => stop.ariaCurrent));
   await type(['ArrowUp', 'Tab', 'Escape', 'l', document.documentElement.dataset.chapter[0]]);
   await click(seen('[data-id=lang]')[0]);
-  for (const name of ['resize', 'visibilitychange', 'pagehide']) dispatchEvent(new Event(name));
+  dispatchEvent(new Event('resize'));
+  await leaveAndReturn();
   postMessage('');
 };
+const replayed = new Set();
+if (reply === 'a') await leaveAndReturn();
 for (let turn = 1; turn < 40 && !ended(); turn += 1) {
   await pause(500);
   await lookAround();
@@ -77,6 +104,15 @@ for (let turn = 1; turn < 40 && !ended(); turn += 1) {
     await type([reply]);
     await click(seen('[data-kind=sure]').at(-1));
   }
+  // Reader "b" replays each chapter once, and steps back and forth through it without waiting for the animation.
+  const { chapter } = document.documentElement.dataset;
+  if (reply === 'b' && !replayed.has(chapter)) {
+    replayed.add(chapter);
+    await type(['w']);
+    await stands();
+    await type([...','.repeat(8), ...'.'.repeat(8)]);
+    await stands();
+  }
   // With reduced motion a reader jumps from chapter to chapter or steps move by move. This one alternates.
   if (reply === 'skip' && turn % 2) {
     await click(seen('[data-id=steps]')[0] ?? seen('[data-kind=move][data-id=next]')[0]);
@@ -84,6 +120,7 @@ for (let turn = 1; turn < 40 && !ended(); turn += 1) {
     continue;
   }
   await click(seen('[data-kind=next]')[0]);
+  if (reply === 'a') await leaveAndReturn();
   // Once, also pause, step and go back without waiting for playback.
   if (turn === 2) {
     await type(['k', 'k', '.', ',', 'PageDown', 'PageUp', 'k']);

@@ -1,9 +1,9 @@
 //! Splits the page's wasm into two files, so that the page starts sooner: the code that the first lesson needs, and the
 //! rest.
 //!
-//! An instrumented copy of the wasm plays the first lesson in Chromium and records which functions ran. Those go into
-//! `…_bg.wasm`, which is fetched before the page starts. The other functions and their data go into `…_rest.wasm`, which
-//! `static/rest.js` fetches when the reader leaves the lesson or when one of those functions is called.
+//! An instrumented copy of the wasm plays the first lesson in Chromium and records which functions and branches ran.
+//! Those go into `…_bg.wasm`, which is fetched before the page starts. The other code and its data go into `…_rest.wasm`,
+//! which `static/rest.js` fetches when the reader leaves the lesson or when that code is reached.
 //!
 //! If Chromium cannot play the lesson, the wasm stays in one piece and the page works the same. The splitter itself is
 //! in `xtask/wasm-bindgen`.
@@ -154,7 +154,7 @@ fn joined(script: &str) -> Result<String, String> {
     Ok(script + include_str!("../../static/rest.js"))
 }
 
-/// Plays the first lesson and returns one digit per wasm function: 1 if the function ran.
+/// Plays the first lesson in each of the ways in [`PLAYED`], and returns a line of marks for each.
 fn first_lesson(
     dist: &Path,
     name: &str,
@@ -183,18 +183,12 @@ fn first_lesson(
     for file in [&page, &marked] {
         fs::remove_file(file).map_err(|error| told(file, &error))?;
     }
-    let mut ran = Vec::new();
-    for marks in played {
-        let marks = marks.ok_or("Chromium did not play the first lesson to its end")?;
-        ran.resize(marks.len(), b'0');
-        ran.iter_mut()
-            .zip(marks.bytes())
-            .for_each(|(ran, mark)| *ran = mark.max(*ran));
-    }
-    Ok(String::from_utf8_lossy(&ran).into_owned())
+    let lines: Option<Vec<String>> = played.into_iter().collect();
+    let lines = lines.ok_or("Chromium did not play the first lesson to its end")?;
+    Ok(lines.join("\n"))
 }
 
-/// Plays the lesson once in Chromium, and returns the page's record of which wasm functions ran, one digit per function.
+/// Plays the lesson once in Chromium, and returns one digit for each function and branch of the wasm: 1 if it ran.
 fn play(chromium: &Path, page: &Path, window: &str, asked: &str) -> Option<String> {
     let mut chromium = shell::command(chromium);
     chromium

@@ -171,6 +171,24 @@ fn the_rest_of_the_code_comes_with_the_end_of_the_first_lesson() {
     });
 }
 
+/// Browsers refuse a blocking request from a page that is being closed, and log an error.
+#[test]
+fn leaving_the_first_lesson_needs_no_second_part() {
+    on_release_page(async |site, browser| {
+        for is_playing in [false, true] {
+            let page = browser.open(&site.page(), "", "", &View::default()).await;
+            if is_playing {
+                page.keys(RIGHT).await;
+                page.wait_until("document.documentElement.dataset.playback === 'playing'")
+                    .await;
+            }
+            assert_eq!(page.value(FETCHED).await, 0);
+            page.go("about:blank").await;
+            page.assert_console_clean().await;
+        }
+    });
+}
+
 #[test]
 fn a_press_waits_for_a_late_second_part_and_the_lesson_goes_on() {
     on_release_page(async |site, browser| {

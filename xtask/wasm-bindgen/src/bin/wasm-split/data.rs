@@ -9,11 +9,12 @@
 use std::collections::HashMap;
 use std::ops::Range;
 
-use walrus::ir::{self, Value, Visitor, dfs_in_order};
-use walrus::{ConstExpr, DataKind, FunctionId, LocalFunction, Module};
+use walrus::ir::{self, Instr, Value};
+use walrus::{ConstExpr, DataKind, LocalFunction, Module};
 use wasmparser::{KnownCustom, Linking, Operator, Parser, Payload, SymbolInfo};
 
 use crate::Result;
+use crate::flow::Tail;
 
 /// A gap in the data shorter than this costs less than the header of another segment.
 const HOLE: usize = 32;
@@ -81,35 +82,29 @@ impl Symbols {
         })
     }
 
-    /// The total size of the symbols that a function refers to directly.
-    pub fn named_bytes(&self, function: &LocalFunction) -> u64 {
-        let mut named = Numbers(Vec::new());
-        dfs_in_order(&mut named, function, function.entry_block());
-        let symbols = named
-            .0
-            .iter()
-            .filter_map(|it| self.at.get(it)?.iter().map(Range::len).max());
-        symbols.sum::<usize>() as u64
+    /// The total size of the symbols that these instructions refer to directly.
+    pub fn named_bytes(&self, instrs: &[&Instr]) -> usize {
+        let symbols = instrs.iter().filter_map(|it| self.at.get(&number(it)?));
+        symbols
+            .filter_map(|it| it.iter().map(Range::len).max())
+            .sum()
     }
 
     /// For each byte of memory, whether it is constant and unreachable from these functions.
-    pub fn unreached(
-        mut self,
-        module: &Module,
-        functions: impl Iterator<Item = FunctionId>,
-    ) -> Vec<bool> {
+    pub fn unreached<'a>(&self, functions: impl Iterator<Item = &'a LocalFunction>) -> Vec<bool> {
+        let mut at = self.at.clone();
         let mut unreached = vec![false; self.memory.len()];
         unreached[self.constant.clone()].fill(true);
-        let mut named = Numbers(words(&self.memory[self.constant.end..]).collect());
-        for id in functions {
-            let function = module.funcs.get(id).kind.unwrap_local();
-            dfs_in_order(&mut named, function, function.entry_block());
+        let mut named: Vec<u32> = words(&self.memory[self.constant.end..]).collect();
+        for function in functions {
+            let instrs = Tail::whole(function.entry_block()).all(function);
+            named.extend(instrs.into_iter().filter_map(number));
         }
-        while let Some(address) = named.0.pop() {
-            let mut symbols = self.at.remove(&address).unwrap_or_default();
+        while let Some(address) = named.pop() {
+            let mut symbols = at.remove(&address).unwrap_or_default();
             symbols.dedup();
             for symbol in symbols {
-                named.0.extend(words(&self.memory[symbol.clone()]));
+                named.extend(words(&self.memory[symbol.clone()]));
                 unreached[symbol].fill(false);
             }
         }
@@ -146,22 +141,15 @@ fn words(bytes: &[u8]) -> impl Iterator<Item = u32> {
     bytes.array_windows().map(|word| u32::from_le_bytes(*word))
 }
 
-/// Collects the numbers in some code that may be addresses.
-struct Numbers(Vec<u32>);
-
-impl Visitor<'_> for Numbers {
-    fn visit_const(&mut self, it: &ir::Const) {
-        if let Value::I32(number) = it.value {
-            self.0.push(number as u32);
-        }
-    }
-
-    fn visit_load(&mut self, it: &ir::Load) {
-        self.0.push(it.arg.offset as u32);
-    }
-
-    fn visit_load_simd(&mut self, it: &ir::LoadSimd) {
-        self.0.push(it.arg.offset as u32);
+/// The number in an instruction that may be an address.
+fn number(instr: &Instr) -> Option<u32> {
+    match instr {
+        Instr::Const(ir::Const {
+            value: Value::I32(it),
+        }) => Some(*it as u32),
+        Instr::Load(it) => Some(it.arg.offset as u32),
+        Instr::LoadSimd(it) => Some(it.arg.offset as u32),
+        _ => None,
     }
 }
 
