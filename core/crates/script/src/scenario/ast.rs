@@ -117,7 +117,7 @@ pub enum Fact {
     /// `Some`: this write is lost although a client was told that it succeeded. `None`: no acknowledged write is lost.
     Lost(Option<Target>),
     /// Whether one of the six displayed safety invariants, `I1` to `I6`, holds. Scripts call an invariant a `lamp`. An
-    /// invariant that has no verdict satisfies both `green` and `red`.
+    /// invariant that has no verdict yet counts as `green`, because it is not broken.
     Lamp {
         name: String,
         /// True to expect that it holds (green), false to expect that it is broken (red).

@@ -64,7 +64,7 @@ impl Scene<'_> {
             Fact::Lost(Some(Target::Path(path))) => {
                 self.lost().any(|z| self.book.writes(path).any(|w| w == z))
             }
-            Fact::Lamp { name, green } => self.invariant(name).as_bool() != Some(!green),
+            Fact::Lamp { name, green } => self.invariant(name).as_bool().unwrap_or(true) == *green,
             Fact::Property { name, holds } => self.property(name).as_bool() == Some(*holds),
             Fact::Sync(server, mode) => self
                 .book
