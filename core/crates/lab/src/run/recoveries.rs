@@ -6,7 +6,6 @@
 //! The ends of outages are recorded too. An outage here means that an operator restored a server's files while no server was
 //! serving. It ends when that server serves again, whether or not a write was lost.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use zablab_sim::protocol::zab::Peer;
@@ -18,20 +17,28 @@ use zablab_store::storage::{FileOp, snapshot};
 use zablab_view::vault::{Means, RecoveryView};
 
 /// How many of the newest recoveries are listed.
-const TOLD: usize = 12;
+const LISTED_MAX: usize = 12;
 
 /// All recoveries of a branch.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Recoveries {
     done: Vec<(u64, RecoveryView)>,
-    open: BTreeMap<ServerId, OpenRecovery>,
-    /// The files that an operator has put on each server's disk since that server crashed.
-    by_hand: BTreeMap<ServerId, ByHand>,
+    /// For each server id, that server's progress after each step that changed it. The earlier entries are kept because a
+    /// fork may begin in the middle of a recovery.
+    progress: Vec<Vec<(u64, Progress)>>,
     /// The step and time at which each outage ended. An outage here means that a server's files were restored while no server was
     /// serving. It ends when that server serves again.
     outages: Vec<(u64, Instant)>,
-    /// The servers that have crashed and not restarted. The first start of a server is not a recovery.
-    dead: BTreeSet<ServerId>,
+}
+
+/// How far a server has come on the way from a crash to serving clients again.
+#[derive(Clone, Debug, Default)]
+struct Progress {
+    /// Whether the server has crashed and not restarted. The first start of a server is not a recovery.
+    is_dead: bool,
+    /// The files that an operator has put on the server's disk since it crashed.
+    by_hand: Option<ByHand>,
+    open: Option<OpenRecovery>,
 }
 
 /// Files that an operator restored onto a disk.
@@ -60,8 +67,9 @@ impl Recoveries {
     /// Records a step that has led to `world`.
     pub(crate) fn note(&mut self, step: &Step, world: &World) {
         if let (Cause::Boot, Actor::Server(server)) = (&step.cause, step.actor) {
-            let by_hand = self.by_hand.remove(&server);
-            if !self.dead.remove(&server) && by_hand.is_none() {
+            let progress = self.progress_mut(step, server);
+            let by_hand = progress.by_hand.take();
+            if !std::mem::take(&mut progress.is_dead) && by_hand.is_none() {
                 return;
             }
             let open = OpenRecovery {
@@ -71,11 +79,29 @@ impl Recoveries {
                 by_hand: by_hand.map(|put| put.means),
                 sync: None,
             };
-            self.open.insert(server, open);
+            progress.open = Some(open);
         }
         for outcome in &step.outcomes {
             self.outcome(step, outcome, world);
         }
+    }
+
+    /// Adds an entry for `step` to the server's progress, as a copy of the previous one, and returns it to be changed.
+    fn progress_mut(&mut self, step: &Step, server: ServerId) -> &mut Progress {
+        let at = usize::from(server.0);
+        if self.progress.len() <= at {
+            self.progress.resize_with(at + 1, Vec::new);
+        }
+        let log = &mut self.progress[at];
+        let latest = log.last().map(|(_, it)| it.clone()).unwrap_or_default();
+        &mut log.push_mut((step.id.0 + 1, latest)).1
+    }
+
+    /// The server's current recovery, to be changed in `step`, or `None` if the server is not recovering.
+    fn open_mut(&mut self, step: &Step, server: ServerId) -> Option<&mut OpenRecovery> {
+        let (_, latest) = self.progress.get(usize::from(server.0))?.last()?;
+        latest.open.as_ref()?;
+        self.progress_mut(step, server).open.as_mut()
     }
 
     fn outcome(&mut self, step: &Step, outcome: &Outcome, world: &World) {
@@ -87,7 +113,13 @@ impl Recoveries {
                     bytes,
                 }),
                 _,
-            ) => self.put(*server, Means::Copy(backup.to_string()), *bytes, world),
+            ) => self.put(
+                step,
+                *server,
+                Means::Copy(backup.to_string()),
+                *bytes,
+                world,
+            ),
             (
                 Outcome::Vault(VaultEvent::Staged {
                     backup,
@@ -96,17 +128,23 @@ impl Recoveries {
                 }),
                 _,
             ) => {
-                self.put(*server, Means::Restore(backup.to_string()), *bytes, world);
+                self.put(
+                    step,
+                    *server,
+                    Means::Restore(backup.to_string()),
+                    *bytes,
+                    world,
+                );
             }
             (Outcome::Died { server, .. }, _) => {
-                self.open.remove(server);
-                self.dead.insert(*server);
+                let progress = self.progress_mut(step, *server);
+                (progress.is_dead, progress.open) = (true, None);
             }
             (Outcome::Effect(Effect::Decide(decision)), Actor::Server(server)) => {
                 self.decided(step, server, decision, world);
             }
             (Outcome::Effect(Effect::Append { ops, .. }), Actor::Server(server)) => {
-                if let Some(open) = self.open.get_mut(&server) {
+                if let Some(open) = self.open_mut(step, server) {
                     let written = ops.iter().map(|op| match op {
                         FileOp::Write { bytes, .. } => bytes.len() as u64,
                         _ => 0,
@@ -118,7 +156,7 @@ impl Recoveries {
         }
     }
 
-    fn put(&mut self, server: ServerId, means: Means, bytes: u64, world: &World) {
+    fn put(&mut self, step: &Step, server: ServerId, means: Means, bytes: u64, world: &World) {
         let mut processes = world
             .hosts()
             .iter()
@@ -129,13 +167,13 @@ impl Recoveries {
             bytes,
             outage,
         };
-        self.by_hand.insert(server, put);
+        self.progress_mut(step, server).by_hand = Some(put);
     }
 
     fn decided(&mut self, step: &Step, server: ServerId, decision: &Decision, world: &World) {
         match decision {
             Decision::PlannedSync { learner, plan, .. } => {
-                if let Some(open) = self.open.get_mut(learner) {
+                if let Some(open) = self.open_mut(step, *learner) {
                     let by_leader = match plan.mode {
                         SyncMode::Diff => Means::Diff,
                         SyncMode::Trunc => Means::Trunc,
@@ -151,12 +189,12 @@ impl Recoveries {
             }
             Decision::LoadedSnap { .. } => {
                 let peer = world.host(server).process.as_ref().map(Peer::db);
-                if let (Some(open), Some(database)) = (self.open.get_mut(&server), peer) {
+                if let (Some(open), Some(database)) = (self.open_mut(step, server), peer) {
                     open.bytes += snapshot::stream(database).len() as u64;
                 }
             }
             Decision::Serving | Decision::Established { .. } => {
-                let Some(open) = self.open.remove(&server) else {
+                let Some(open) = self.progress_mut(step, server).open.take() else {
                     return;
                 };
                 if open.outage {
@@ -182,11 +220,14 @@ impl Recoveries {
         }
     }
 
-    /// The newest recoveries of the first `steps` steps, oldest first.
+    /// Returns the last [`LISTED_MAX`] recoveries that ended within the first `steps` steps, in the order in which they ended.
     pub(crate) fn by(&self, steps: u64) -> Arc<[RecoveryView]> {
         let known = self.done.up_to(steps);
-        let told = &known[known.len().saturating_sub(TOLD)..];
-        told.iter().map(|(_, recovery)| recovery.clone()).collect()
+        let listed = &known[known.len().saturating_sub(LISTED_MAX)..];
+        listed
+            .iter()
+            .map(|(_, recovery)| recovery.clone())
+            .collect()
     }
 
     /// Returns when the most recent outage within the first `steps` steps ended.
@@ -200,7 +241,7 @@ impl Recoveries {
         Self {
             done: self.done.up_to(steps).to_vec(),
             outages: self.outages.up_to(steps).to_vec(),
-            ..Self::default()
+            progress: (self.progress.iter().map(|log| log.up_to(steps).to_vec())).collect(),
         }
     }
 }

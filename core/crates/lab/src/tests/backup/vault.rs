@@ -177,6 +177,24 @@ fn what_the_leader_sends_stands_beside_what_an_operator_puts_there() {
 }
 
 #[test]
+fn a_fork_at_any_step_of_a_recovery_still_lists_it() {
+    let script =
+        format!("{CHAIN}crash 1 power\nwipe 1\nbeat down\nrestart 1\nuntil synced 1 within=30s\n");
+    let mut lab = at_end(&script);
+    let whole = lab.vault().recoveries.clone();
+    assert_eq!(whole.len(), 1);
+    let down = lab.player().run.branch().beat("down");
+    for step in down.expect("the script has this beat") + 1..lab.transport().total {
+        let mut lab = at_end(&script);
+        lab.dispatch(Action::Seek(step));
+        lab.dispatch(Action::Perform(Command::Heal(None)));
+        lab.dispatch(Action::Step(300));
+        finish(&mut lab);
+        assert_eq!(lab.vault().recoveries, whole, "fork after step {step}");
+    }
+}
+
+#[test]
 fn what_an_operator_put_there_is_not_praised_for_what_the_leader_did() {
     let script = CHAIN
         .replace("backup full", "backup cold")
