@@ -403,3 +403,18 @@ fn keep_takes_the_luck_out_of_a_power_loss() {
         assert_eq!(read(&lesson("", fact)).check().problems.len(), 1, "{fact}");
     }
 }
+
+#[test]
+fn a_lesson_stays_the_teachers_at_a_question_however_its_beat_is_spelled() {
+    for beat in ["beat q", "beat q # pause", "BEAT  q"] {
+        let question = "Text.\n\n### Why?\n\n- [x] Yes\n- [ ] No\n";
+        let later = "## End\n```zab\ncrash 1 power\n```\n";
+        let lab = open(&format!(
+            "{TOP}## Q\n```zab\n# up to beat q\n{beat}\nrun 1s\n```\n{question}{later}"
+        ));
+        assert!(lab.is_asking(), "{beat}");
+        let script = lab.player().run.branch().source.clone();
+        let script = script.expect("only the reader's own run has no source");
+        assert!(script.ends_with(&format!("\n{beat}\n")), "{script}");
+    }
+}

@@ -10,6 +10,7 @@ use zablab_store::base::{Instant, Text};
 use zablab_view::writes::Writes;
 
 use super::BranchIndex;
+use crate::lesson::script::beat_of;
 
 /// One of the alternative histories of a run.
 #[derive(Clone, Debug)]
@@ -150,12 +151,15 @@ impl BranchState {
     /// whole branch in `rest`.
     pub(crate) fn up_to_question(self: &Arc<Self>, steps: u64, beat: &str) -> Self {
         let text = self.source.as_deref().unwrap_or_default();
-        let end = text.find(&format!("beat {beat}\n"));
-        let shown = end.map(|at| text[..at].to_owned() + "beat " + beat + "\n");
+        let mut length = 0;
+        let has_beat = text.split_inclusive('\n').any(|line| {
+            length += line.len();
+            beat_of(line) == Some(beat)
+        });
         Self {
             from: 0,
             parent: None,
-            source: shown.map(Into::into),
+            source: has_beat.then(|| text[..length].into()),
             rest: Some(Arc::clone(self)),
             ..self.fork(steps, self.name.clone())
         }
