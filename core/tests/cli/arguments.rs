@@ -234,3 +234,17 @@ fn every_verb_has_its_own_help_and_the_manual_and_the_completions_know_its_optio
     }
     assert!(verbs > 20, "only {verbs} verbs were found");
 }
+
+#[test]
+fn the_backup_benchmark_leaves_an_existing_folder_of_its_name_alone() {
+    let folder = Folder::new("bench");
+    folder.succeeds("backup full --from s1 --to zablab-bench");
+    let (code, _, err) = folder.run("bench --backup .");
+    assert_eq!(code, Some(2), "{err}");
+    assert!(err.contains("name another directory"), "{err}");
+    assert!(
+        folder
+            .succeeds("backup list zablab-bench")
+            .contains("full-1")
+    );
+}

@@ -33,6 +33,12 @@ const DATA: usize = 1_000;
 /// Returns the speeds, their ratios to `cp` and `sync`, and the peak memory.
 pub fn figures(dir: &Path, runs: usize) -> Result<Vec<Figure>, Failure> {
     let room = dir.join("zablab-bench");
+    // The folder is deleted afterwards, so it must not be one that the user already has.
+    let made = fs::create_dir_all(dir).and_then(|()| fs::create_dir(&room));
+    made.map_err(|e| {
+        let room = room.display();
+        Failure::Input(format!("cannot create {room}: {e}; name another directory"))
+    })?;
     let done = measured(&room, runs);
     let removed = fs::remove_dir_all(&room);
     let figures = done.map_err(|e| Failure::Input(format!("{}: {e}", room.display())))?;
