@@ -154,7 +154,7 @@ impl Page {
     /// Evaluates a JavaScript expression, awaits it if it is a promise, and returns the value as JSON.
     ///
     /// # Panics
-    /// When it throws.
+    /// When it throws, or the browser gives no answer in time.
     pub async fn value(&self, expression: &str) -> Value {
         let value = self.evaluate(expression).await;
         value.unwrap_or_else(|error| panic!("{expression}: {error}"))

@@ -484,8 +484,8 @@ impl Lab {
         export::download_run(&self.player.run)
     }
 
-    /// An archive of the imported disks of all branches. Store it with [`Lab::saved`], and restore both with
-    /// [`Lab::begin_return`].
+    /// An archive of the imported disks of all branches. Keep it alongside the text that [`Lab::saved`] returns, because
+    /// [`Lab::begin_return`] needs both to restore the run.
     pub fn download_disks(&self) -> Download {
         export::download_disks(&self.player.run)
     }

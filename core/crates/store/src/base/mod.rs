@@ -17,7 +17,7 @@ pub mod time;
 
 pub use calendar::Moment;
 pub use hash::Mix;
-pub use id::{BackupId, ClientId, ConnId, ServerId, SessionId, StepId, WriteId};
+pub use id::{ClientId, ConnId, ServerId, SessionId, StepId, WriteId};
 pub use lang::{Lang, Text};
 pub use order::{Gather, Order};
 pub use ordered::Ordered;
